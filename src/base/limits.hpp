@@ -1,6 +1,7 @@
 // Every bound on what a peer can make us hold or do, in one place.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 
@@ -33,5 +34,10 @@ inline constexpr std::size_t list_number_bytes_max = 20;         ///< RFC 5280 s
 inline constexpr std::size_t sha256_bytes = 32;
 inline constexpr std::size_t reason_bytes_max = 1024;           ///< text that a peer sends for a person
 inline constexpr std::uint64_t payload_bytes_max = 2147483647;  ///< one broadcast
+
+/// How many broadcasts fill a send window, however few bytes they have: each takes memory at every member.
+constexpr std::uint64_t broadcasts_in(std::uint64_t window_bytes) {
+  return std::max<std::uint64_t>(window_bytes / 64, 1024);
+}
 
 }  // namespace hauberk::base::limits

@@ -31,8 +31,11 @@ class own_broadcasts {
   landing land(std::uint64_t number);
   /// Every ticket ends: what the replica could not resolve stays unknown.
   void end();
-  /// `in_flight`: the bytes that the replica has in flight.
-  void settle(std::uint64_t in_flight) { submissions_.settle(std::exchange(taken_bytes_, 0), in_flight); }
+  /// The replica has so many in flight, of so many bytes.
+  void settle(std::uint64_t count, std::uint64_t bytes) {
+    submissions_.settle(std::exchange(taken_bytes_, 0), bytes);
+    submissions_.note_open(count);
+  }
 
  private:
   void refuse(std::uint64_t first_ticket, std::uint64_t count);

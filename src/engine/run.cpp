@@ -303,7 +303,7 @@ void core::publish_state() {
   submissions_.set_primary(is_primary);  // before anybody hears of it
   if (is_lost) fences_.fail(error(errc::not_primary, "the quorum was lost while waiting for the fence"));
   submissions_.set_throttled(now.is_throttled && !strand_.is_out, !now.waits_for.is_nil());
-  broadcasts_.settle(strand_.is_out ? 0 : now.in_flight_bytes);
+  broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());
   if (!waits_.was_primary() && std::exchange(has_new_troubles_, false))

@@ -6,13 +6,11 @@
 #include <string>
 #include <utility>
 
+#include "base/limits.hpp"
 #include "engine/waiting.hpp"
 
 namespace hauberk::engine {
 namespace {
-
-// Empty payloads have no bytes to be bounded by, but each costs memory.
-constexpr std::size_t waiting_entries_max = 1U << 18U;
 
 /// What one thread broadcasts is copied here, one behind the other: many small payloads share an allocation,
 /// and what lies side by side is sent in one piece (link::outbox).
@@ -87,8 +85,7 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
   }
   const std::lock_guard hold(mutex_);
   if (closed_.load(std::memory_order_relaxed)) return left_group();
-  if (!waiting_.empty() && waiting_.size() + made.size() > waiting_entries_max)
-    return error(errc::window_full, "too many broadcasts at once: try again");
+  if (has_too_many()) return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
   if (note) {  // nothing may fail behind it
     const std::size_t size = waiting_.size() + made.size();
     if (size > waiting_.capacity()) waiting_.reserve(std::max(size, 2 * waiting_.capacity()));
@@ -111,12 +108,22 @@ std::string submissions::what_is_full() const {
            "names it)";
   if (throttled_.load(std::memory_order_relaxed))
     return "the history window (gcache.size) is nearly full of messages that not every member holds yet";
+  if (has_too_many())
+    return std::to_string(base::limits::broadcasts_in(window_bytes_)) +
+           " broadcasts or more are in flight, all that evs.send_window=" + std::to_string(window_bytes_) +
+           " has room for";
   return std::to_string(in_flight_bytes()) +
          " bytes are in flight of evs.send_window=" + std::to_string(window_bytes_);
 }
 
+// A batch is taken whole while there is room for one, so `wait_writable` need not know its length.
+bool submissions::has_too_many() const {
+  const std::uint64_t ended = ended_.load();  // first: never more than were accepted
+  return messages_.load() - ended >= base::limits::broadcasts_in(window_bytes_.load());
+}
+
 bool submissions::fits(std::uint64_t bytes) const {
-  if (throttled_.load()) return false;
+  if (throttled_.load() || has_too_many()) return false;
   const std::uint64_t now = in_flight_.load(), window = window_bytes_.load();
   return now == 0 || (now <= window && bytes <= window - now);
 }
@@ -224,6 +231,7 @@ submissions::batch submissions::take() {
   taken.payloads.swap(waiting_);
   taken.first_ticket = next_ticket_ - taken.payloads.size();
   taken.bytes = std::exchange(waiting_bytes_, 0);
+  taken_ = next_ticket_ - 1;
   return taken;
 }
 
@@ -244,6 +252,12 @@ void submissions::settle(std::uint64_t taken, std::uint64_t replica_in_flight) {
     in_flight_.fetch_add(replica_in_flight - before);
   else
     release(before - replica_in_flight);
+}
+
+void submissions::note_open(std::uint64_t count) {
+  if (ended_.load(std::memory_order_relaxed) == taken_ - count) return;
+  ended_.store(taken_ - count);
+  wake_waiters();
 }
 
 }  // namespace hauberk::engine

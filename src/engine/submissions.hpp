@@ -1,5 +1,6 @@
 // Broadcasts on their way from the application's threads to the strand, and the window that bounds them: a
-// byte is counted from the moment it is accepted until the replica no longer counts it as in flight.
+// broadcast and its bytes are counted from the moment they are accepted until the replica no longer counts
+// them as in flight.
 #pragma once
 
 #include <algorithm>
@@ -81,6 +82,8 @@ class submissions {
   /// `taken` bytes went to the replica, or were refused by it, since the last call; it has
   /// `replica_in_flight` in flight now.
   void settle(std::uint64_t taken, std::uint64_t replica_in_flight);
+  /// Of all broadcasts that were taken, so many are still in flight.
+  void note_open(std::uint64_t count);
 
  private:
   /// Part of the window, given back unless the payloads really entered the queue.
@@ -92,6 +95,7 @@ class submissions {
   [[nodiscard]] bool reserve(std::uint64_t bytes, bool alone);
   void release(std::uint64_t bytes);
   void wake_waiters();
+  [[nodiscard]] bool has_too_many() const;
   [[nodiscard]] bool fits(std::uint64_t bytes) const;
   [[nodiscard]] bool is_settled(std::uint64_t bytes) const {
     return closed_.load() || !primary_.load() || bytes > bytes_max() || fits(bytes) || interrupted_.load();
@@ -115,6 +119,7 @@ class submissions {
   std::uint64_t waiting_bytes_ = 0;
   std::uint64_t next_ticket_ = 1;
   std::atomic<std::uint64_t> messages_{0}, bytes_{0};  // accepted; written under the mutex
+  std::atomic<std::uint64_t> ended_{0};                // of these messages, as the strand has told
 
   std::atomic<unsigned> waiters_{0};
   std::mutex waiters_mutex_;
@@ -126,7 +131,7 @@ class submissions {
   void add(call one);
   std::vector<call> calls_;  // each is counted as a waiter
 
-  std::uint64_t replica_in_flight_ = 0;  // the strand's alone
+  std::uint64_t replica_in_flight_ = 0, taken_ = 0;  // the strand's alone
 };
 
 }  // namespace hauberk::engine

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/assert.hpp"
+#include "base/limits.hpp"
 
 namespace hauberk::replica {
 
@@ -113,7 +114,9 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
     }
     bytes += payload.size();
   }
-  if (my_.seat.in_flight_bytes > 0 && my_.seat.in_flight_bytes + bytes > 2 * my_.settings.send_window_bytes) {
+  const std::uint64_t window = my_.settings.send_window_bytes;
+  if ((my_.seat.in_flight_bytes > 0 && my_.seat.in_flight_bytes + bytes > 2 * window) ||
+      my_.seat.in_flight() >= 2 * base::limits::broadcasts_in(window)) {
     return hauberk::error(errc::window_full, "evs.send_window is full of uncommitted broadcasts");
   }
   auto [ticket, sequence] = tickets_.take(payloads.size());
@@ -297,6 +300,7 @@ status core::current() const {
   s.stable = my_.progress.stable;
   s.pool_bytes = my_.pooled_bytes();
   s.window_bytes = my_.log.bytes() + s.pool_bytes;
+  s.in_flight = my_.seat.in_flight();
   s.in_flight_bytes = my_.seat.in_flight_bytes;
   const member* awaited = flow_.awaited_application();
   s.waits_for = awaited == nullptr ? uuid{} : awaited->seat.process;

@@ -44,15 +44,14 @@ void leaving::consider() {
   }
   if (my_.role == role::leader) {
     if (is_last_with_data()) {
-      const bool is_done =
-          is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight_bytes == 0;
+      const bool is_done = is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight() == 0;
       if (reforming_.is_holding_back()) return;  // who promised to follow counts on what this founder holds
       if (is_done && !is_awaited_by_leaver()) seats_.farewell(errc::ok, "left the group");
       return;
     }
     if (is_handing_over() && my_.now >= my_.lead->handed_over_at + my_.settings.suspect_timeout) hand_over();
   } else if (is_last_with_data() && my_.seat.has_consented) {  // an arbitrator leads
-    if (is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight_bytes == 0)
+    if (is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight() == 0)
       seats_.farewell(errc::ok, "left the group");
   } else if (!my_.leader.is_nil() && my_.now >= asked_at_ + my_.settings.repeat_after()) {
     asked_at_ = my_.now;

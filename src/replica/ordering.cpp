@@ -106,8 +106,8 @@ void ordering::order_all() {
       my_.log.append_message(my_.epoch, index, ++s.ordered, std::move(payload));
       s.ordered_at = my_.log.end();
     }
-    if (m.seat == my_.self) continue;  // my own have no holes
-    if (!s.received.empty()) {         // it starts beyond a hole
+    if (m.seat == my_.self) continue;                                 // my own have no holes
+    if (!s.received.empty() && s.received.first() > s.ordered + 1) {  // it starts beyond a hole
       s.received.restart(s.ordered + 1);
       s.is_gapped = true;
     }

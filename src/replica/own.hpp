@@ -57,6 +57,9 @@ struct seat_state {
   std::map<sequence_t, base::buffer> begun;  ///< before `sent_first`: a link is still given the rest of these
   sequence_t uncommitted_first = 1;
   std::uint64_t in_flight_bytes = 0;
+
+  /// How many of them are not committed.
+  [[nodiscard]] std::uint64_t in_flight() const { return sent_first + sent.size() - uncommitted_first; }
 };
 
 /// A change of the group's policy, as its leader brings it about.

@@ -204,7 +204,8 @@ struct status {
   std::uint64_t view_number = 0;  ///< of the last committed view of members
   position_t log_start = 0, log_end = 0, held = 0, committed = 0, delivered = 0, stable = 0;
   std::uint64_t window_bytes = 0;     ///< payload bytes in the log and in the pools
-  std::uint64_t in_flight_bytes = 0;  ///< own broadcasts not yet committed
+  std::uint64_t in_flight = 0;        ///< own broadcasts not yet committed
+  std::uint64_t in_flight_bytes = 0;  ///< of these
   bool is_throttled = false;  ///< broadcast nothing more for now: unstable entries nearly fill the window …
   uuid waits_for;             ///< … or, when not nil, this member's application is too far behind
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application

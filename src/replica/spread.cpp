@@ -232,7 +232,7 @@ void spread::pump_to(const std::vector<peer*>& group) {
 // A leader orders what it gets, so there each member may have a window of its own waiting; what others bring,
 // who may become members, gets an eighth of one between them. Beside the window there is room for one payload
 // that arrives in chunks, the one of which most is here already: so an oversized one passes, alone, and small
-// ones pass beside it (PROTOCOL 15).
+// ones pass beside it (PROTOCOL 15). At the leader it keeps that room until it is ordered.
 bool spread::is_full_for(const sender& s, const data& m) const {
   if (!my_.is_in_newest(s.seat)) {
     std::uint64_t bytes = m.total + m.payloads.size() * sizeof(base::buffer);
@@ -248,7 +248,12 @@ bool spread::is_full_for(const sender& s, const data& m) const {
 
 bool spread::has_room_for(const sender& s, sequence_t next) const {
   std::uint64_t most = 0;
-  for (const sender& one : my_.senders) most = std::max(most, one.received.begun_bytes());
+  for (const sender& one : my_.senders) {
+    most = std::max(most, one.received.begun_bytes());
+    const std::uint64_t waiting = my_.role == role::leader ? one.received.next_bytes(one.ordered + 1) : 0;
+    if (waiting > my_.settings.window_bytes && one.seat != my_.self && my_.is_in_newest(one.seat))
+      most = std::max(most, waiting);
+  }
   if (s.received.begun(next) > 0 && s.received.begun_bytes() == most) return true;
   const std::uint64_t lag = my_.role == role::leader ? 0 : flow_.bytes();
   return lag + my_.pooled_bytes() - most <= my_.settings.window_bytes;

@@ -177,12 +177,19 @@ TEST(Submissions, AcceptsNothingWhileTheHistoryWindowIsNearlyFull) {
 }
 
 TEST(Submissions, BoundsPayloadsWithoutBytes) {
-  submissions waiting(100, 1000);
+  submissions waiting(128000, 1000);
   waiting.set_primary(true);
-  const std::vector<std::string> many(1U << 18U, "");
-  ASSERT_TRUE(add(waiting, many));
+  ASSERT_TRUE(add(waiting, std::vector<std::string>(1999)));
+  ASSERT_TRUE(add(waiting, std::vector<std::string>(5000))) << "a batch is taken whole";
   EXPECT_EQ(add(waiting, {""}).error().code, errc::window_full);
-  EXPECT_EQ(waiting.take().payloads.size(), many.size());
+  bool is_called = false;
+  waiting.call_when_writable(0, [&] { is_called = true; });
+  EXPECT_EQ(waiting.take().payloads.size(), 6999U);
+  waiting.note_open(2000);
+  EXPECT_EQ(waiting.wait_writable(0, 0ms).error().code, errc::timed_out);
+  EXPECT_FALSE(is_called);
+  waiting.note_open(1999);
+  EXPECT_TRUE(is_called);
   EXPECT_TRUE(add(waiting, {""}));
 }
 

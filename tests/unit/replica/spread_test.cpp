@@ -1,9 +1,12 @@
 // What a leader had no room for is asked for when there is room, and once: asked for again and again it fills
 // the link with copies.
+#include "base/limits.hpp"
 #include "unit/replica/trio.hpp"
 
 namespace hauberk::replica {
 namespace {
+
+constexpr std::size_t large = 256U << 10U;  // four windows
 
 settings small() {
   settings how;
@@ -55,6 +58,52 @@ TEST_F(Spread, ALeaderTakesNothingFromBehindAHole) {
   part.first = 1;
   members_[a].handle_message(now_, ids_[b], envelope{members_[b].current().self.number, part});
   EXPECT_GE(members_[a].current().pool_bytes, 4096U);
+}
+
+TEST_F(Spread, APayloadAboveTheWindowWaitsAtTheLeaderForTheOneBefore) {
+  const position_t first = members_[a].current().log_end + 1;
+  starve_c();
+  for (int i = 0; i < 2; ++i) {
+    ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer::copy(std::string(large, 'x'))}));
+    run(500ms);
+  }
+  ASSERT_EQ(members_[a].current().log_end, first) << "c lacks the first";
+  EXPECT_GE(members_[a].current().pool_bytes, large);
+  EXPECT_EQ(asks_, 0) << "the second came once";
+  is_lost_ = nullptr;
+  run(5s);
+  for (const auto& each : members_) EXPECT_EQ(each.current().delivered, first + 1);
+}
+
+TEST_F(Spread, OnePayloadAboveTheWindowWaitsAtTheLeaderAndNoSecond) {
+  const position_t first = members_[a].current().log_end + 1;
+  starve_c();
+  ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer::copy(std::string(large, 'x'))}));
+  run(500ms);
+  const auto bring = [&](std::size_t from, sequence_t which, std::size_t begin, std::size_t end) {
+    data part{.first = which, .total = large, .payloads = {base::buffer::copy(std::string(4096, 'x'))}};
+    for (part.offset = begin; part.offset < end; part.offset += 4096)
+      members_[a].handle_message(now_, ids_[from], envelope{members_[from].current().self.number, part});
+    members_[a].flush(now_);
+  };
+  bring(c, 1, 0, 4096);
+  bring(b, 2, 0, large);
+  bring(c, 1, 4096, large);
+  ASSERT_EQ(members_[a].current().log_end, first);
+  EXPECT_GE(members_[a].current().pool_bytes, large);
+  EXPECT_LT(members_[a].current().pool_bytes, large + small().window_bytes + 2 * 4096);
+}
+
+// Each takes memory at every member, however few bytes it has.
+TEST_F(Spread, BroadcastsWithoutBytesFillTheSendWindow) {
+  is_lost_ = [](std::size_t, const envelope& what) { return std::holds_alternative<data>(what.what); };
+  const std::uint64_t most = 2 * base::limits::broadcasts_in(small().send_window_bytes);
+  ASSERT_TRUE(members_[b].broadcast(now_, std::vector<base::buffer>(most - 1)));
+  ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer()}));
+  const auto refused = members_[b].broadcast(now_, {base::buffer()});
+  ASSERT_FALSE(refused);
+  EXPECT_EQ(refused.error().code, errc::window_full);
+  EXPECT_EQ(members_[b].current().in_flight, most);
 }
 
 }  // namespace
