@@ -74,7 +74,7 @@ view view_of(const replica::view_event& from) {
   return made;
 }
 
-event event_of(const engine::message_item& from) {
+message message_of(const engine::message_item& from) {
   const auto [bytes, part] = unwrap(from.payload.bytes());
   return message{from.position, *from.sender, from.ticket, bytes, part};
 }
@@ -103,12 +103,8 @@ event event_of(const engine::outcome_item& from) {
   return outcome{from.ticket, static_cast<outcome_kind>(from.result), from.position};
 }
 event event_of(const engine::expiry_item& from) {
-  return expiry{static_cast<expiry_of>(from.what.of),
-                from.what.member,
-                from.what.shown,
-                from.what.at,
-                from.what.days,
-                from.text};
+  const auto& [what, text] = *from.said;
+  return expiry{static_cast<expiry_of>(what.of), what.member, what.shown, what.at, what.days, text};
 }
 event event_of(engine::stream_item& from) {
   return stream(std::make_unique<stream::impl>(std::move(from.what)));

@@ -55,12 +55,18 @@ class group::impl {
 
   std::optional<event> receive(std::chrono::milliseconds timeout) {
     if (closed_.load(std::memory_order_relaxed)) return std::nullopt;
-    if (next_ != 0) engine::release(batch_.items[next_ - 1]);  // asking says that it is done with
+    if (next_ != 0) engine::release(batch_.items[next_ - 1], released_);  // asking says that it is done with
     if (next_ == batch_.items.size()) {
       next_ = 0;
+      released_.settle();
       if (!engine_->take(batch_, timeout)) return std::nullopt;
     }
     engine::item& one = batch_.items[next_++];
+    if (const auto* text = std::get_if<engine::message_item>(&one)) {
+      applied_.note(one);
+      prefetch();
+      return std::optional<event>(std::in_place, message_of(*text));
+    }
     remember(one);
     event made = std::visit([](auto& what) { return event_of(what); }, one);
     if (auto* seen = std::get_if<view>(&made)) {
@@ -111,6 +117,16 @@ class group::impl {
     return made;
   }
 
+  // A payload has mostly left the cache by the time it is committed.
+  void prefetch() const {
+    constexpr std::size_t messages_ahead = 3, bytes_max = 1024, line_bytes = 64;
+    if (next_ + messages_ahead >= batch_.items.size()) return;
+    const auto* soon = std::get_if<engine::message_item>(&batch_.items[next_ + messages_ahead]);
+    if (soon == nullptr) return;
+    for (std::size_t at = 0; at < std::min(soon->payload.size(), bytes_max); at += line_bytes)
+      __builtin_prefetch(soon->payload.data() + at);
+  }
+
   void remember(const engine::item& one) {
     applied_.note(one);
     if (const auto* seen = std::get_if<replica::view_event>(&one)) {
@@ -126,6 +142,7 @@ class group::impl {
 
   // Of the receiving thread.
   engine::batch batch_;
+  base::sharer released_;
   std::size_t next_ = 0;  // item to hand out next; the one before it is with the application
 
   std::atomic<bool> closed_{false};

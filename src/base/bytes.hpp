@@ -9,6 +9,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/assert.hpp"
+
 namespace hauberk::base {
 
 /// The memory behind buffers: one allocation, an intrusive count in front of the bytes.
@@ -25,9 +27,9 @@ class block {
   [[nodiscard]] std::byte* data() { return reinterpret_cast<std::byte*>(this + 1); }
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  void retain() { count_.fetch_add(1, std::memory_order_relaxed); }
-  void release() {
-    if (count_.fetch_sub(1, std::memory_order_acq_rel) == 1) destroy();
+  void retain(std::size_t count = 1) { count_.fetch_add(count, std::memory_order_relaxed); }
+  void release(std::size_t count = 1) {
+    if (count_.fetch_sub(count, std::memory_order_acq_rel) == count) destroy();
   }
   /// True when the caller's is the only reference: the bytes may be written.
   [[nodiscard]] bool is_unique() const { return count_.load(std::memory_order_acquire) == 1; }
@@ -52,10 +54,12 @@ class buffer {
       : block_(std::exchange(other.block_, nullptr)),
         data_(std::exchange(other.data_, nullptr)),
         size_(std::exchange(other.size_, 0)) {}
-  buffer& operator=(buffer other) noexcept {
-    std::swap(block_, other.block_);
-    std::swap(data_, other.data_);
-    std::swap(size_, other.size_);
+  buffer& operator=(const buffer& other) { return *this = buffer(other); }
+  buffer& operator=(buffer&& other) noexcept {
+    block* const before = std::exchange(block_, std::exchange(other.block_, nullptr));
+    data_ = std::exchange(other.data_, nullptr);
+    size_ = std::exchange(other.size_, 0);
+    if (before != nullptr) before->release();
     return *this;
   }
   ~buffer() {
@@ -81,10 +85,57 @@ class buffer {
   /// The `count` bytes from `offset` on; both must lie within this slice.
   [[nodiscard]] buffer slice(std::size_t offset, std::size_t count) const;
 
+  /// Makes this slice longer by `next`, if that begins where this one ends.
+  [[nodiscard]] bool extend(const buffer& next) {
+    if (next.block_ != block_ || next.data_ != data_ + size_) return false;
+    size_ += next.size_;
+    return true;
+  }
+
  private:
+  friend class sharer;
   block* block_ = nullptr;
   const std::byte* data_ = nullptr;
   std::size_t size_ = 0;
+};
+
+/// Copies and drops many buffers with two atomic operations for each block, not one for each buffer. It holds
+/// spare references to the block that it saw last, until it ends or is settled. For one thread.
+class sharer {
+ public:
+  sharer() = default;
+  sharer(const sharer&) = delete;
+  sharer& operator=(const sharer&) = delete;
+  ~sharer() { settle(); }
+
+  [[nodiscard]] buffer copy(const buffer& of) { return slice(of, 0, of.size_); }
+  /// See `buffer::slice`.
+  [[nodiscard]] buffer slice(const buffer& of, std::size_t offset, std::size_t count) {
+    HAUBERK_ASSERT(offset <= of.size_ && count <= of.size_ - offset, "a slice lies within its buffer");
+    if (of.block_ == nullptr) return {};
+    if (of.block_ != block_) turn_to(of.block_);
+    if (spare_ == 0) block_->retain(spare_ = in_advance);
+    --spare_;
+    return buffer::adopt(block_, {of.data_ + offset, count});
+  }
+  void drop(buffer done) {
+    if (done.block_ == nullptr) return;
+    if (done.block_ != block_) turn_to(done.block_);
+    done.block_ = nullptr;
+    ++spare_;
+  }
+  void settle() { turn_to(nullptr); }
+
+ private:
+  static constexpr std::size_t in_advance = 1024;
+
+  void turn_to(block* next) {
+    if (spare_ != 0) block_->release(std::exchange(spare_, 0));
+    block_ = next;
+  }
+
+  block* block_ = nullptr;
+  std::size_t spare_ = 0;
 };
 
 /// Equal when the bytes are.

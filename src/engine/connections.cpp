@@ -26,7 +26,9 @@ void connections::look() {
     next_look_ = std::min(next_look_, strand_.now + next);
   for (const auto& line : found.lines) {
     settings_.log(line.at, line.text);
-    if (line.about) tell_(expiry_item{*line.about, line.text});
+    if (line.about)
+      tell_(
+          expiry_item{std::make_shared<const expiry_item::line>(expiry_item::line{*line.about, line.text})});
   }
   for (const auto& over : found.over)
     strand_.transport->close(over.id, error(errc::bad_certificate, over.text));

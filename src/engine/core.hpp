@@ -138,6 +138,7 @@ class core final : private net::handler {
   void deliver(replica::view_event& one);
   void deliver(replica::policy_event& one);
   void deliver(replica::message_event& one);
+  void deliver(replica::message_run& run);
   void deliver(replica::filler_event& one);
   void deliver(replica::outcome_event& one);
   void deliver(replica::fence_event& one);

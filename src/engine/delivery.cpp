@@ -1,5 +1,6 @@
 #include "engine/delivery.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <utility>
 
@@ -14,18 +15,27 @@ constexpr std::size_t senders_max = 4 * base::limits::removed_max;
 
 }  // namespace
 
-bool delivery::has_room() const {
-  return is_unbounded_ || (staged_.items.size() + entries_.load(std::memory_order_relaxed) < entries_max_ &&
-                           staged_bytes_ + bytes_.load(std::memory_order_relaxed) < bytes_max_);
+delivery::room delivery::room_left() const {
+  if (is_unbounded_) return {entries_max_, bytes_max_};
+  const std::size_t entries = staged_.items.size() + entries_.load(std::memory_order_relaxed),
+                    bytes = staged_bytes_ + bytes_.load(std::memory_order_relaxed);
+  return {entries_max_ - std::min(entries, entries_max_), bytes_max_ - std::min(bytes, bytes_max_)};
 }
 
 void delivery::stage(item one) { staged_.items.push_back(std::move(one)); }
 
-void delivery::stage_message(replica::message_event&& from, std::uint64_t ticket) {
-  staged_bytes_ += from.payload.size();
-  staged_.items.emplace_back(
-      std::in_place_type<message_item>,
-      message_item{from.position, ticket, name_of(from.sender), std::move(from.payload)});
+std::size_t delivery::stage_messages(const replica::message_run& run) {
+  const std::string* const name = name_of(run.sender);
+  position_t at = run.first;
+  std::size_t bytes = 0;
+  base::sharer shares;
+  for (const auto& [payload, ticket] : run.messages) {
+    bytes += payload->size();
+    staged_.items.emplace_back(std::in_place_type<message_item>,
+                               message_item{at++, ticket, name, shares.copy(*payload)});
+  }
+  staged_bytes_ += bytes;
+  return bytes;
 }
 
 bool delivery::publish(bool starved) {

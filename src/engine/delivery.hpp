@@ -38,8 +38,11 @@ struct outcome_item {
 };
 /// Of this node alone, at no position.
 struct expiry_item {
-  expiry::warning what;
-  std::string text;
+  struct line {
+    expiry::warning what;
+    std::string text;
+  };
+  std::shared_ptr<const line> said;  ///< apart, so that an item fits into one line of the cache
 };
 /// A stream that a peer has opened: of this node alone, at no position. Whoever takes it out owns it.
 struct stream_item {
@@ -51,8 +54,12 @@ using item = std::variant<message_item, replica::view_event, replica::policy_eve
                           expiry_item, stream_item, state_item, replica::farewell_event>;
 
 /// Gives up the payload of an item that is done with; the item itself stays in its batch.
-inline void release(item& done) {
-  if (auto* one = std::get_if<message_item>(&done)) one->payload = {};
+inline void release(item& done, base::sharer& shares) {
+  auto* one = std::get_if<message_item>(&done);
+  if (one == nullptr) return;
+  const bool is_large = one->payload.size() > base::block::usual_bytes;
+  shares.drop(std::move(one->payload));
+  if (is_large) shares.settle();
 }
 
 /// What the application works through, one item after the other.
@@ -76,12 +83,20 @@ class delivery {
 
   // The strand's side: stage items while there is room, then publish them all at once.
 
-  [[nodiscard]] bool has_room() const;
+  struct room {
+    std::size_t entries = 0, bytes = 0;
+  };
+  [[nodiscard]] room room_left() const;
+  [[nodiscard]] bool has_room() const {
+    const room left = room_left();
+    return left.entries != 0 && left.bytes != 0;
+  }
   /// From now on there is always room: for what is still to come before this node has left. Whoever waits for
   /// that may be the one who would make room.
   void make_room() { is_unbounded_ = true; }
   void stage(item one);
-  void stage_message(replica::message_event&& from, std::uint64_t ticket);
+  /// Their tickets are the application's. Returns the bytes of their payloads.
+  std::size_t stage_messages(const replica::message_run& run);
   /// Makes the staged items receivable. `starved` = there may be more, only room was lacking: then the next
   /// `take` says so. False when room came up meanwhile: pull again at once.
   [[nodiscard]] bool publish(bool starved);

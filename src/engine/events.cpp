@@ -57,9 +57,19 @@ std::size_t core::pull_events() {
   // The answer to a fence comes before the entries of the log: a slow application, perhaps the very one that
   // waits for it, must not keep it back.
   while (!is_ended_ && pull(strand_.replica->next_answer())) continue;
-  do {
-    lacks_room_ = !is_ended_ && !delivery_.has_room();
-  } while (!is_ended_ && !lacks_room_ && pull(strand_.replica->next_event(strand_.now)));
+  replica::message_run run;
+  while (true) {
+    const delivery::room left = delivery_.room_left();
+    lacks_room_ = !is_ended_ && (left.entries == 0 || left.bytes == 0);
+    if (is_ended_ || lacks_room_) break;
+    strand_.replica->next_messages(strand_.now, left.entries, left.bytes, run);
+    count += run.messages.size();
+    if (!run.messages.empty()) {
+      deliver(run);
+    } else if (!pull(strand_.replica->next_event(strand_.now))) {
+      break;
+    }
+  }
   if (!past_.to_replica.is_under_way()) past_.own.feed();  // before the log is trimmed
   return count;
 }
@@ -91,17 +101,23 @@ void core::evict_flapping(const replica::view& now) {
 }
 
 void core::deliver(replica::message_event& one) {
-  ++numbers_.count.delivered_messages;
-  kept_.note_message(one.position);
-  numbers_.count.delivered_bytes += one.payload.size();
-  std::uint64_t ticket = 0;
-  if (!delivery_.knows(one.sender)) learn_names(one.sender);
-  if (one.ticket != 0) {
-    const own_broadcasts::landing mine = broadcasts_.land(one.ticket);
-    ticket = mine.ticket;
+  replica::message_run alone{one.position, one.sender, {{&one.payload, one.ticket}}};
+  deliver(alone);
+}
+
+void core::deliver(replica::message_run& run) {
+  numbers_.count.delivered_messages += run.messages.size();
+  kept_.note_message(run.first + run.messages.size() - 1);
+  if (!delivery_.knows(run.sender)) learn_names(run.sender);
+  for (replica::message_run::one& each : run.messages) {
+    if (each.ticket == 0) continue;
+    const own_broadcasts::landing mine = broadcasts_.land(each.ticket);
+    each.ticket = mine.ticket;
     if (mine.took) numbers_.count.commit_time.add(*mine.took);
   }
-  delivery_.stage_message(std::move(one), ticket);
+  const std::size_t bytes = delivery_.stage_messages(run);
+  numbers_.count.delivered_bytes += bytes;
+  broadcasts_.note_delivered(bytes, run.sender.process == settings_.meshing.self);
 }
 
 // What comes out of a history file may be older than all views that this node has seen.

@@ -8,6 +8,7 @@
 
 #include "engine/delivery.hpp"
 #include "engine/flight_times.hpp"
+#include "engine/send_share.hpp"
 #include "engine/strand.hpp"
 #include "engine/submissions.hpp"
 #include "engine/tickets.hpp"
@@ -16,8 +17,8 @@ namespace hauberk::engine {
 
 class own_broadcasts {
  public:
-  own_broadcasts(strand& strand, submissions& submissions, delivery& delivery)
-      : strand_(strand), submissions_(submissions), delivery_(delivery) {}
+  own_broadcasts(strand& strand, submissions& submissions, delivery& delivery, std::uint64_t history_bytes)
+      : strand_(strand), submissions_(submissions), delivery_(delivery), share_(history_bytes) {}
 
   /// Gives the replica all that waits.
   void submit();
@@ -36,6 +37,11 @@ class own_broadcasts {
     submissions_.settle(std::exchange(taken_bytes_, 0), bytes);
     submissions_.note_open(count);
   }
+  /// See `send_share`.
+  void note_delivered(std::uint64_t bytes, bool is_own) { share_.note_delivered(bytes, is_own); }
+  void claim_share(std::uint64_t members) {
+    submissions_.set_share(share_.bytes(submissions_.window_bytes(), members));
+  }
 
  private:
   void refuse(std::uint64_t first_ticket, std::uint64_t count);
@@ -43,6 +49,7 @@ class own_broadcasts {
   strand& strand_;
   submissions& submissions_;
   delivery& delivery_;
+  send_share share_;
   ticket_ranges tickets_;
   flight_times flights_;
   std::uint64_t handed_ = 0, resolved_ = 0;  // the replica's numbers: newest given out, newest resolved

@@ -45,7 +45,7 @@ void core::tell(input one) {
 
 // One wake-up at a time: whoever finds the strand awake knows that its coming run will see what he has put.
 void core::wake() {
-  if (!awake_.exchange(true)) strand_.transport->post([this] { run(); });
+  if (!awake_.load() && !awake_.exchange(true)) strand_.transport->post([this] { run(); });
 }
 
 void core::leave() {
@@ -303,6 +303,7 @@ void core::publish_state() {
   submissions_.set_primary(is_primary);  // before anybody hears of it
   if (is_lost) fences_.fail(error(errc::not_primary, "the quorum was lost while waiting for the fence"));
   submissions_.set_throttled(now.is_throttled && !strand_.is_out, !now.waits_for.is_nil());
+  broadcasts_.claim_share(numbers_.count.members);
   broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());

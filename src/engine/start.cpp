@@ -57,7 +57,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
       link_log_(settings, strand, numbers),
       revocations_(settings, strand, guard, links_, connections_, link_log_),
       flapping_(settings.losses_max),
-      broadcasts_(strand, submissions, delivery),
+      broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
       streams_(
           settings, strand, submissions, connections_,
           [this](item one) {

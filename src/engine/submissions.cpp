@@ -21,11 +21,20 @@ class notepad {
     if (page_ == nullptr || from.size() > page_->size() - used_) turn(from.size());
     const std::size_t at = std::exchange(used_, used_ + from.size());
     if (!from.empty()) std::memcpy(page_->data() + at, from.data(), from.size());
-    return all_.slice(at, from.size());
+    prefetch(from.size());
+    return shares_.slice(all_, at, from.size());
   }
 
  private:
   static constexpr std::size_t page_bytes_min = 1024, page_bytes_max = base::block::usual_bytes;
+
+  // A page comes from outside the cache, and the lock behind a copy waits until that is done.
+  void prefetch(std::size_t bytes) {
+    constexpr std::size_t ahead_bytes = 2048, line_bytes = 64;
+    if (bytes > ahead_bytes || page_->size() - used_ < ahead_bytes) return;
+    for (std::size_t at = ahead_bytes - bytes; at < ahead_bytes; at += line_bytes)
+      __builtin_prefetch(page_->data() + used_ + at, 1);
+  }
 
   // Who says little holds little: each page is twice as large as the one before.
   void turn(std::size_t bytes) {
@@ -37,6 +46,7 @@ class notepad {
 
   base::block* page_ = nullptr;  // lives as long as `all_`
   base::buffer all_;
+  base::sharer shares_;
   std::size_t used_ = 0;
 };
 
@@ -69,7 +79,7 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
     return error(errc::payload_too_large,
                  "a batch of " + std::to_string(bytes) +
                      " bytes can never fit evs.send_window=" + std::to_string(window_bytes_) + ": split it");
-  if (throttled_.load(std::memory_order_relaxed) || !reserve(bytes, payloads.size() == 1))
+  if (throttled_.load(std::memory_order_relaxed) || has_used_share() || !reserve(bytes, payloads.size() == 1))
     return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
 
   reservation reserved{*this, bytes};
@@ -91,7 +101,12 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
     if (size > waiting_.capacity()) waiting_.reserve(std::max(size, 2 * waiting_.capacity()));
     note(next_ticket_);
   }
-  waiting_.insert(waiting_.end(), std::make_move_iterator(made.begin()), std::make_move_iterator(made.end()));
+  if (made.size() == 1) {
+    waiting_.push_back(std::move(made.front()));
+  } else {
+    waiting_.insert(waiting_.end(), std::make_move_iterator(made.begin()),
+                    std::make_move_iterator(made.end()));
+  }
   reserved.bytes = 0;
   const std::uint64_t first = next_ticket_;
   next_ticket_ += made.size();
@@ -112,6 +127,9 @@ std::string submissions::what_is_full() const {
     return std::to_string(base::limits::broadcasts_in(window_bytes_)) +
            " broadcasts or more are in flight, all that evs.send_window=" + std::to_string(window_bytes_) +
            " has room for";
+  if (has_used_share() && share_.load() < window_bytes_.load())
+    return std::to_string(in_flight_bytes()) + " bytes are in flight, and this node's share of what all " +
+           "members may have in flight is " + std::to_string(share_.load()) + " (it grows with gcache.size)";
   return std::to_string(in_flight_bytes()) +
          " bytes are in flight of evs.send_window=" + std::to_string(window_bytes_);
 }
@@ -123,7 +141,7 @@ bool submissions::has_too_many() const {
 }
 
 bool submissions::fits(std::uint64_t bytes) const {
-  if (throttled_.load() || has_too_many()) return false;
+  if (throttled_.load() || has_too_many() || has_used_share()) return false;
   const std::uint64_t now = in_flight_.load(), window = window_bytes_.load();
   return now == 0 || (now <= window && bytes <= window - now);
 }
@@ -252,6 +270,12 @@ void submissions::settle(std::uint64_t taken, std::uint64_t replica_in_flight) {
     in_flight_.fetch_add(replica_in_flight - before);
   else
     release(before - replica_in_flight);
+}
+
+void submissions::set_share(std::uint64_t bytes) {
+  const std::uint64_t before = share_.load(std::memory_order_relaxed);
+  if (bytes != before) share_.store(bytes);
+  if (bytes > before) wake_waiters();
 }
 
 void submissions::note_open(std::uint64_t count) {

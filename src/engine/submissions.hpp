@@ -48,6 +48,7 @@ class submissions {
   void call_when_quorum(std::function<void()> then);
 
   [[nodiscard]] std::uint64_t in_flight_bytes() const { return in_flight_.load(std::memory_order_relaxed); }
+  [[nodiscard]] std::uint64_t window_bytes() const { return window_bytes_.load(); }
   /// What was accepted before stays accepted.
   void set_limits(std::uint64_t window_bytes, std::uint64_t payload_bytes_max);
   /// From now on nobody waits: the host has said so.
@@ -82,6 +83,8 @@ class submissions {
   /// `taken` bytes went to the replica, or were refused by it, since the last call; it has
   /// `replica_in_flight` in flight now.
   void settle(std::uint64_t taken, std::uint64_t replica_in_flight);
+  /// Nothing is accepted while so many bytes are in flight, or more.
+  void set_share(std::uint64_t bytes);
   /// Of all broadcasts that were taken, so many are still in flight.
   void note_open(std::uint64_t count);
 
@@ -96,6 +99,7 @@ class submissions {
   void release(std::uint64_t bytes);
   void wake_waiters();
   [[nodiscard]] bool has_too_many() const;
+  [[nodiscard]] bool has_used_share() const { return in_flight_.load() >= share_.load(); }
   [[nodiscard]] bool fits(std::uint64_t bytes) const;
   [[nodiscard]] bool is_settled(std::uint64_t bytes) const {
     return closed_.load() || !primary_.load() || bytes > bytes_max() || fits(bytes) || interrupted_.load();
@@ -110,7 +114,7 @@ class submissions {
   [[nodiscard]] std::string what_is_full() const;
 
   std::atomic<std::uint64_t> window_bytes_, payload_bytes_max_;
-  std::atomic<std::uint64_t> in_flight_{0};
+  std::atomic<std::uint64_t> in_flight_{0}, share_{~std::uint64_t{0}};
   std::atomic<bool> primary_{false}, closed_{false}, throttled_{false}, awaits_application_{false},
       interrupted_{false};
 

@@ -22,6 +22,8 @@ class ticket_ranges {
   }
 
   [[nodiscard]] std::uint64_t translate(std::uint64_t theirs) const {
+    if (!ranges_.empty() && theirs >= ranges_.back().theirs)
+      return ranges_.back().ours + (theirs - ranges_.back().theirs);
     const auto after = std::upper_bound(ranges_.begin(), ranges_.end(), theirs,
                                         [](std::uint64_t value, const range& r) { return value < r.theirs; });
     HAUBERK_ASSERT(after != ranges_.begin(), "the replica only knows tickets that were handed to it");

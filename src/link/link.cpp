@@ -26,6 +26,7 @@ namespace {
 constexpr std::size_t record_bytes = 16 * 1024;          ///< what one TLS record carries
 constexpr std::size_t greeting_frame_bytes = 64 * 1024;  ///< before the peer is known
 constexpr std::size_t greeting_block_bytes = 8 * 1024;
+constexpr std::size_t events_kept = 64;
 
 enum class state { securing, greeting, up, down };
 
@@ -116,7 +117,8 @@ struct link::machine {
   std::string suspicion;
   bool has_heard = false;       ///< any byte
   mesh::told_policy theirs_is;  // the policy in its hello, if that was not accepted
-  std::deque<event> events;
+  std::vector<event> events;    ///< from `next_event` on; its memory is kept
+  std::size_t next_event = 0;
 
   outbox queue;
   std::vector<std::byte> staged;  ///< small pieces, gathered into a full record
@@ -479,8 +481,12 @@ void link::close(hauberk::error why) {
 std::optional<event> link::next_event() {
   auto& events = machine_->events;
   if (events.empty()) return std::nullopt;
-  std::optional<event> next(std::move(events.front()));
-  events.pop_front();
+  std::optional<event> next(std::move(events[machine_->next_event++]));
+  if (machine_->next_event == events.size()) {
+    events.clear();
+    machine_->next_event = 0;
+    if (events.capacity() > events_kept) events.shrink_to_fit();
+  }
   return next;
 }
 

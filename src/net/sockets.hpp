@@ -32,7 +32,7 @@ using timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 [[nodiscard]] inline bool is_of_this_host(const asio::ip::address& there) {
   return source_towards(there) == there;
 }
-/// What every established connection wants: no delay, no blocking.
+/// What every established connection wants: no delay, no blocking, no long queue in the kernel.
 void prepare(socket& connected);
 
 /// From now on the kernel gives this connection up when for so long nothing that was sent is acknowledged, or

@@ -121,9 +121,10 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
   }
   auto [ticket, sequence] = tickets_.take(payloads.size());
   pool& own = my_.senders.of(my_.self).received;
+  base::sharer shares;
   for (base::buffer& payload : payloads) {
     my_.seat.sent_bytes += payload.size();
-    my_.seat.sent.push_back(payload);
+    my_.seat.sent.push_back(shares.copy(payload));
     own.put(sequence++, std::move(payload));
   }
   my_.seat.in_flight_bytes += bytes;

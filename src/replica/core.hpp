@@ -76,6 +76,9 @@ class core {
   void flush();
   std::optional<effect> next_effect() { return out_.next_effect(); }
   std::optional<event> next_event() { return delivery_.next(); }
+  void next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into) {
+    delivery_.next_messages(count_max, bytes_max, into);
+  }
   std::optional<event> next_answer() { return out_.next_answer(); }
   [[nodiscard]] time_point next_deadline() const;
   [[nodiscard]] std::optional<past> next_past(position_t after) const { return history_feed_.next(after); }

@@ -2,6 +2,8 @@
 // no entries (loss of the quorum, outcomes, fences, the farewell) come first.
 #include "replica/delivery.hpp"
 
+#include <algorithm>
+
 #include "replica/flow.hpp"
 #include "replica/reforming.hpp"
 #include "replica/tickets.hpp"
@@ -10,25 +12,48 @@ namespace hauberk::replica {
 
 std::optional<event> delivery::next() {
   if (auto told = out_.next_event()) return told;
+  if (!has_entry()) return std::nullopt;
+  return deliver(++my_.progress.delivered);
+}
+
+void delivery::next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into) {
+  into.messages.clear();
+  if (out_.events() != 0 || my_.identity.arbitrator || !has_entry()) return;
+  into.first = my_.progress.delivered + 1;
+  const position_t last = std::min<position_t>(my_.progress.applied, my_.progress.delivered + count_max);
+  const std::uint32_t sender = my_.log.at(into.first).sender;
+  std::uint64_t bytes = 0;
+  for (position_t at = into.first; at <= last && bytes < bytes_max; ++at) {
+    const entry& e = my_.log.at(at);
+    if (e.what != kind::message || e.sender != sender) break;
+    bytes += e.payload.size();
+    into.messages.push_back({&e.payload, ticket_of(e)});
+  }
+  if (into.messages.empty()) return;
+  into.sender = my_.senders[sender].seat;
+  my_.progress.delivered += into.messages.size();
+  flow_.note_delivered(bytes + into.messages.size() * log::entry_bytes);
+}
+
+std::uint64_t delivery::ticket_of(const entry& message) {
+  const seat_id& seat = my_.senders[message.sender].seat;
+  return seat.process == my_.identity.process ? tickets_.come_back(seat, message.sequence) : 0;
+}
+
+bool delivery::has_entry() const {
   // Until its own view is committed here, a joiner catches up on what was committed before.
   const bool is_going =
       my_.seat.has_left || (my_.seat.has_consented && (my_.is_leaving || !my_.seat.consented_without_quorum));
   const bool is_open = my_.is_primary || !my_.seat.is_admitted || is_going;
-  if (my_.is_gone() || !is_open || my_.progress.delivered >= my_.progress.applied) return std::nullopt;
-  if (reforming_.is_holding_back()) return std::nullopt;
-  return deliver(++my_.progress.delivered);
+  if (my_.is_gone() || !is_open || my_.progress.delivered >= my_.progress.applied) return false;
+  return !reforming_.is_holding_back();
 }
 
 event delivery::deliver(position_t at) {
   const entry& e = my_.log.at(at);
   flow_.note_delivered(my_.log.bytes_at(at));
   if (e.what == kind::message && my_.identity.arbitrator) return filler_event{at};
-  if (e.what == kind::message) {
-    const seat_id& seat = my_.senders[e.sender].seat;
-    message_event out{at, seat, 0, e.payload};
-    if (seat.process == my_.identity.process) out.ticket = tickets_.come_back(seat, e.sequence);
-    return out;
-  }
+  if (e.what == kind::message) return message_event{at, my_.senders[e.sender].seat, ticket_of(e), e.payload};
   if (e.what == kind::view) {
     const view_ptr v = my_.log.view_at(at);
     if (v->find(my_.self) != nullptr) {

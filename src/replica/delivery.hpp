@@ -17,8 +17,11 @@ class delivery {
       : my_(my), out_(out), tickets_(tickets), reforming_(reforming), flow_(flow) {}
 
   std::optional<event> next();
+  void next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into);
 
  private:
+  [[nodiscard]] bool has_entry() const;
+  [[nodiscard]] std::uint64_t ticket_of(const entry& message);
   [[nodiscard]] event deliver(position_t at);
 
   member_state& my_;

@@ -5,10 +5,12 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "base/bytes.hpp"
 #include "base/ids.hpp"
+#include "base/queue.hpp"
 #include "replica/messages.hpp"
 #include "replica/view.hpp"
 
@@ -45,16 +47,38 @@ class log {
   [[nodiscard]] epoch_t epoch_at(position_t at) const;
   [[nodiscard]] const entry& at(position_t at) const { return entries_[at - start_]; }
 
-  void append_message(epoch_t epoch, std::uint32_t sender, sequence_t sequence);
-  void append_message(epoch_t epoch, std::uint32_t sender, sequence_t sequence, base::buffer payload);
+  // What every message passes through is inline: a call that moves a buffer costs more than the work.
+
+  [[gnu::always_inline]] void append_message(epoch_t epoch, std::uint32_t sender, sequence_t sequence) {
+    append({epoch, sequence, {}, sender, kind::message, false});
+  }
+  [[gnu::always_inline]] void append_message(epoch_t epoch, std::uint32_t sender, sequence_t sequence,
+                                             base::buffer payload) {
+    append_message(epoch, sender, sequence);
+    fill(end(), std::move(payload));
+  }
   void append_view(epoch_t epoch, view_ptr what);
   void append_noop(epoch_t epoch, std::vector<seat_id> dead);
   /// Gives a message its payload.
-  void fill(position_t at, base::buffer payload);
+  [[gnu::always_inline]] void fill(position_t at, base::buffer payload) {
+    entry& e = entries_[at - start_];
+    bytes_ += payload.size();
+    if (payload.size() > large_bytes_) note_large(at, payload.size());
+    e.payload = std::move(payload);
+    e.has_payload = true;
+  }
   /// Takes the last entry off.
   entry pop_back();
-  /// Forgets the first entry.
-  void trim_front();
+  /// Forgets the first entry, and returns its payload.
+  [[gnu::always_inline]] base::buffer trim_front() {
+    entry first = entries_.pop_front();
+    bytes_ -= entry_bytes + first.payload.size();
+    if (first.what != kind::message || first.epoch != base_epoch_ || first.payload.size() > large_bytes_)
+      forget_notes_of_first();
+    base_epoch_ = first.epoch;
+    ++start_;
+    return std::move(first.payload);
+  }
 
   [[nodiscard]] view_ptr view_at(position_t at) const;
   /// The last message before `at`; 0 = none in the window.
@@ -66,18 +90,27 @@ class log {
   [[nodiscard]] std::vector<boundary> boundaries() const;
   /// Payloads and entries in the window.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
-  [[nodiscard]] std::uint64_t bytes_at(position_t at) const;
+  [[nodiscard]] std::uint64_t bytes_at(position_t at) const {
+    return entry_bytes + this->at(at).payload.size();
+  }
   /// The largest of the large payloads from `first` on; 0 = there is none.
   [[nodiscard]] std::uint64_t large_from(position_t first) const;
 
  private:
-  void append(entry made);
-  void note_large(position_t at, const base::buffer& payload);
+  /// `made` has no payload yet.
+  [[gnu::always_inline]] void append(entry&& made) {
+    if (made.epoch != (entries_.empty() ? base_epoch_ : entries_.back().epoch)) note_epoch(made.epoch);
+    bytes_ += entry_bytes;
+    entries_.push_back(std::move(made));
+  }
+  void note_epoch(epoch_t epoch);
+  void note_large(position_t at, std::uint64_t bytes);
+  void forget_notes_of_first();
 
   std::uint64_t large_bytes_;
   position_t start_ = 1;
   epoch_t base_epoch_ = 0;
-  std::deque<entry> entries_;
+  base::queue<entry> entries_;
   std::deque<boundary> boundaries_;  ///< of the entries in the window
   std::map<position_t, view_ptr> views_;
   std::map<position_t, std::vector<seat_id>> noops_;

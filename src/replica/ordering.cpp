@@ -204,9 +204,17 @@ order ordering::make_order(position_t first, position_t last) const {
   m.first = first;
   m.previous_epoch = my_.log.epoch_at(first - 1);
   m.entry_epoch = my_.log.at(first).epoch;
+  const entry* before = nullptr;  // the end of the last run
   for (position_t at = first; at <= last && m.items.size() < base::limits::order_items_max; ++at) {
     const entry& e = my_.log.at(at);
     if (e.epoch != m.entry_epoch) break;
+    if (before != nullptr && e.what == kind::message && e.sender == before->sender &&
+        e.sequence == before->sequence + 1) {
+      ++std::get<order_run>(m.items.back()).count;
+      before = &e;
+      continue;
+    }
+    before = e.what == kind::message ? &e : nullptr;
     bytes += e.what == kind::view   ? bytes_of(*my_.log.view_at(at))
              : e.what == kind::noop ? run_bytes * (1 + my_.log.dead_at(at).size())
                                     : run_bytes;
@@ -216,14 +224,7 @@ order ordering::make_order(position_t first, position_t last) const {
     } else if (e.what == kind::noop) {
       m.items.emplace_back(order_noop{my_.log.dead_at(at)});
     } else {
-      auto* run = m.items.empty() ? nullptr : std::get_if<order_run>(&m.items.back());
-      const seat_id& seat = my_.senders[e.sender].seat;
-      if (run != nullptr && run->sender == seat && run->first + run->count == e.sequence) {
-        ++run->count;
-        bytes -= run_bytes;
-      } else {
-        m.items.emplace_back(order_run{seat, e.sequence, 1});
-      }
+      m.items.emplace_back(order_run{my_.senders[e.sender].seat, e.sequence, 1});
     }
   }
   return m;

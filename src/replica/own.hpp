@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "base/queue.hpp"
 #include "replica/known.hpp"
 #include "replica/pool.hpp"
 #include "replica/replica.hpp"
@@ -51,7 +52,7 @@ struct seat_state {
   bool is_let_go = false;                 ///< enough others know it: they are in the next view
 
   // Its broadcasts.
-  std::deque<base::buffer> sent;
+  base::queue<base::buffer> sent;
   sequence_t sent_first = 1;
   std::uint64_t sent_bytes = 0;
   std::map<sequence_t, base::buffer> begun;  ///< before `sent_first`: a link is still given the rest of these

@@ -6,18 +6,6 @@
 
 namespace hauberk::replica {
 
-pool::verdict pool::put(sequence_t sequence, base::buffer payload) {
-  if (sequence <= have()) return verdict::duplicate;
-  if (sequence != have() + 1) {
-    if (!payloads_.empty()) return verdict::gap;
-    first_ = sequence;
-  }
-  if (partial_ != 0 && partial_ <= sequence) drop_partial();
-  bytes_ += payload.size();
-  payloads_.push_back(std::move(payload));
-  return verdict::taken;
-}
-
 pool::verdict pool::put_chunk(sequence_t sequence, std::uint64_t total, std::uint64_t offset,
                               base::buffer piece) {
   if (sequence <= have()) return verdict::duplicate;
@@ -60,19 +48,8 @@ void pool::drop_partial() {
   whole_ = base::buffer();
 }
 
-base::buffer pool::pop() {
-  base::buffer out = std::move(payloads_.front());
-  payloads_.pop_front();
-  bytes_ -= out.size();
-  ++first_;
-  return out;
-}
-
-bool pool::take(sequence_t sequence, base::buffer& into) {
+void pool::drop_before(sequence_t sequence) {
   while (!payloads_.empty() && first_ < sequence) pop();
-  if (payloads_.empty() || first_ != sequence) return false;
-  into = pop();
-  return true;
 }
 
 void pool::pass(sequence_t sequence) {

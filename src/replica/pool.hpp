@@ -3,10 +3,11 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <utility>
 
 #include "base/bytes.hpp"
 #include "base/ids.hpp"
+#include "base/queue.hpp"
 
 namespace hauberk::replica {
 
@@ -17,7 +18,17 @@ class pool {
   enum class verdict { taken, duplicate, gap, no_memory };
 
   /// A whole payload. An empty pool accepts a jump ahead (what was passed over must be fetched).
-  verdict put(sequence_t sequence, base::buffer payload);
+  [[gnu::always_inline]] verdict put(sequence_t sequence, base::buffer payload) {
+    if (sequence <= have()) return verdict::duplicate;
+    if (sequence != have() + 1) {
+      if (!payloads_.empty()) return verdict::gap;
+      first_ = sequence;
+    }
+    if (partial_ != 0 && partial_ <= sequence) drop_partial();
+    bytes_ += payload.size();
+    payloads_.push_back(std::move(payload));
+    return verdict::taken;
+  }
   /// One piece of a payload of `total` bytes; pieces must come in order, but what is here may come again.
   verdict put_chunk(sequence_t sequence, std::uint64_t total, std::uint64_t offset, base::buffer piece);
   /// Forgets a begun chunked payload.
@@ -35,7 +46,12 @@ class pool {
     return payloads_.empty() || first_ != sequence ? 0 : payloads_.front().size();
   }
   /// Moves the payload of `sequence` out when it is here; whatever is older is dropped.
-  bool take(sequence_t sequence, base::buffer& into);
+  [[gnu::always_inline]] bool take(sequence_t sequence, base::buffer& into) {
+    if (!payloads_.empty() && first_ < sequence) drop_before(sequence);
+    if (payloads_.empty() || first_ != sequence) return false;
+    into = pop();
+    return true;
+  }
   /// `sequence` was reached by the order with its payload from elsewhere.
   void pass(sequence_t sequence);
   /// A cut log entry's payload comes back; calls come with falling sequences.
@@ -57,10 +73,15 @@ class pool {
   [[nodiscard]] std::uint64_t footprint() const { return bytes_ + payloads_.size() * sizeof(base::buffer); }
 
  private:
-  base::buffer pop();
+  [[gnu::always_inline]] base::buffer pop() {
+    bytes_ -= payloads_.front().size();
+    ++first_;
+    return payloads_.pop_front();
+  }
+  void drop_before(sequence_t sequence);
 
   sequence_t first_ = 1;
-  std::deque<base::buffer> payloads_;
+  base::queue<base::buffer> payloads_;
   std::uint64_t bytes_ = 0;
 
   sequence_t partial_ = 0;  ///< the broadcast arriving in chunks, 0 = none

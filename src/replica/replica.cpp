@@ -102,6 +102,11 @@ std::optional<event> replica::next_event(time_point now) {
   core_->advance(now);
   return core_->next_event();
 }
+void replica::next_messages(time_point now, std::size_t count_max, std::uint64_t bytes_max,
+                            message_run& into) {
+  core_->advance(now);
+  core_->next_messages(count_max, bytes_max, into);
+}
 std::optional<event> replica::next_answer() { return core_->next_answer(); }
 time_point replica::next_deadline() const { return core_->next_deadline(); }
 status replica::current() const { return core_->current(); }

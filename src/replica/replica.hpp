@@ -160,6 +160,16 @@ struct message_event {
   std::uint64_t ticket = 0;
   base::buffer payload;
 };
+/// Messages of one sender at positions that follow each other.
+struct message_run {
+  struct one {
+    const base::buffer* payload;  ///< in the log: valid until the next input
+    std::uint64_t ticket;
+  };
+  position_t first = 0;
+  seat_id sender;
+  std::vector<one> messages;
+};
 /// A position without content for the application: a no-op, a message at an arbitrator, or a view from before
 /// this member joined. `what` is that view, which has the names of the senders of what follows.
 struct filler_event {
@@ -309,6 +319,9 @@ class replica {
   [[nodiscard]] std::optional<effect> next_effect();
   /// The next event, if any is deliverable. Nothing is taken from the log before it is asked for here.
   [[nodiscard]] std::optional<event> next_event(time_point now);
+  /// The same for many messages at once: `count_max` at most, and no more once they have `bytes_max`. None
+  /// where the next event is no message.
+  void next_messages(time_point now, std::size_t count_max, std::uint64_t bytes_max, message_run& into);
   /// The next `fence_event` or `change_event`, before all other events: for an owner that takes nothing from
   /// the log now.
   [[nodiscard]] std::optional<event> next_answer();

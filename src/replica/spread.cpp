@@ -49,8 +49,9 @@ void spread::handle(peer& from, const data& m) {
       return out_.refuse(from.process, "no memory for a payload of " + std::to_string(m.total) + " bytes");
   } else {
     sequence_t sequence = m.first;
+    base::sharer shares;
     for (const base::buffer& payload : m.payloads) {
-      verdict = s.received.put(sequence++, payload);
+      verdict = s.received.put(sequence++, shares.copy(payload));
       if (verdict == pool::verdict::gap) break;
     }
   }
@@ -202,12 +203,15 @@ data spread::make_data(sequence_t& next, std::uint64_t& offset, std::uint32_t ch
     ++next;
     return m;
   }
+  base::sharer shares;
+  const std::size_t left = my_.seat.sent_first + my_.seat.sent.size() - next;
+  m.payloads.reserve(std::min({left, base::limits::run_payloads_max, run_bytes / (front.size() + 1) + 16}));
   while (next - my_.seat.sent_first < my_.seat.sent.size() &&
          m.payloads.size() < base::limits::run_payloads_max) {
     const base::buffer& payload = my_.seat.sent[next - my_.seat.sent_first];
     if (payload.size() > chunk_bytes || (bytes > 0 && bytes + payload.size() > run_bytes)) break;
     bytes += payload.size();
-    m.payloads.push_back(payload);
+    m.payloads.push_back(shares.copy(payload));
     ++next;
   }
   return m;
@@ -273,6 +277,7 @@ void spread::release_sent() {
   for (const auto& [process, p] : my_.peers) {
     if (my_.takes_data(p)) wanted = std::min(wanted, p.next_data);
   }
+  base::sharer shares;
   while (!my_.seat.sent.empty() && my_.seat.sent_first < my_.seat.uncommitted_first) {
     const bool is_wanted = my_.seat.sent_first >= wanted;
     if (is_wanted && my_.seat.sent_bytes <= my_.settings.window_bytes / 4) break;
@@ -283,7 +288,7 @@ void spread::release_sent() {
         });
     if (is_begun) my_.seat.begun.emplace(my_.seat.sent_first, my_.seat.sent.front());
     my_.seat.sent_bytes -= my_.seat.sent.front().size();
-    my_.seat.sent.pop_front();
+    shares.drop(my_.seat.sent.pop_front());
     ++my_.seat.sent_first;
   }
 }

@@ -74,6 +74,7 @@ position_t trimming::held_by_all(const view& in) const {
 void trimming::trim_window(position_t lacked) {
   const bool is_history_kept = !my_.identity.arbitrator || is_data_awaited();
   if (is_history_kept && my_.log.bytes() <= my_.settings.window_bytes) return;
+  base::sharer shares;
   const position_t pin = pinned_from();
   const std::uint64_t spared = my_.log.large_from(missed_from());
   while (my_.log.start() <= my_.progress.retired &&
@@ -86,7 +87,7 @@ void trimming::trim_window(position_t lacked) {
     if (is_lacked && (my_.views.newest_at > my_.progress.applied || beside <= 2 * my_.settings.window_bytes))
       break;
     my_.progress.retired_bytes -= my_.log.bytes_at(my_.log.start());
-    my_.log.trim_front();
+    shares.drop(my_.log.trim_front());
   }
 }
 

@@ -41,7 +41,7 @@ struct compression {
 /// A frame ready to be written to any number of links: the head once, the payload by reference.
 struct encoded {
   base::buffer head;  ///< checksum if wanted, 0x0A, length, head fields, payload tag and length
-  std::vector<base::buffer> payload;  ///< the payload's pieces, in order
+  std::vector<base::buffer> payload;  ///< the payload's pieces, in order; neighbours are one
   std::size_t bytes = 0;              ///< of all of it
   bool is_bulk = false;               ///< data and fetched: control may overtake it
 };

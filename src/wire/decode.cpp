@@ -50,9 +50,10 @@ std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const ba
     whole = std::move(*unpacked);
   }
   made.reserve(static_cast<std::size_t>(head.sizes_size()));
+  base::sharer shares;
   std::size_t at = 0;
   for (const std::uint32_t size : head.sizes()) {
-    made.push_back(whole.slice(at, size));
+    made.push_back(shares.slice(whole, at, size));
     at += size;
   }
   return made;

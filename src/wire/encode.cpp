@@ -388,7 +388,8 @@ void put_payload(Frame& frame, encoded& made, const std::vector<base::buffer>& p
     }
   }
   made.bytes = payload_bytes;
-  made.payload = payloads;
+  for (const base::buffer& each : payloads)
+    if (made.payload.empty() || !made.payload.back().extend(each)) made.payload.push_back(each);
 }
 
 /// Into the first bytes of `head`, for what follows there and the payload.

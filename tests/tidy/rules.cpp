@@ -190,7 +190,7 @@ class checker {
     static const std::regex files(R"(^(unistd\.h|sys/stat\.h|sys/types\.h|time\.h|ctime)$)");
     if (path_.starts_with("src/tls/") && std::regex_match(header, files))
       return;                                                             // PEM files, validity times
-    if (path_ == "src/base/bytes.cpp" && header == "sys/mman.h") return;  // larger pages of memory, no files
+    if (path_ == "src/base/pages.cpp" && header == "sys/mman.h") return;  // larger pages of memory, no files
     if (!here.above_water && std::regex_search(header, system))
       add(line, "below the waterline there is no I/O, clock or thread: <" + header + ">");
   }

@@ -21,8 +21,8 @@ TEST(Break, AnErrorWhileWritingIsNoOrderlyEnd) {
   peer.send(bytes_of(mesh::welcome{}));
   const auto id = a.wait_for_up();
   ASSERT_TRUE(id);
-  const base::buffer payload = base::buffer::copy(std::string(1U << 20U, 'x'));
-  for (std::uint64_t i = 1; i <= 64; ++i) a.send(*id, data_frame(i, payload));
+  const base::buffer payload = base::buffer::copy(std::string(16U << 10U, 'x'));
+  for (std::uint64_t i = 1; i <= 4096; ++i) a.send(*id, data_frame(i, payload));
   std::size_t written = 0;
   EXPECT_TRUE(eventually([&] {  // until the kernel takes no more
     const std::size_t before = std::exchange(written, a.look(*id).bulk_written);

@@ -87,6 +87,13 @@ cast chunks_on_hair_thin_wires(base::random& chance) {
 }
 
 template <std::size_t machines>
+cast many_wait_behind_chunks(base::random& chance) {
+  cast who = chunks_on_hair_thin_wires<machines>(chance);
+  who.settings.send_window_bytes = who.settings.window_bytes / 2;
+  return who;
+}
+
+template <std::size_t machines>
 cast narrow_everything(base::random& chance) {
   cast who = chunks_on_hair_thin_wires<machines>(chance);
   who.settings.window_bytes = 512U << 10U;
@@ -231,7 +238,7 @@ constexpr scenario all[] = {
     {"middle_is_greedy", middle_is_greedy, little_credit<3>},
     {"one_refuses_another", one_refuses_another, plain<4>},
     {"certificate_ends", certificate_ends, plain<4>},
-    {"joiner_behind_a_large_payload", joiner_behind_a_large_payload, chunks_on_hair_thin_wires<3>},
+    {"joiner_behind_a_large_payload", joiner_behind_a_large_payload, many_wait_behind_chunks<3>},
     {"joiner_behind_a_window_that_moves", joiner_behind_a_window_that_moves, narrow_everything<3>},
 };
 

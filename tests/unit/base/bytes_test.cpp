@@ -48,7 +48,7 @@ TEST(Blocks, WhatWasMuchIsGivenBack) {
     for (int i = 0; i < 1000; ++i) all.push_back(filled('x'));
     EXPECT_GT(resident_mib(), before + 200);
   }
-  EXPECT_LT(resident_mib(), before + 50);  // 126 blocks stay, to be used again
+  EXPECT_LT(resident_mib(), before + 50);  // eight slabs stay, to be used again
 }
 
 TEST(Blocks, ManyThreadsTakeAndGiveBack) {
@@ -64,6 +64,48 @@ TEST(Blocks, ManyThreadsTakeAndGiveBack) {
     });
   }
   for (std::thread& each : threads) each.join();
+}
+
+TEST(Blocks, ManyThreadsMakeSlabsComeAndGo) {
+  std::vector<std::thread> threads;
+  for (int t = 0; t < 4; ++t) {
+    threads.emplace_back([t] {
+      for (int round = 0; round < 5; ++round) {
+        std::vector<buffer> mine;
+        for (int i = 0; i < 100; ++i) mine.push_back(filled(static_cast<char>('a' + t)));
+        for (const buffer& one : mine)
+          ASSERT_TRUE(is_all(one.slice(one.size() - 64, 64), static_cast<char>('a' + t)));
+      }
+    });
+  }
+  for (std::thread& each : threads) each.join();
+}
+
+TEST(Sharer, LeavesExactlyTheReferencesOfItsBuffers) {
+  block* const owner = block::allocate(10);
+  const buffer whole = buffer::adopt(owner, {owner->data(), 10}), other = buffer::copy("other");
+  std::vector<buffer> parts;
+  sharer shares;
+  for (int i = 0; i < 3000; ++i)
+    parts.push_back(i % 1500 == 7 ? shares.copy(other) : shares.slice(whole, 2, 3));
+  EXPECT_EQ(parts[0].data(), whole.data() + 2);
+  EXPECT_EQ(parts[7].text(), "other");
+  EXPECT_TRUE(shares.copy(buffer()).empty());
+  for (std::size_t i = 1; i < parts.size(); ++i)
+    i % 2 == 0 ? shares.drop(std::move(parts[i])) : void(parts[i] = {});
+  shares.settle();
+  EXPECT_FALSE(owner->is_unique());
+  parts.clear();
+  EXPECT_TRUE(owner->is_unique());
+}
+
+TEST(Buffers, OnlyNeighboursInOneBlockBecomeOne) {
+  const buffer whole = buffer::copy("abcdef");
+  buffer part = whole.slice(0, 2);
+  EXPECT_FALSE(part.extend(whole.slice(3, 1)));
+  EXPECT_FALSE(part.extend(buffer::copy("cd")));
+  EXPECT_TRUE(part.extend(whole.slice(2, 3)));
+  EXPECT_EQ(part.text(), "abcde");
 }
 
 }  // namespace

@@ -16,8 +16,10 @@ replica::seat_id seat(std::uint8_t n) {
   return made;
 }
 
-replica::message_event message(position_t position, std::uint8_t sender, const std::string& text) {
-  return {position, seat(sender), 0, base::buffer::copy(text)};
+void stage(delivery& to, position_t position, std::uint8_t sender, const std::string& text,
+           std::uint64_t ticket) {
+  const base::buffer payload = base::buffer::copy(text);
+  EXPECT_EQ(to.stage_messages({position, seat(sender), {{&payload, ticket}}}), text.size());
 }
 
 replica::view view_with(std::uint8_t n, const std::string& name) {
@@ -29,13 +31,13 @@ replica::view view_with(std::uint8_t n, const std::string& name) {
 TEST(Delivery, HandsOverEverythingAtOnceWithNames) {
   delivery queue(100, 1000);
   queue.learn(view_with(1, "db1"));
-  queue.stage_message(message(1, 1, "one"), 7);
-  queue.stage_message(message(2, 9, "two"), 0);
+  stage(queue, 1, 1, "one", 7);
+  stage(queue, 2, 9, "two", 0);
   queue.stage(filler_item{3});
   batch got;
   EXPECT_FALSE(queue.take(got, 0ms).any);
   ASSERT_TRUE(queue.publish(false));
-  queue.stage_message(message(4, 1, "four"), 0);
+  stage(queue, 4, 1, "four", 0);
   ASSERT_TRUE(queue.publish(false));
   ASSERT_TRUE(queue.take(got, 0ms).any);
   ASSERT_EQ(got.items.size(), 4U);
@@ -53,7 +55,7 @@ TEST(Delivery, HandsOverEverythingAtOnceWithNames) {
 TEST(Delivery, NamesOutliveWhatTheStrandForgets) {
   delivery queue(100, 1000);
   queue.learn(view_with(1, "db1"));
-  queue.stage_message(message(1, 1, "x"), 0);
+  stage(queue, 1, 1, "x", 0);
   for (unsigned i = 0; i < 6000; ++i) {  // far more seats than are remembered
     auto other = view_with(2, "db2");
     other.members[0].seat.number = i;
@@ -79,7 +81,7 @@ TEST(Delivery, IsBoundedByEntriesAndBytes) {
   EXPECT_TRUE(taken.was_starved);
   EXPECT_EQ(got.items.size(), 3U);
   EXPECT_TRUE(queue.has_room());
-  queue.stage_message(message(4, 1, "0123456789"), 0);
+  stage(queue, 4, 1, "0123456789", 0);
   EXPECT_FALSE(queue.has_room());
   ASSERT_TRUE(queue.publish(false));
   EXPECT_FALSE(queue.has_room());

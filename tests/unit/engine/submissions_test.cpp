@@ -242,5 +242,20 @@ TEST(Submissions, OtherLimitsHoldFromThenOn) {
   later.join();
 }
 
+TEST(Submissions, TakesNoMoreOnceTheShareIsUsed) {
+  submissions waiting(1000, 1000);
+  waiting.set_primary(true);
+  waiting.set_share(100);
+  ASSERT_TRUE(add(waiting, {std::string(99, 'x')}));
+  ASSERT_TRUE(add(waiting, {std::string(300, 'x'), std::string(300, 'x')})) << "what fits the window";
+  EXPECT_NE(add(waiting, {"x"}).error().text.find("may have in flight is 100"), std::string::npos);
+  bool is_called = false;
+  waiting.call_when_writable(1, [&] { is_called = true; });
+  EXPECT_FALSE(is_called);
+  waiting.set_share(700);
+  EXPECT_TRUE(is_called);
+  EXPECT_TRUE(add(waiting, {"x"}));
+}
+
 }  // namespace
 }  // namespace hauberk::engine
