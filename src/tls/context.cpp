@@ -15,6 +15,7 @@
 #include "tls/cause.hpp"
 #include "tls/material.hpp"
 #include "tls/policy.hpp"
+#include "tls/record_keys.hpp"
 #include "tls/rehearsal.hpp"
 #include "tls/revocation.hpp"
 #include "tls/verify.hpp"
@@ -176,6 +177,7 @@ bool set_rules(SSL_CTX* ctx, X509_STORE* store, const settings& from, bool looks
                                SSL_OP_CIPHER_SERVER_PREFERENCE);
   SSL_CTX_set_session_cache_mode(ctx, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_mode(ctx, SSL_MODE_NO_AUTO_CHAIN);
+  offer_secrets(ctx);
   SSL_CTX_set_max_cert_list(ctx, chain_bytes_max);
   SSL_CTX_set_dh_auto(ctx, 1);
   SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, judge);

@@ -96,7 +96,7 @@ std::string reason_words(int reason) {
     case SSL_R_EXCESSIVE_MESSAGE_SIZE:
       return "the peer's handshake message is too large: expected a certificate chain of at most 64 KiB";
     case SSL_R_DECRYPTION_FAILED_OR_BAD_RECORD_MAC:
-      return "a record could not be authenticated: bytes were changed on the way, or the peer is broken";
+      return forged_record_words;
     default:
       return {};
   }

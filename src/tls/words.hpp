@@ -28,6 +28,9 @@ struct failure {
   bool told_by_peer = false;  ///< an alert that came in
 };
 
+inline constexpr const char* forged_record_words =
+    "a record could not be authenticated: bytes were changed on the way, or the peer is broken";
+
 struct findings;
 
 /// What has ended a connection: what `found` has against the peer's certificate, or else what OpenSSL's

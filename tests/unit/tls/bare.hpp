@@ -26,6 +26,8 @@ class bare_peer {
                             : SSL_set_accept_state(connection_.get());
   }
 
+  [[nodiscard]] SSL* connection() const { return connection_.get(); }
+
   /// Shakes hands with `node`, and says how that failed there.
   std::optional<error> refused_by(tls::pipe& node) {
     for (int turn = 0; turn < 10; ++turn) {
