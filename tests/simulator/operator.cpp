@@ -1,5 +1,7 @@
 #include "simulator/operator.hpp"
 
+#include <algorithm>
+
 namespace hauberk::simulator {
 
 operator_in_charge::operator_in_charge(simulation& group, const profile& drawn)
@@ -28,6 +30,22 @@ void operator_in_charge::found() {
   for (machine_index i = 1; i < drawn_.founders; ++i) bring_back(i, chance_of(i).below(duration(1s)));
 }
 
+// It has left an arbitrator behind, and nobody with data. With less than it had it would wait for ever, as
+// all others do (recovery.md, "Joining with a state").
+bool operator_in_charge::is_last_with_data(machine_index which) {
+  const auto& last = group_.at(which).farewell();
+  if (!last || last->reason != errc::ok) return false;
+  for (machine_index i = 0; i < group_.count(); ++i) {
+    const auto view =
+        drawn_.arbitrator == i && group_.at(i).is_running() ? group_.at(i).core()->current_view() : nullptr;
+    if (!view || view->find_name(group_.at(which).name()) == nullptr) continue;
+    return std::ranges::all_of(view->members, [&](const replica::member& m) {
+      return !m.is_weighted_data() || m.name == group_.at(which).name();
+    });
+  }
+  return false;
+}
+
 recovered_position operator_in_charge::choose_recovered(machine_index which, base::random& chance) {
   machine& home = group_.at(which);
   if (drawn_.arbitrator == which) return {};  // it has no application that keeps anything
@@ -48,6 +66,7 @@ recovered_position operator_in_charge::choose_recovered(machine_index which, bas
         return group_.at(i).state();
     }
   }
+  if (is_last_with_data(which)) return home.durable();
   if (chance.percent(25)) return {};
   recovered_position durable = home.durable();
   if (chance.percent(25)) durable.position -= chance.below(std::min<position_t>(durable.position, 100) + 1);
