@@ -56,6 +56,12 @@ if(NOT nodes EQUAL 3)
   message(FATAL_ERROR "${nodes} nodes in\n${said}")
 endif()
 
+run(said ${GROUP_BENCH} --fences follower --seconds 0.3 --warm-up 0.1 --json)
+string(JSON value GET "${said}" latency_us p50)
+if(NOT value GREATER 0)
+  message(FATAL_ERROR "a fence takes ${value} in\n${said}")
+endif()
+
 # Every fault, on a load that a busy machine carries.
 foreach(fault "kill --target follower" "kill --target leader" "stop --target follower"
     "stop --target leader" "join --joiners 2")

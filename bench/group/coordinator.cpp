@@ -43,7 +43,7 @@ group_result coordinator::run() {
   start_joiners();
   load();
   if (what_.what == fault::none && what_.senders != 0 && what_.in_flight == 0 && what_.rate == 0 &&
-      what_.latency_seconds > 0)
+      what_.latency_seconds > 0 && what_.fences == asker::nobody)
     measure_latency();
   compare();
   leave();
@@ -130,6 +130,7 @@ void coordinator::cast() {
   unsigned wanted = what_.senders;
   for (member& one : members_) {
     if (one.result.is_victim || wanted == 0) continue;
+    if (what_.fences != asker::nobody && one.result.was_leader != (what_.fences == asker::leader)) continue;
     one.result.is_sender = true;
     --wanted;
   }
@@ -150,6 +151,7 @@ void coordinator::begin_phase(const phase& how, bool all_send) {
                        {"middle", how.middle},
                        {"to", how.to},
                        {"sends", sends},
+                       {"fences", what_.fences != asker::nobody},
                        {"size", how.size},
                        {"batch", how.batch},
                        {"in_flight", how.in_flight},

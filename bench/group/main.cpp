@@ -38,6 +38,11 @@ void describe(CLI::App& app, parameters& to) {
   app.add_option("--rate", to.rate, "open loop: so many messages a second of each sender")
       ->check(CLI::PositiveNumber)
       ->excludes(loop);
+  app.add_option("--fences", to.fences,
+                 "nobody sends; the leader or a follower asks for one fence after the other")
+      ->transform(CLI::CheckedTransformer(
+          std::map<std::string, asker>{{"leader", asker::leader}, {"follower", asker::follower}}))
+      ->excludes(loop, "--rate", "--senders");
   app.add_option("--batch", to.batch, "messages in a call of broadcast, but in a closed loop")
       ->check(CLI::Range(1, 8192))
       ->capture_default_str();

@@ -181,6 +181,7 @@ class node {
                    what.at("from_source").get<bool>()};
     largest_ = number("largest");
     large_at_ = 0;
+    phase_->fences = what.at("fences").get<bool>();
     calls_.reset();
     if (phase_->counts_calls) calls_ = std::make_unique<system_calls>();  // before the pump's thread begins
     latency_ = std::make_unique<histogram>();
@@ -188,7 +189,7 @@ class node {
     sent_ = resolved_ = latest_ = 0;
     before_ = after_ = {};
     note(phase_->middle, "-- the middle of the measured time --");
-    if (!phase_->sends) return;
+    if (!phase_->sends || phase_->fences) return;
     if (phase_->in_flight == 0) {
       pump_ = std::make_unique<pump>(group_, *phase_);
     } else {
@@ -277,6 +278,7 @@ class node {
     if (first_.at == 0 && now >= phase_->from) first_ = sampled(now);
     if (now < phase_->to) {
       if (phase_->sends && phase_->in_flight != 0 && now >= phase_->begin) keep_in_flight();
+      if (phase_->sends && phase_->fences) ask_for_fences(now);
       return;
     }
     if (last_.at == 0) {
@@ -293,6 +295,15 @@ class node {
   [[nodiscard]] sample sampled(std::uint64_t now) const {
     return {now, count_, cpu_seconds(), page_faults(),
             calls_ ? calls_->counted() : std::map<std::string, std::uint64_t>()};
+  }
+
+  // For a while: commands are looked at in between.
+  void ask_for_fences(std::uint64_t now) {
+    for (const std::uint64_t until = std::min(phase_->to, now + 50'000'000); now < until;) {
+      if (const auto at = group_.fence(5s); !at) throw std::runtime_error("a fence: " + at.error().text);
+      const std::uint64_t asked = std::exchange(now, now_ns());
+      if (asked >= phase_->from) latency_->add(now - asked);
+    }
   }
 
   // A closed loop sends from here: the answer to a commit is the next broadcast.

@@ -20,18 +20,20 @@
 namespace hauberk::bench {
 
 enum class fault { none, kill, stop, join };
+enum class asker { nobody, leader, follower };
 
 struct parameters {
   unsigned nodes = 3;
   unsigned senders = 1;
-  std::size_t size = 1024;      ///< bytes of a message, at least 16
-  double seconds = 5;           ///< measured, after `warm_up`
-  double warm_up = 2;           ///< seconds; until history windows are full
-  double latency_seconds = 2;   ///< of the second phase, one in flight; 0 = without it
-  std::uint64_t window = 0;     ///< evs.send_window; 0 = the default
-  std::uint64_t in_flight = 0;  ///< closed loop with so many of each sender; 0 = off
-  double rate = 0;              ///< open loop with so many a second from each sender; 0 = off
-  std::size_t batch = 1;        ///< messages per call of `broadcast`, but in a closed loop
+  std::size_t size = 1024;       ///< bytes of a message, at least 16
+  double seconds = 5;            ///< measured, after `warm_up`
+  double warm_up = 2;            ///< seconds; until history windows are full
+  double latency_seconds = 2;    ///< of the second phase, one in flight; 0 = without it
+  std::uint64_t window = 0;      ///< evs.send_window; 0 = the default
+  std::uint64_t in_flight = 0;   ///< closed loop with so many of each sender; 0 = off
+  double rate = 0;               ///< open loop with so many a second from each sender; 0 = off
+  std::size_t batch = 1;         ///< messages per call of `broadcast`, but in a closed loop
+  asker fences = asker::nobody;  ///< who asks for one fence after the other, in the place of all sending
   bool plain = false;
   bool text = false;  ///< compressible payloads
   std::string cipher, compression, options;
@@ -61,6 +63,7 @@ struct phase {
   bool counts_calls = false;
   std::size_t large = 0;  ///< this node sends one payload of so many bytes in the middle
   bool from_source = false;
+  bool fences = false;  ///< in the place of broadcasts
 };
 
 }  // namespace hauberk::bench

@@ -51,9 +51,10 @@ const char* name_of(fault what) {
 }
 
 ordered_json parameters_of(const parameters& what) {
-  const char* mode = what.in_flight != 0 ? "closed loop"
-                     : what.rate > 0     ? "open loop"
-                                         : "as fast as possible";
+  const char* mode = what.fences != asker::nobody ? "fences"
+                     : what.in_flight != 0        ? "closed loop"
+                     : what.rate > 0              ? "open loop"
+                                                  : "as fast as possible";
   return {{"nodes", what.nodes},
           {"senders", what.senders},
           {"size", what.size},

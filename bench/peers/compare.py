@@ -119,12 +119,17 @@ def main():
     asked.add_argument("--seconds", type=float, default=3)
     asked.add_argument("--json", help="every figure of every run into this file")
     asked.add_argument("--program", default=os.path.join(TOP, "build/release/bench/group_bench"))
+    asked.add_argument("--corosync", type=int, nargs=2, metavar=("BYTES", "IN_FLIGHT"),
+                       help="one run of Corosync alone, printed as JSON")
     how = asked.parse_args()
     if os.geteuid() != 0:
         sys.exit("compare.py: Corosync's daemons need root")
     kept = {}
     with tempfile.TemporaryDirectory(dir="/var/tmp") as folder:
         prepare(folder)
+        if how.corosync:
+            print(json.dumps(run_corosync(folder, *how.corosync, how.seconds)))
+            return
         for work, size, window in WORKS:
             runs = kept[work] = {"corosync": [], "hauberk": []}
             for _ in range(how.rounds):

@@ -114,11 +114,11 @@ def check_page(page, raw):
     """Everything wrong with a page of these raw data."""
     results, reader = Results(raw), Reader(page)
     words = " ".join(reader.words)
-    expected = [figure.key for figure in figures.every()]
+    expected = [figure.key for figure in figures.every(results)]
     if list(reader.figures) != expected:
         yield f"its figures are {list(reader.figures)}, not {expected}"
         return
-    for figure in figures.every():
+    for figure in figures.every(results):
         for problem in check_figure(figure, reader.figures[figure.key], results):
             yield f"{figure.key}: {problem}"
     yield from (f"it fetches something: {what}" for what in reader.fetched)
@@ -204,7 +204,7 @@ def main():
     for problem in problems:
         print(f"check: {problem}")
     print(
-        f"check: {len(figures.every())} plots of {len(raw['runs'])} runs, {len(page) // 1024} KiB, "
+        f"check: {len(figures.every(Results(raw)))} plots of {len(raw['runs'])} runs, {len(page) // 1024} KiB, "
         f"{len(problems)} problems"
     )
     return 1 if problems else 0

@@ -1,8 +1,9 @@
 # The plots of the page: what each shows, of which runs, and in which words.
-from dataclasses import dataclass, field
+import re
+from dataclasses import dataclass, field, replace
 
 import plan
-from plan import BYTES, CIPHERS, FIRST, GROUP_SIZES, LINK_SIZES, group, handshake, link, old
+from plan import CIPHERS, FIRST, GROUP_NODES, GROUP_SIZES, LINK_SIZES, group, handshake, link, old, peer
 
 GREY = 4  # what is not encrypted
 
@@ -26,8 +27,11 @@ class Section:
 
 
 RATE = ("throughput", "Throughput", "MiB/s of payload, more is better", "mib_per_second")
-NODES_CPU = ("cpu", "CPU time", "seconds per GiB, all three nodes, less is better", "cpu_seconds_per_gib")
+NODES_CPU = ("cpu", "CPU time", "seconds per GiB, all nodes, less is better", "cpu_seconds_per_gib")
 ENDS_CPU = ("cpu", "CPU time", "seconds per GiB, both ends, less is better", "cpu_seconds_per_gib")
+COST = ("cost", "What TLS costs", "times the CPU time without TLS, less is better", "cpu_times_plaintext")
+SETS = ("sets", "Throughput", "write sets a second, more is better", "per_second")
+SET_CPU = ("cpu", "CPU time", "µs for a write set, all nodes, less is better", "cpu_us")
 P50 = ("p50", "Commit latency, p50", "µs, less is better", "p50_us")
 P99 = ("p99", "Commit latency, p99", "µs, less is better", "p99_us")
 
@@ -37,7 +41,7 @@ def bars(begin, kinds, rows, suffix=""):
 
 
 def lines(begin, kinds, series, places, suffix=""):
-    places = [f"{size[:-3]} {size[-3:]}" if size.endswith("iB") else f"{size[:-1]} B" for size in places]
+    places = [re.sub(r"(\d)([A-Z])", r"\1 \2", place) for place in places]
     return [
         Figure(f"{begin}-{key}", title + suffix, unit, figure, series=series, places=places)
         for key, title, unit, figure in kinds
@@ -63,6 +67,14 @@ def by_size(names, sizes, run):
     return [(label, colour, [run(name, size) for size in sizes]) for label, colour, name in names]
 
 
+def encrypted_groups(begin, steps, places, run, suffix):
+    """Each cipher and plaintext at each of `steps`, and each cipher as a multiple of plaintext."""
+    ciphers = by_size([(c.words, i, c.name) for i, c in enumerate(CIPHERS, 1)], steps, run)
+    plain = by_size([("no TLS", GREY, "none")], steps, run)
+    costs = lines(begin, (COST,), ciphers, places, suffix)
+    return costs + lines(begin, (RATE, NODES_CPU), ciphers + plain, places, suffix)
+
+
 def compressed_links():
     rows = [("as it is", GREY, link(f"ours/{FIRST.name}", "64KiB"))]
     for how in ("lz4", "zstd"):
@@ -85,14 +97,34 @@ SECTIONS = [
         bars("cipher", (RATE, NODES_CPU, P50, P99), versions(group) + [("no TLS", GREY, group("none"))]),
     ),
     Section(
-        "TLS on and off",
-        f"The same group with {FIRST.words} and in plaintext (socket.ssl=no), by message size.",
-        lines(
-            "onoff",
-            (RATE, NODES_CPU),
-            by_size([("TLS", 1, FIRST.name), ("no TLS", GREY, "none")], GROUP_SIZES, group),
-            GROUP_SIZES,
+        "What encryption costs a group",
+        "With each cipher and in plaintext (socket.ssl=no): three nodes by message size, then 1 KiB messages by the "
+        "number of nodes. One node sends, and all share this machine's cores.",
+        encrypted_groups("onoff", GROUP_SIZES, GROUP_SIZES, group, ", by size")
+        + encrypted_groups(
+            "nodes",
+            GROUP_NODES,
+            [f"{nodes} nodes" for nodes in GROUP_NODES],
+            lambda what, nodes: group(what, nodes=nodes),
+            ", by nodes",
         ),
+    ),
+    Section(
+        "Beside Corosync",
+        "Three nodes, one sends 1 KiB messages. Corosync has a closed process group over knet with aes128 and sha256, "
+        f"Hauberk {FIRST.words}.",
+        bars(
+            "corosync",
+            (RATE, NODES_CPU),
+            [("Hauberk", 1, group(FIRST.name)), ("Corosync", 2, peer("corosync", "load"))],
+        )
+        + bars("corosync", (P50,), [("Hauberk", 1, group(FIRST.name)), ("Corosync", 2, peer("corosync", "latency"))]),
+    ),
+    Section(
+        "Beside Galera",
+        "Both providers with TLS, three nodes, without a database: 16 clients at one node, and one for the latency.",
+        bars("galera", (SETS, SET_CPU), [("Hauberk", 1, peer("hauberk", "load")), ("Galera", 2, peer("galera", "load"))])
+        + bars("galera", (P50,), [("Hauberk", 1, peer("hauberk", "latency")), ("Galera", 2, peer("galera", "latency"))]),
     ),
     Section(
         "One link, and what a program would use instead",
@@ -167,8 +199,22 @@ SECTIONS = [
 ]
 
 
-def every():
-    return [figure for section in SECTIONS for figure in section.figures]
+def sections(results):
+    """Those of which something was measured, with the figures and lines that were measured whole."""
+    found = []
+    for section in SECTIONS:
+        shown = []
+        for figure in section.figures:
+            series = [one for one in figure.series if all(map(results.has, one[2]))]
+            if series or (figure.rows and all(results.has(run) for _, _, run in figure.rows)):
+                shown.append(replace(figure, series=series))
+        if shown:
+            found.append(replace(section, figures=shown))
+    return found
+
+
+def every(results):
+    return [figure for section in sections(results) for figure in section.figures]
 
 
 def table(results, figure):

@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 
+TOP = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 RUN_SECONDS_MAX = 120
 TRIES_MAX = 6  # of a run that measures nothing
 
@@ -29,6 +30,15 @@ def values_of(argv, text):
             if said["latency_of"] == "the load":  # there is none with one in flight
                 raise Nothing("no message came back in the time for latency")
             values |= {"p50_us": said["latency_us"]["p50"], "p99_us": said["latency_us"]["p99"]}
+    elif argv[0] == "provider_bench":
+        values = {key: said[0][key] for key in ("per_second", "cpu_us", "p50_us")}
+    elif "--corosync" in argv:
+        mib = int(argv[argv.index("--corosync") + 1]) / 2**20
+        values = {
+            "mib_per_second": said["messages_per_second"] * mib,
+            "cpu_seconds_per_gib": said["cpu_us"] / 1e6 / mib * 1024,
+            "p50_us": said["p50_us"],
+        }
     else:
         only = said["benchmarks"][0]
         if only.get("error_occurred"):
@@ -50,7 +60,8 @@ def values_of(argv, text):
 def run(programs, argv):
     try:
         done = subprocess.run(
-            [os.path.join(programs, argv[0]), *argv[1:]],
+            [os.path.join(TOP if "/" in argv[0] else os.path.abspath(programs), argv[0]), *argv[1:]],
+            cwd=TOP,
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,

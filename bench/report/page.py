@@ -78,7 +78,7 @@ def section_html(results, section):
 def glance(results):
     """The ciphers with their four figures."""
     body = ""
-    for label, _, run in figures.every()[0].rows:
+    for label, _, run in figures.every(results)[0].rows:
         cells = "".join(
             f"<td>{number(value.median)}<small>{range_of(value)}</small></td>"
             for value in (
@@ -132,7 +132,8 @@ def noise(results):
 
 def command_lines(results):
     """As they were run, from the top of the working copy."""
-    return "\n".join("build/release/bench/" + shlex.join(run["command"]) for run in results.raw["runs"].values())
+    commands = (run["command"] for run in results.raw["runs"].values())
+    return "\n".join(("" if "/" in argv[0] else "build/release/bench/") + shlex.join(argv) for argv in commands)
 
 
 def failures(results):
@@ -162,7 +163,7 @@ def page(raw):
         when=text(raw["machine"].get("Measured", "")),
         glance=glance(results),
         remarks=remarks,
-        sections="\n".join(section_html(results, section) for section in figures.SECTIONS),
+        sections="\n".join(section_html(results, section) for section in figures.sections(results)),
         noise=noise(results),
         facts=facts,
         failures=failures(results),

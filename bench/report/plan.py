@@ -1,4 +1,6 @@
 # What is run for the report: each run has a name, by which figures ask for its values, and a command.
+import os
+import shutil
 from dataclasses import dataclass
 
 
@@ -20,6 +22,9 @@ FIRST = CIPHERS[0]
 # Small messages are gathered into writes of 64 KiB, as a busy node has them.
 LINK_SIZES = ["128B", "1KiB", "16KiB", "64KiB", "1MiB"]
 GROUP_SIZES = ["128B", "1KiB", "16KiB"]
+GROUP_NODES = [3, 5, 7, 9]
+GALERA = "/usr/lib/galera/libgalera_smm.so"
+PROVIDER = "build/release/libhauberk_wsrep.so"
 BYTES = {"128B": 128, "1KiB": 1024, "16KiB": 16384, "64KiB": 65536, "1MiB": 1048576}
 
 
@@ -45,9 +50,19 @@ def handshake(who):
     return f"handshake/{who}"
 
 
-def group(what, size="1KiB"):
+def group(what, size="1KiB", nodes=3):
     """The name of a run of group_bench: what = none, AES-128-GCM, TLS1.2-CHACHA20, AES-128-GCM+lz4-text, …"""
-    return f"group/{what}/{size}"
+    return f"group/{what}/{size}" + ("" if nodes == 3 else f"/{nodes}")
+
+
+def in_plaintext(run):
+    """The run of group_bench that differs from this one by having no TLS."""
+    return "/".join(["group", "none", *run.split("/")[2:]])
+
+
+def peer(who, work):
+    """The name of a run that needs another product: who = corosync, galera, or hauberk for our provider."""
+    return f"peer/{who}/{work}"
 
 
 def old(cipher):
@@ -76,18 +91,38 @@ def group_options():
         runs[group(cipher.name)] = (["--cipher", cipher.suite], True)
         runs[group(old(cipher))] = (["--cipher", cipher.old], True)
     runs[group("none")] = (["--plain"], True)
-    for size in GROUP_SIZES:
-        length = ["--size", str(BYTES[size])]
-        runs.setdefault(group(FIRST.name, size), (["--cipher", FIRST.suite, *length], False))
-        runs.setdefault(group("none", size), (["--plain", *length], False))
+    for what, options in [(c.name, ["--cipher", c.suite]) for c in CIPHERS] + [("none", ["--plain"])]:
+        for size in GROUP_SIZES:
+            runs.setdefault(group(what, size), ([*options, "--size", str(BYTES[size])], False))
+        for nodes in GROUP_NODES:
+            runs.setdefault(group(what, nodes=nodes), ([*options, "--nodes", str(nodes)], False))
     for how in ("none", "lz4", "zstd"):
         runs[group(f"{FIRST.name}+{how}-text")] = (["--cipher", FIRST.suite, "--text", "--compression", how], False)
     return runs
 
 
-def commands(effort):
-    """{name: argv} of everything that one round runs; the programs without their folder."""
-    runs = {}
+def installed_peers():
+    has_corosync = os.geteuid() == 0 and shutil.which("corosync") and os.path.exists("/usr/include/corosync/cpg.h")
+    return ["corosync"] * bool(has_corosync) + ["galera"] * os.path.exists(GALERA)
+
+
+def peer_commands(effort, peers):
+    runs, seconds = {}, ["--seconds", str(effort.seconds)]
+    if "corosync" in peers:
+        for work, in_flight in (("load", "1000"), ("latency", "1")):
+            runs[peer("corosync", work)] = ["bench/peers/compare.py", "--corosync", "1024", in_flight, *seconds]
+    if "galera" in peers:
+        for who, provider in (("hauberk", PROVIDER), ("galera", GALERA)):
+            for work, clients in (("load", "16"), ("latency", "1")):
+                once = ["--json", "--rounds", "1", *seconds]
+                runs[peer(who, work)] = ["provider_bench", provider, "--clients", clients, *once]
+    return runs
+
+
+def commands(effort, peers=()):
+    """{name: argv} of everything that one round runs, from the top of the working copy; the built programs without
+    their folder."""
+    runs = peer_commands(effort, peers)
     for name in link_names():
         pattern = "^" + name.replace("+", "[+]").replace(".", "[.]") + "/real_time$"
         runs[name] = [
@@ -98,15 +133,14 @@ def commands(effort):
         ]
     for name, (options, has_latency) in group_options().items():
         latency = effort.latency_seconds if has_latency else 0
+        nodes = int(options[options.index("--nodes") + 1]) if "--nodes" in options else 3
         runs[name] = [
             "group_bench",
             "--json",
-            "--nodes",
-            "3",
             "--senders",
             "1",
             "--warm-up",
-            str(effort.warm_up),
+            f"{effort.warm_up * (nodes - 2):.1f}",  # until the windows are full
             "--seconds",
             str(effort.seconds),
             "--latency-seconds",

@@ -28,7 +28,7 @@ def arguments():
 
 
 def check_writable(path):
-    """Better now than after five minutes."""
+    """Better now than after ten minutes."""
     folder = os.path.dirname(os.path.abspath(path))
     os.makedirs(folder, exist_ok=True)
     if os.path.isdir(path) or not os.access(path if os.path.exists(path) else folder, os.W_OK):
@@ -49,7 +49,7 @@ def read(path):
 def taken(what):
     """The raw data of a new measurement."""
     effort = plan.QUICK if what.quick else plan.FULL
-    commands = plan.commands(effort)
+    commands = plan.commands(effort, plan.installed_peers())
     print(
         f"report: measuring, {effort.rounds} rounds of {len(commands)} runs; better leave the machine alone meanwhile",
         file=sys.stderr,

@@ -5,6 +5,7 @@ import re
 import unittest
 
 import check
+import figures as plotted
 import measure
 import page
 import plan
@@ -12,12 +13,12 @@ import verdict
 from results import Comparison, Results, Values
 
 
-def made(rounds=5, **changes):
+def made(rounds=5, peers=(), **changes):
     """Results in which all is equal but for `changes`: {key of a measure: {cipher's name: values or a factor}}."""
     runs = {}
     wobble = [1.0, 1.01, 0.99, 1.02, 0.98][:rounds]
-    for name in plan.commands(plan.FULL):
-        figures = ("mib_per_second", "cpu_seconds_per_gib", "p50_us", "p99_us", "per_second", "messages_per_second")
+    for name in plan.commands(plan.FULL, peers):
+        figures = ("mib_per_second", "cpu_seconds_per_gib", "p50_us", "p99_us", "per_second", "cpu_us")
         runs[name] = {"command": ["program", name], "values": {figure: [100 * w for w in wobble] for figure in figures}}
     for measure, key in zip(verdict.MEASURES, ("group_cpu", "link_cpu", "rate", "p99")):
         for cipher in plan.CIPHERS:
@@ -49,6 +50,12 @@ class OutputTest(unittest.TestCase):
         self.assertEqual(self.link(items_per_second=300), {"per_second": 300})
         self.assertEqual((self.group()["mib_per_second"], self.group()["p99_us"]), (300.5, 400))
         self.assertNotIn("p99_us", self.group(latency_seconds="0"))
+
+    def test_figures_of_peers(self):
+        said = json.dumps({"messages_per_second": 2048, "cpu_us": 100, "p50_us": 300})
+        found = measure.values_of(["compare.py", "--corosync", "1024", "1"], said)
+        self.assertEqual(found["mib_per_second"], 2)
+        self.assertAlmostEqual(found["cpu_seconds_per_gib"], 104.8576)
 
     def test_nothing_measured(self):
         self.assertRaises(measure.Nothing, self.group, mib_per_second=0)
@@ -121,6 +128,32 @@ class ChoiceTest(unittest.TestCase):
         self.assertTrue(said.startswith("On this machine choose AES-128-GCM"))
         self.assertIn("but ChaCha20 has 25\u00a0% more throughput of a group", said)
         self.assertIn("but AES-256-GCM has 50\u00a0% less p99 latency in a group", said)
+
+
+class SectionsTest(unittest.TestCase):
+    def keys(self, results):
+        return {figure.key.split("-")[0] for figure in plotted.every(results)}
+
+    def test_peers_are_shown_where_they_were_measured(self):
+        self.assertFalse(self.keys(made()) & {"corosync", "galera"})
+        results = made(peers=("corosync", "galera"))
+        self.assertLessEqual({"corosync", "galera"}, self.keys(results))
+        self.assertEqual(list(check.check_page(page.page(results.raw), results.raw)), [])
+        for work in ("load", "latency"):
+            results.raw["runs"][plan.peer("corosync", work)]["values"] = {}
+        self.assertEqual((results.missing(), self.keys(results) & {"corosync", "galera"}), ([], {"galera"}))
+
+    def test_data_without_larger_groups_still_make_a_page(self):
+        results = made()
+        results.raw["runs"] = {name: run for name, run in results.raw["runs"].items() if not name.endswith("/9")}
+        self.assertNotIn("nodes", self.keys(results))
+        self.assertEqual(list(check.check_page(page.page(results.raw), results.raw)), [])
+
+    def test_the_cost_is_against_the_same_group_in_plaintext(self):
+        results = made()
+        results.raw["runs"][plan.group("none", nodes=5)]["values"]["cpu_seconds_per_gib"] = [50] * 5
+        self.assertEqual(results.values(plan.group("CHACHA20", nodes=5), "cpu_times_plaintext").median, 2)
+        self.assertEqual(results.values(plan.group("CHACHA20", nodes=7), "cpu_times_plaintext").median, 1)
 
 
 class PageTest(unittest.TestCase):

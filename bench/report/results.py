@@ -5,6 +5,8 @@
 # in the median. By chance alone five rounds agree one time in sixteen.
 import statistics
 
+import plan
+
 CLEAR_ROUNDS_MIN = 4
 CLEAR_RATIO_MIN = 1.02
 
@@ -54,14 +56,21 @@ class Results:
         self.rounds = raw["rounds"]
 
     def values(self, run, figure):
+        if figure == "cpu_times_plaintext":
+            cost = self.compare(run, plan.in_plaintext(run), "cpu_seconds_per_gib")
+            return Values(cost.ratios or [cost.ratio])
         return Values(self.raw["runs"][run]["values"][figure])
+
+    def has(self, run):
+        """False for a peer that is not installed or did not work, and for a run that is newer than the data."""
+        return bool(self.raw["runs"].get(run, {}).get("values"))
 
     def compare(self, run, other, figure):
         return Comparison(self.values(run, figure), self.values(other, figure))
 
     def missing(self):
-        """Runs that failed in every round."""
-        return [name for name, run in self.raw["runs"].items() if not run["values"]]
+        """Runs that failed in every round, and without which there is no page."""
+        return [name for name in self.raw["runs"] if not self.has(name) and not name.startswith("peer/")]
 
     def spreads(self):
         """Of every figure of every run that has two values, sorted."""
