@@ -52,8 +52,11 @@ TEST_F(Runs, KeepToTheirLimitsAndGoOnOneByOne) {
 }
 
 TEST_F(Runs, ComeBehindEventsThatAreNoEntries) {
-  members_[a].part(now_, errc::closed, "enough");
+  members_[a].ask(now_, 7, weight_change{{base::random(9).id(), 1}, 2});  // of nobody: refused
+  members_[a].flush(now_);
   EXPECT_EQ(take(100, 100), "");
+  EXPECT_EQ(std::get<change_event>(members_[a].next_event(now_).value()).id, 7U);
+  EXPECT_EQ(take(100, 100), "a1a2");
 }
 
 }  // namespace
