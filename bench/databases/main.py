@@ -1,5 +1,5 @@
 # The command line of bench/databases.sh: clusters that run side by side, each measured in turns with the others.
-import argparse, contextlib, json, os, re, statistics, subprocess, sys
+import argparse, contextlib, json, os, random, re, statistics, subprocess, sys, time
 
 import copying
 from cluster import Cluster
@@ -15,8 +15,8 @@ def options():
     parser.add_argument("--galera", default=GALERA, help="the provider to compare with")
     parser.add_argument("--tests", default="update_index,write_only", help="of sysbench: oltp_…; `reads`: single rows, each up to date (wsrep_sync_wait=1)")
     parser.add_argument("--threads", default="1,4,16")
-    parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--seconds", type=int, default=8, help="of a round")
+    parser.add_argument("--rounds", type=int, default=15)
+    parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
     parser.add_argument("--rows", type=int, default=20000, help="of each of four tables")
     parser.add_argument("--copy", type=float, metavar="GIB", help="instead: how long a new server takes to join with so much data")
     parser.add_argument("--no-alone", action="store_true", help="without the server that is in no cluster")
@@ -25,11 +25,11 @@ def options():
 
 
 def sysbench(server, given, test, threads, command, *more):
-    """Its report, in words."""
+    """Its report, in words. With `auto_inc` a cluster of three would give rows every third number, and most updates find none."""
     script = "oltp_point_select" if test == "reads" else f"oltp_{test}"
     done = subprocess.run(["sysbench", script, "--db-driver=mysql", f"--mysql-socket={server.folder}/sock", "--mysql-user=root",
                            "--mysql-db=sbtest", "--tables=4", f"--table-size={given.rows}", f"--threads={threads}", "--rand-type=uniform",
-                           "--percentile=99", "--mysql-ignore-errors=1213,1180,1205,1020", *more, command],
+                           "--auto_inc=off", "--percentile=99", "--mysql-ignore-errors=1213,1180,1205,1020", *more, command],
                           capture_output=True, text=True, stdin=subprocess.DEVNULL)
     demand(f"sysbench {test} {command} works:\n{done.stdout[-500:]}{done.stderr[-500:]}", done.returncode == 0)
     return done.stdout
@@ -45,13 +45,43 @@ def cpu_of(cluster):
     return sum / CPU_TICKS
 
 
+def sent_by(server):
+    """Write sets; none for the server alone."""
+    sent = server.status().get("replicated")
+    return None if sent is None else int(sent)
+
+
 def measure(cluster, given, test, threads):
-    before = cpu_of(cluster)
-    said = sysbench(cluster.servers[0], given, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
+    first = cluster.servers[0]
+    before, sent = cpu_of(cluster), sent_by(first)
+    said = sysbench(first, given, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
+    ended = time.monotonic()
+    for one in cluster.servers[1:]: one.query("SELECT 1", sync=True)
+    lag = time.monotonic() - ended
     used = cpu_of(cluster) - before
     count, rate = re.search(r"transactions:\s+(\d+)\s+\(([\d.]+) per sec", said).groups()
+    if sent is not None and test != "reads":
+        sent = sent_by(first) - sent
+        demand(f"each of {count} transactions changes a row and is replicated, not {sent}", sent >= 0.99 * int(count))
     return {"tps": float(rate), "p99_ms": float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]),
-            "cpu_us": used * 1e6 / max(1, int(count))}
+            "cpu_us": used * 1e6 / max(1, int(count)), "lag_ms": 1000 * lag}
+
+
+def compare(clusters, given, test, threads):
+    """Prints a line of the table, and returns its rounds."""
+    rounds = {name: [] for name in clusters}
+    for one in clusters.values(): measure(one, given, test, threads)  # warms up
+    for _ in range(given.rounds):
+        for name in random.sample(list(clusters), len(clusters)):  # what one leaves to do in the background hits any other
+            rounds[name].append(measure(clusters[name], given, test, threads))
+    ratios = sorted(ours["tps"] / theirs["tps"] for ours, theirs in zip(rounds["hauberk"], rounds["galera"]))
+    ratio, quarter = statistics.median(ratios), len(ratios) // 4
+    line = f"{test:14}{threads:8}"
+    for name in clusters:
+        tps, p99, cpu = (statistics.median(one[key] for one in rounds[name]) for key in ("tps", "p99_ms", "cpu_us"))
+        line += f"{tps:14.0f}{p99:8.1f}{cpu:8.0f}"
+    print(line + f"{ratio:10.2f}x  {ratios[quarter]:.2f} to {ratios[-1 - quarter]:.2f}", flush=True)
+    return {"test": test, "threads": threads, "ratio": ratio, "rounds": rounds}
 
 
 def start(provider, given, is_alone):
@@ -86,23 +116,11 @@ def main():
             clusters[name] = start(provider, given, name == "alone")
             ends.callback(clusters[name].close)
         results = []
-        print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}")
+        print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
         for test in given.tests.split(","):
             for one in clusters.values():
                 for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads')}")
-            for count in threads:
-                rounds = {name: [] for name in clusters}
-                for number in range(given.rounds):
-                    names = list(clusters)
-                    for name in names[number % len(names):] + names[:number % len(names)]:  # nobody is always first
-                        rounds[name].append(measure(clusters[name], given, test, count))
-                ratio = statistics.median(ours["tps"] / theirs["tps"] for ours, theirs in zip(rounds["hauberk"], rounds["galera"]))
-                line = f"{test:14}{count:8}"
-                for name in clusters:
-                    tps, p99, cpu = (statistics.median(one[key] for one in rounds[name]) for key in ("tps", "p99_ms", "cpu_us"))
-                    line += f"{tps:14.0f}{p99:8.1f}{cpu:8.0f}"
-                print(line + f"{ratio:10.2f}x", flush=True)
-                results.append({"test": test, "threads": count, "ratio": ratio, "rounds": rounds})
+            results += [compare(clusters, given, test, count) for count in threads]
         if given.json:
             with open(given.json, "w") as into: json.dump(results, into, indent=1)
 

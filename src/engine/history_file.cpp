@@ -9,9 +9,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Entries wait for so long, or until there are so many: one write for each would cost more than the group's
-/// own work. What waits when all nodes die is in no file, and an application may have made it durable.
-constexpr auto rests = 1ms, looks_again = 100ms;
+constexpr auto looks_again = 100ms;
 constexpr std::uint64_t batch_bytes = 1U << 20U, batch_bytes_max = 8U << 20U;
 /// On the way to a disk that is slow. What does not fit stays in the window; what leaves that is brought out
 /// of other members' files.
@@ -97,6 +95,7 @@ bool history_file::open(replica::view_ptr decided) {
                                        std::to_string(disk_->bytes() >> 20U) + " MiB");
   thread_.emplace(settings_.sockets.threads, "hauberk-history");
   ages_.push_back({fed_.position, net::transport::now()});
+  use(settings_.replication.batch_delay);
   is_open_ = true;
   return true;
 }
@@ -116,6 +115,12 @@ void history_file::stop() {
 
 // ---- the strand ----
 
+// Entries wait for so long, or until they fill a batch: one write for each would cost more than the group's
+// own work. What waits when all nodes die is in no file, and an application may have made it durable.
+void history_file::use(base::duration batch_delay) {
+  rests_ = std::max<base::duration>(1ms, 2 * batch_delay);
+}
+
 bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max; }
 
 void history_file::feed() {
@@ -124,7 +129,8 @@ void history_file::feed() {
     look([](const history::ring*) {});
   }
   const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
-  const bool is_due = strand_.now >= fed_at_ + rests || numbers_.count.delivered_bytes - fed_bytes_ >= enough;
+  const bool is_due =
+      strand_.now >= fed_at_ + rests_ || numbers_.count.delivered_bytes - fed_bytes_ >= enough;
   if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
   if (auto by = strand_.replica->current_view()) take(std::move(by));
 }
@@ -234,7 +240,7 @@ base::time_point history_file::next_deadline() const {
   if (holds_back_) return std::max(looked_at_ + looks_again, strand_.now);
   const bool is_waiting = is_open_ && gap_ == gap::none && !is_behind() && !strand_.is_out &&
                           numbers_.count.group.committed > fed_.position && strand_.replica->current_view();
-  return is_waiting ? std::max(fed_at_, strand_.now) + rests : base::never;
+  return is_waiting ? std::max(fed_at_, strand_.now) + rests_ : base::never;
 }
 
 // ---- its thread ----

@@ -55,6 +55,7 @@ class history_file {
 
   // The strand.
 
+  void use(base::duration batch_delay);
   /// Takes what was committed since the last time, once that is worth it.
   void feed();
   /// All of it: nothing comes after that.
@@ -149,7 +150,8 @@ class history_file {
     position_t position;
     base::time_point at;
   };
-  std::deque<mark> ages_;  ///< when it had come to some positions, from what it begins with on
+  std::deque<mark> ages_;   ///< when it had come to some positions, from what it begins with on
+  base::duration rests_{};  ///< between two writes
   base::time_point fed_at_{}, looked_at_{};
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
 

@@ -94,6 +94,7 @@ void core::use(const settings& wanted) {
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
   use_timing();
   strand_.mesh->tune(strand_.now, wanted.meshing);
+  past_.own.use(tuned_.batch_delay);
   flapping_.set_losses_max(wanted.losses_max);
   strand_.transport->set_dial_timeout(wanted.sockets.dial_timeout);
   submissions_.set_limits(wanted.replication.send_window_bytes, wanted.replication.payload_bytes_max);

@@ -28,6 +28,7 @@ void commits::handle(peer& from, const held& m) {
   my_.heard_committed = std::max(my_.heard_committed, m.committed);
   if (my_.holdings.size() >= base::limits::seats_max && !my_.is_in_newest(seat)) return;
   holding& h = my_.holdings[seat];
+  const bool is_news = m.upto > my_.progress.commit_known;
   if (m.epoch > h.epoch) h = {m.epoch, 0, h.committed};
   if (m.epoch == h.epoch) h.upto = std::max(h.upto, m.upto);
   h.committed = std::max(h.committed, m.committed);
@@ -38,6 +39,7 @@ void commits::handle(peer& from, const held& m) {
     stable_known_ = std::max(stable_known_, m.stable);
   }
   if (my_.role != role::leader) return;
+  if (m.epoch == my_.epoch && is_news) from.helped_upto = m.upto;
   if (my_.now >= h.marked_at + my_.settings.suspect_timeout / 4) {
     h.earlier = h.marked_at == time_point{} ? h.upto : h.marked;
     h.marked = h.upto;

@@ -38,10 +38,11 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
                 catch_up_, reforming_, heartbeats_, flow_),
       spread_(my_, out_, election_, matching_, commits_, relaying_, flow_),
       ordering_(my_, out_, matching_, commits_, trimming_, spread_, leaving_, reforming_),
+      batching_(my_),
       commits_(my_, out_, recorder_, membership_, matching_, flow_),
       trimming_(my_, commits_),
       fetching_(my_, out_, catch_up_, flow_),
-      delivery_(my_, out_, tickets_, reforming_, flow_),
+      delivery_(my_, out_, tickets_, reforming_, flow_, batching_),
       history_feed_(my_, ordering_),
       catch_up_(my_, out_, joining_, seats_, ordering_, flow_),
       flow_(my_, out_, heartbeats_),
@@ -119,6 +120,7 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
       my_.seat.in_flight() >= 2 * base::limits::broadcasts_in(window)) {
     return hauberk::error(errc::window_full, "evs.send_window is full of uncommitted broadcasts");
   }
+  batching_.note_active();
   auto [ticket, sequence] = tickets_.take(payloads.size());
   pool& own = my_.senders.of(my_.self).received;
   base::sharer shares;
@@ -231,6 +233,7 @@ void core::advance(time_point now) {
 }
 
 void core::flush() {
+  batching_.release();
   if (my_.is_gone()) return;
   if (my_.now >= heartbeats_.next_turn()) take_turn();
   if (my_.is_gone()) return;
@@ -249,6 +252,7 @@ void core::flush() {
     commits_.advance_commit();
     membership_.consider();
   } while (views != std::pair(my_.views.newest_at, my_.views.committed_at));
+  batching_.choose();
   spread_.pump();
   if (my_.role == role::leader &&
       !my_.senders.of(my_.self).received.empty()) {  // a large one may have travelled by now
@@ -272,7 +276,7 @@ void core::flush() {
 time_point core::next_deadline() const {
   if (my_.is_gone() || my_.role == role::idle) return base::never;
   time_point next = std::min({heartbeats_.next_turn(), joining_.next_deadline(), election_.next_deadline(),
-                              primacy_.next_deadline(), pledges_.next_deadline()});
+                              primacy_.next_deadline(), pledges_.next_deadline(), batching_.next_deadline()});
   if (my_.progress.held < my_.log.end()) {
     next = std::min(next, fetching_.next_deadline());
     const time_point gate = commits_.hold_gate(my_.progress.held + 1);
@@ -307,6 +311,7 @@ status core::current() const {
   s.waits_for = awaited == nullptr ? uuid{} : awaited->seat.process;
   s.is_throttled = awaited != nullptr || my_.pinned_bytes() > trimming_.unstable_max() / 8 * 7;
   s.backlog_bytes = flow_.bytes();
+  s.is_batching = batching_.next_deadline() != base::never;
   s.elections = election_.won();
   s.refused_messages = out_.refused();
   s.fetches = fetching_.asked();

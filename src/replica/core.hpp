@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "replica/admission.hpp"
+#include "replica/batching.hpp"
 #include "replica/catch_up.hpp"
 #include "replica/changes.hpp"
 #include "replica/commits.hpp"
@@ -52,7 +53,10 @@ class core {
   void leave_group() { leaving_.begin(); }
   void farewell(errc reason, std::string text) { seats_.farewell(reason, std::move(text)); }
   result<void> force_primary() { return reforming_.force(); }
-  void fence(std::uint64_t id) { fences_.ask(id); }
+  void fence(std::uint64_t id) {
+    batching_.note_active();
+    fences_.ask(id);
+  }
   void renew_fence_lease() { fences_.renew_lease(); }
   void ask(std::uint64_t id, change what) { changes_.ask(id, std::move(what)); }
 
@@ -113,6 +117,7 @@ class core {
   matching matching_;
   spread spread_;
   ordering ordering_;
+  batching batching_;
   commits commits_;
   trimming trimming_;
   fetching fetching_;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "replica/batching.hpp"
 #include "replica/flow.hpp"
 #include "replica/reforming.hpp"
 #include "replica/tickets.hpp"
@@ -20,7 +21,7 @@ void delivery::next_messages(std::size_t count_max, std::uint64_t bytes_max, mes
   into.messages.clear();
   if (out_.events() != 0 || my_.identity.arbitrator || !has_entry()) return;
   into.first = my_.progress.delivered + 1;
-  const position_t last = std::min<position_t>(my_.progress.applied, my_.progress.delivered + count_max);
+  const position_t last = std::min<position_t>(batching_.deliverable(), my_.progress.delivered + count_max);
   const std::uint32_t sender = my_.log.at(into.first).sender;
   std::uint64_t bytes = 0;
   for (position_t at = into.first; at <= last && bytes < bytes_max; ++at) {
@@ -45,7 +46,7 @@ bool delivery::has_entry() const {
   const bool is_going =
       my_.seat.has_left || (my_.seat.has_consented && (my_.is_leaving || !my_.seat.consented_without_quorum));
   const bool is_open = my_.is_primary || !my_.seat.is_admitted || is_going;
-  if (my_.is_gone() || !is_open || my_.progress.delivered >= my_.progress.applied) return false;
+  if (my_.is_gone() || !is_open || my_.progress.delivered >= batching_.deliverable()) return false;
   return !reforming_.is_holding_back();
 }
 

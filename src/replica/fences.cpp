@@ -24,6 +24,7 @@ duration lease_span(const settings& how) {
 
 void fences::handle(peer& from, const fence_request& m) {
   if (my_.role != role::leader || my_.lead->rounds.size() >= 65536) return;
+  from.active_at = my_.now;
   if (my_.is_in_newest({from.process, from.seat})) open_round(from.process, m.id);
 }
 

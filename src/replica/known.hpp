@@ -88,6 +88,12 @@ struct peer : known_process {
     std::uint64_t queued = 0;       ///< of credit_used, up to the last frame of that: what is not written yet
   } serves;
 
+  // As leader: whether it gets entries in batches (batching.cpp).
+  bool is_deferred = false;    ///< it is sent none now
+  time_point batch_at{};       ///< when it was last sent some
+  time_point active_at{};      ///< when it last broadcast or fenced
+  position_t helped_upto = 0;  ///< the newest that it held before that was committed
+
   // Re-forming.
   std::shared_ptr<const claim> said;   ///< null if it is in a live group, or says nothing
   std::vector<claim_id> promised;      ///< the claims upon which it follows me

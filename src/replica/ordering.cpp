@@ -121,7 +121,7 @@ void ordering::pump() {
     std::vector<peer*> group;
     position_t last = 0;
     for (auto& [process, p] : my_.peers) {
-      if (!my_.is_reachable(p) || p.next_order == 0 || p.history != my_.history) continue;
+      if (!my_.is_reachable(p) || p.is_deferred || p.next_order == 0 || p.history != my_.history) continue;
       if (p.next_order < my_.log.start()) {  // trimmed: it must be told, but not as often as it asks
         if (my_.now >= p.start_told_at + my_.settings.keepalive_period / 2) matching_.send_epoch_start(p);
         continue;

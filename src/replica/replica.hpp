@@ -55,6 +55,7 @@ struct settings {
   std::uint32_t chunk_bytes = 1U << 20U;   ///< larger payloads travel in pieces of this size
   std::uint32_t run_bytes = 256U << 10U;   ///< small payloads share a frame up to this size
   std::uint64_t credit_bytes = 8U << 20U;  ///< bulk given to one link and not yet written
+  base::duration batch_delay{};  ///< how long messages that nobody waits for may gather; 0 = not at all
   flow_policy policy = flow_policy::throttle;
   std::uint64_t backlog_bytes_max = 64U << 20U;  ///< committed and not yet taken by the application
   std::uint64_t backlog_entries_max = 0;         ///< the same in entries; 0 = any
@@ -219,6 +220,7 @@ struct status {
   bool is_throttled = false;  ///< broadcast nothing more for now: unstable entries nearly fill the window …
   uuid waits_for;             ///< … or, when not nil, this member's application is too far behind
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application
+  bool is_batching = false;         ///< messages gather for a follower, or for the own application
   std::uint64_t elections = 0, refused_messages = 0, fetches = 0;
   std::uint64_t pool_bytes = 0;     ///< of `window_bytes`, what is not in the log
   std::size_t mesh_incomplete = 0;  ///< at the leader: joiners that a missing link keeps out

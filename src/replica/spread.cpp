@@ -27,7 +27,7 @@ void spread::handle(peer& from, const data& m) {
   }
   if (my_.senders.count() >= base::limits::seats_max && !my_.is_in_newest(seat)) return;
   sender& s = my_.senders.of(seat);
-  s.brought_at = my_.now;
+  s.brought_at = from.active_at = my_.now;
   const sequence_t next = s.received.have() + 1;
   // The answer to an ask begins at the place that this member has named.
   const bool goes_on = m.first < next || (m.first == next && m.offset <= s.received.partial());
@@ -129,7 +129,7 @@ void spread::pump() {
   while (true) {
     std::vector<peer*> group;
     for (auto& [process, p] : my_.peers) {
-      if (p.next_data >= end || !my_.has_credit(p) || !my_.takes_data(p)) continue;
+      if (p.next_data >= end || p.is_deferred || !my_.has_credit(p) || !my_.takes_data(p)) continue;
       const bool is_midway = p.next_offset != 0 && my_.seat.begun.contains(p.next_data);
       if (p.next_data < my_.seat.sent_first && !is_midway) {  // committed long ago: it must fetch
         p.next_data = my_.seat.sent_first;

@@ -1,7 +1,9 @@
-// What the server's appliers have to do, in the order of the stream.
+// What the server's appliers have to do, in the order of the stream. No more of them work side by side than
+// it takes to keep up, unless a client of this server waits for them.
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <cstddef>
 #include <deque>
@@ -23,6 +25,7 @@ struct task {
   std::size_t bytes = 0;
   /// `is_last`: this applier is to end.
   std::function<void(void* applier, bool& is_last)> run;
+  std::chrono::steady_clock::time_point taken_at;
 };
 
 /// Safe from any thread.
@@ -33,7 +36,10 @@ class apply_queue {
   /// The next one; nothing once the queue is closed and empty. Every one that was taken has to be `done`. Who
   /// waits reads the group's events, if need be.
   std::optional<task> take(reading_duty& duty);
-  void done(const task& one);
+  /// `takes_more`: this thread calls `take` next.
+  void done(const task& one, bool takes_more = true);
+  /// A client waits for what is applied: for a while every task gets an applier at once.
+  void hurry() noexcept;
   /// `take` gives what is left, and then nothing.
   void close();
   /// The same, but what is left is this alone. Returns the first position of what is dropped; 0: none.
@@ -48,14 +54,27 @@ class apply_queue {
   [[nodiscard]] bool is_full() const;
 
  private:
-  [[nodiscard]] bool has_room() const;
+  using clock = std::chrono::steady_clock;
 
-  mutable std::mutex mutex_;
-  /// One that sleeps, for a task that may be ready: to be woken once the lock is free. Null: nobody does.
+  [[nodiscard]] bool has_room() const;
+  [[nodiscard]] bool may_begin() const;
+  /// Whether the first task should not wait for an applier that runs.
+  [[nodiscard]] bool is_urgent(clock::time_point now) const;
+  /// Until this thread is to take the first task, or the queue is closed and empty. Returns when that was.
+  clock::time_point await_task(std::unique_lock<std::mutex>& hold, reading_duty& duty,
+                               reading_duty::idler& me);
+  /// Who is to be woken once the lock is free, to take a task or to watch. Null: nobody.
+  wake_word* helper();
   wake_word* idle_one();
   void wake_all();
 
+  mutable std::mutex mutex_;
   std::vector<wake_word*> idle_;  ///< who slept last is woken first: it is still warm
+  std::size_t takers_ = 0;        ///< threads in `take`, idle or not
+  wake_word* watcher_ = nullptr;  ///< one of them, that wakes by itself
+  clock::time_point taken_at_;    ///< of the newest task
+  clock::duration usual_{};       ///< what a task took lately
+  std::atomic<clock::time_point> hurried_until_{};
   std::condition_variable emptied_;
   std::deque<task> tasks_;
   std::atomic<std::size_t> size_{0};  ///< of `tasks_`, written under the mutex

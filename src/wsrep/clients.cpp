@@ -39,6 +39,7 @@ void clients::describe(const transaction& one, abi::meta& about) const {
 // Too old: a server has joined meanwhile, or this one is far behind. Once it has committed all that it had
 // not seen, nothing of that can meet a transaction that still has its locks.
 abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abortable) {
+  of_.queue.hurry();
   for (;;) {
     if (const abi::status sent = of_.out.send(one); sent != abi::ok) return sent;
     if (one->wait(is_abortable, of_.duty) != fate::too_old) return abi::ok;
@@ -214,6 +215,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
 
 abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at) {
   const auto until = gate::clock::now() + timeout;
+  of_.queue.hurry();
   position_t position = 0;
   if (upto != nullptr) {
     const auto wanted = from_abi(*upto);

@@ -86,7 +86,7 @@ constexpr names reals = {
     "evs.view_forget_timeout",     "gcs.fc_factor",           "gcs.max_throttle",
     "gcs.recv_q_soft_limit",       "gmcast.peer_timeout",     "gmcast.time_wait",
     "handshake.timeout",           "pc.announce_timeout",     "pc.linger",
-    "repl.causal_read_timeout"};
+    "repl.causal_read_timeout",    "gcs.batch_delay"};
 
 /// 0 where it is none.
 std::int64_t whole_of(std::string_view text) {

@@ -258,7 +258,7 @@ abi::status provider::serve(void* applier) {
     node_.applied.wait(one->after);
     bool is_last = false;
     one->run(applier, is_last);
-    node_.queue.done(*one);
+    node_.queue.done(*one, !is_last);
     if (is_last) return abi::ok;
   }
   return node_.has_failed ? abi::node_failed : abi::ok;

@@ -48,7 +48,8 @@ void reading_duty::call_own() noexcept {
 void reading_duty::offer(idler& one, kind which) {
   const std::lock_guard hold(mutex_);
   if (one.is_linked() || one.is_called_) return;
-  which == kind::client ? clients_.push_back(one) : appliers_.push_front(one);
+  list& into = which == kind::client ? clients_ : appliers_;
+  which == kind::applier ? into.push_front(one) : into.push_back(one);
 }
 
 bool reading_duty::withdraw(idler& one) {

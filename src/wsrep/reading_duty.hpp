@@ -24,7 +24,7 @@ class reading_duty {
     wake_word& word_ = wake_word::mine();
     bool is_called_ = false;
   };
-  enum class kind { client, applier };
+  enum class kind { client, applier, spare };  ///< in the order in which they are called
 
   /// `read` takes one event; `arm` has `call` called when there is one. The calling thread has the duty.
   void begin(std::function<found()> read, std::function<void()> arm);

@@ -48,6 +48,7 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += option_line("node.state_dir", from.folder);
   made += option_line("node.state_file", "hauberk.gvwstate.dat");  // copying scripts leave it where it is
   made += option_line("gcs.fc_policy", "demote");                  // a slow server delays nobody
+  made += option_line("gcs.batch_delay", "PT0.005S");
   if (from.options.find("socket.ssl") == std::string::npos)
     made += option_line("socket.ssl", "no");
   else

@@ -47,6 +47,7 @@ TEST_F(GroupOptions, OfANodeChangeAtOnceAndForItAlone) {
   for (const auto& [key, wanted] : {std::pair{"evs.inactive_timeout", "PT20S"},
                                     {"gmcast.peer_timeout", "PT4S"},
                                     {"gmcast.time_wait", "PT0.5S"},
+                                    {"gcs.batch_delay", "5ms"},
                                     {"gcs.fc_limit", "32M"},
                                     {"gcs.max_packet_size", "64K"},
                                     {"evs.send_window", "128K"},

@@ -217,7 +217,7 @@ duration script::longest_gap(machine_index which) {
     if (last) longest = std::max(longest, one.when - *last);
     last = one.when;
   }
-  arrivals_.clear();
+  std::erase_if(arrivals_, [&](const arrival& one) { return one.who == at(which).name(); });
   return longest;
 }
 

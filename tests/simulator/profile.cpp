@@ -122,6 +122,14 @@ void draw_policies(profile& p, base::random chance) {
   p.faults[static_cast<std::size_t>(fault::lost_file)] = p.has(fault::blackout) && chance.percent(50);
 }
 
+// Batches gather only for members that are quiet while another one is busy.
+void draw_batches(profile& p, base::random chance) {
+  p.settings.batch_delay = one_of<duration>(chance, {0ms, 0ms, 5ms, 20ms, 50ms});
+  p.has_one_writer = p.settings.batch_delay != 0ms && chance.percent(30);
+  if (p.has_one_writer) p.broadcast_gap_us = static_cast<std::uint64_t>(p.settings.batch_delay / 1us);
+  if (p.has_one_writer) p.batch_max = 8;
+}
+
 /// `draw_policies` has chance of its own for them.
 constexpr bool is_drawn_apart(std::size_t which) {
   for (const fault each :
@@ -159,6 +167,7 @@ profile draw_profile(base::random& chance) {
   }
   draw_characters(p, chance);
   draw_policies(p, chance);
+  draw_batches(p, base::random(~base::random(chance).next()));
   return p;
 }
 
@@ -177,6 +186,9 @@ std::string describe(const profile& drawn) {
                           : "unguarded") +
       ", weights";
   for (std::size_t i = 0; i < drawn.machines; ++i) text += " " + std::to_string(drawn.weights[i]);
+  if (drawn.settings.batch_delay != 0ms)
+    text += ", batches of " + std::to_string(drawn.settings.batch_delay / 1ms) + " ms";
+  if (drawn.has_one_writer) text += ", one writer";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);
   text += ", faults:";

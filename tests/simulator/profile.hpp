@@ -60,6 +60,7 @@ struct profile {
   duration fault_gap = 2s;  ///< mean time between two faults
 
   std::uint64_t broadcast_gap_us = 20000;  ///< mean time between two broadcasts of one process
+  bool has_one_writer = false;             ///< at a time; the others seldom broadcast or fence
   std::size_t batch_max = 1, burst_max = 0;
   std::size_t size_small = 64, size_large = 1024;
   std::uint64_t percent_large = 10;

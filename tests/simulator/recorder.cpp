@@ -163,6 +163,8 @@ void recorder::handle_step(witness& who, const replica::status& now, const repli
     if (who.is_arbitrator) sometimes_.reach(state::arbitrator_leads);
   }
   if (!now.waits_for.is_nil()) sometimes_.reach(state::application_awaited);
+  if (now.is_batching && !who.status.is_batching)
+    sometimes_.reach(now.as == replica::role::leader ? state::sent_in_batches : state::delivered_in_batches);
   if (now.fetches > who.status.fetches) sometimes_.reach(state::fetched_payload);
   if (now.log_end < who.status.log_end) sometimes_.reach(state::tail_cut);
   if (!who.status.self.is_nil() && now.self.number > who.status.self.number) {

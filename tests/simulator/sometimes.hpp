@@ -99,6 +99,8 @@ enum class state : std::size_t {
   own_history_confirmed,
   disk_stuck,
   write_lost,
+  sent_in_batches,
+  delivered_in_batches,
   count_
 };
 
@@ -189,6 +191,8 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "joiner brought what its own file has",
     "state file written for long",
     "died while its state file was written",
+    "sent in batches",
+    "delivered in batches",
 };
 
 /// So many seeds of a minute, a piece of the night, reach every state; and so many, which is what CI runs,

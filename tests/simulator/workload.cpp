@@ -13,6 +13,9 @@ constexpr std::size_t size_min = 3;
 /// The greedy one of the calm phase: its message, and what it may have on its way.
 constexpr std::size_t greedy_size = 4096;
 constexpr std::uint64_t greedy_bytes_max = 64 * 1024;
+/// Where one writes at a time: for so long, and the others so seldom.
+constexpr duration writes_for = 15s;
+constexpr std::uint64_t quiet_gap_us = 3'000'000;
 
 }  // namespace
 
@@ -32,7 +35,11 @@ void workload::start() {
 }
 
 void workload::next(machine_index which) {
-  const std::uint64_t gap = drawn_.broadcast_gap_us * (which + 1);  // nobody is like another
+  std::uint64_t gap = drawn_.broadcast_gap_us * (which + 1);  // nobody is like another
+  if (drawn_.has_one_writer) {
+    const auto writer = static_cast<std::size_t>(group_.time().now().time_since_epoch() / writes_for);
+    gap = which == writer % group_.count() ? drawn_.broadcast_gap_us : quiet_gap_us;
+  }
   const duration wait = std::chrono::microseconds(1 + rates_[which].chance.below(2 * gap));
   group_.time().after(wait, [this, which] { turn(which); });
 }

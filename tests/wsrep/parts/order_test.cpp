@@ -92,6 +92,96 @@ TEST(ApplyQueue, what_runs_alone_has_nothing_beside_it) {
   EXPECT_EQ(done, 300);
 }
 
+/// Four appliers at a queue.
+class appliers {
+ public:
+  appliers() {
+    for (int i = 0; i < 4; ++i) threads_.emplace_back([this] { work(); });
+  }
+  ~appliers() { queue.close(); }
+
+  void push(std::function<void(bool& is_last)> what) {
+    task one;
+    one.run = [what = std::move(what)](void*, bool& is_last) { what(is_last); };
+    queue.push(std::move(one));
+  }
+  /// Short tasks, one after the other: then all appliers sleep, and one of them watches.
+  void warm_up() {
+    for (const int upto = done + 50; done < upto;) {
+      const int next = done + 1;
+      push([](bool&) {});
+      push([](bool&) {});
+      ASSERT_TRUE(test::eventually([&] { return done > next; }));
+    }
+  }
+  /// How often a task began beside one that was pushed just before it and runs for half a millisecond.
+  int overlaps_of(int tries) {
+    std::atomic<int> overlaps{0};
+    for (int i = 0; i < tries; ++i) {
+      const int upto = done + 2;
+      std::atomic<bool> runs{true};
+      push([&](bool&) {
+        std::this_thread::sleep_for(std::chrono::microseconds(500));
+        runs = false;
+      });
+      push([&](bool&) { overlaps += runs ? 1 : 0; });
+      EXPECT_TRUE(test::eventually([&] { return done == upto; }));
+    }
+    return overlaps;
+  }
+
+  apply_queue queue;
+  std::atomic<int> done{0};
+
+ private:
+  void work() {
+    for (bool is_last = false; !is_last; ++done) {
+      const auto one = queue.take(duty_);
+      if (!one) return;
+      one->run(nullptr, is_last);
+      queue.done(*one, !is_last);
+    }
+  }
+
+  reading_duty duty_;
+  std::vector<std::jthread> threads_;
+};
+
+// A busy machine makes some tasks long, so only the tendency is certain.
+TEST(ApplyQueue, short_tasks_wait_for_each_other_unless_a_client_waits) {
+  appliers at;
+  EXPECT_TRUE(test::eventually([&] { return at.overlaps_of(10) == 0; }));
+  EXPECT_TRUE(test::eventually([&] {
+    at.queue.hurry();
+    return at.overlaps_of(10) >= 8;
+  }));
+}
+
+TEST(ApplyQueue, tasks_behind_one_that_is_stuck_begin_though_nothing_else_happens) {
+  appliers at;
+  at.warm_up();
+  std::atomic<int> begun{0};
+  std::atomic<bool> may_end{false};
+  for (int i = 0; i < 4; ++i)
+    at.push([&](bool&) {
+      ++begun;
+      may_end.wait(false);
+    });
+  EXPECT_TRUE(test::eventually([&] { return begun == 4; }));
+  const int before = at.done;
+  may_end = true;
+  may_end.notify_all();
+  EXPECT_TRUE(test::eventually([&] { return at.done == before + 4; }));
+}
+
+TEST(ApplyQueue, appliers_that_end_leave_no_task_behind) {
+  appliers at;
+  at.warm_up();
+  const int before = at.done;
+  for (int i = 0; i < 6; ++i) at.push([i](bool& is_last) { is_last = i < 3; });
+  EXPECT_TRUE(test::eventually([&] { return at.done == before + 6; }));
+}
+
 TEST(ApplyQueue, who_fills_it_waits_for_room_unless_it_must_not) {
   apply_queue queue;
   reading_duty duty;
