@@ -21,7 +21,7 @@ case ${1:-} in
 esac
 name=sanitized-$1
 shift
-[ $# -gt 0 ] || set -- -L '^(unit|scenario|loopback|simulator)$'
+[[ " $* " == *" -"[LR]" "* ]] || set -- -L '^(unit|scenario|loopback|simulator)$' "$@"
 
 cmake/install-deps.sh clang libclang-rt-14-dev
 cmake/build.sh "$name" -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++ -DHAUBERK_SANITIZE="$sanitizers" \

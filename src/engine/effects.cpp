@@ -67,6 +67,7 @@ void core::carry_out(mesh::peer_down& one) {
   if (const auto id = links_.connection_of(one.process)) revocations_.handle_down(*id);
   links_.remove(one.process);
   matrix_.leave(one.process);
+  past_.own.hurry();
   strand_.replica->handle_link_down(strand_.now, one.process);
 }
 

@@ -4,12 +4,14 @@
 #include <future>
 #include <utility>
 
+#include "replica/log.hpp"
+
 namespace hauberk::engine {
 namespace {
 
 using namespace std::chrono_literals;
 
-constexpr auto looks_again = 100ms;
+constexpr base::duration rest_least = 1ms, looks_again = 100ms;
 constexpr std::uint64_t batch_bytes = 1U << 20U, batch_bytes_max = 8U << 20U;
 /// On the way to a disk that is slow. What does not fit stays in the window; what leaves that is brought out
 /// of other members' files.
@@ -117,9 +119,16 @@ void history_file::stop() {
 
 // Entries wait for so long, or until they fill a batch: one write for each would cost more than the group's
 // own work. What waits when all nodes die is in no file, and an application may have made it durable.
-void history_file::use(base::duration batch_delay) {
-  rests_ = std::max<base::duration>(1ms, 2 * batch_delay);
+base::duration history_file::rest() const {
+  return strand_.now < hurries_until_ ? 0ms : std::max<base::duration>(rest_least, 2 * batch_delay_);
 }
+
+/// As the window counts them.
+std::uint64_t history_file::delivered_bytes() const {
+  return numbers_.count.delivered_bytes + numbers_.count.delivered_messages * replica::log::entry_bytes;
+}
+
+void history_file::hurry() { hurries_until_ = strand_.now + 1s; }
 
 bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max; }
 
@@ -129,8 +138,7 @@ void history_file::feed() {
     look([](const history::ring*) {});
   }
   const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
-  const bool is_due =
-      strand_.now >= fed_at_ + rests_ || numbers_.count.delivered_bytes - fed_bytes_ >= enough;
+  const bool is_due = strand_.now >= fed_at_ + rest() || delivered_bytes() - fed_bytes_ >= enough;
   if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
   if (auto by = strand_.replica->current_view()) take(std::move(by));
 }
@@ -149,7 +157,7 @@ bool history_file::take(replica::view_ptr by) {
   }
   batch made{std::move(by), {}};
   fed_at_ = strand_.now;
-  fed_bytes_ = numbers_.count.delivered_bytes;
+  fed_bytes_ = delivered_bytes();
   follow(*made.by);
   while (made.bytes < batch_bytes_max) {
     auto one = strand_.replica->next_past(fed_.position);
@@ -184,6 +192,9 @@ void history_file::follow(const replica::view& by) {
 position_t history_file::last_of(const replica::view& by) const { return history::kept_by(by, fed_); }
 
 void history_file::add(batch& to, replica::past what) {
+  // What is passed over may have the view that began another history.
+  if (fed_.position == 0 || what.first() > fed_.position + 1)
+    fed_.history = history::history_before(*to.by, what.first());
   fed_ = {what.history_after(fed_.history), what.last()};
   to.bytes += bytes_of(what);
   to.records.push_back(std::move(what));
@@ -240,7 +251,7 @@ base::time_point history_file::next_deadline() const {
   if (holds_back_) return std::max(looked_at_ + looks_again, strand_.now);
   const bool is_waiting = is_open_ && gap_ == gap::none && !is_behind() && !strand_.is_out &&
                           numbers_.count.group.committed > fed_.position && strand_.replica->current_view();
-  return is_waiting ? std::max(fed_at_, strand_.now) + rests_ : base::never;
+  return is_waiting ? std::max(fed_at_, strand_.now) + std::max(rest(), rest_least) : base::never;
 }
 
 // ---- its thread ----

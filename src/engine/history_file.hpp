@@ -55,7 +55,9 @@ class history_file {
 
   // The strand.
 
-  void use(base::duration batch_delay);
+  void use(base::duration batch_delay) { batch_delay_ = batch_delay; }
+  /// A peer is gone, and this node may be next: for a while entries are written at once.
+  void hurry();
   /// Takes what was committed since the last time, once that is worth it.
   void feed();
   /// All of it: nothing comes after that.
@@ -111,6 +113,8 @@ class history_file {
     base::time_point since{};
   };
 
+  [[nodiscard]] base::duration rest() const;
+  [[nodiscard]] std::uint64_t delivered_bytes() const;
   /// False: there was nothing.
   bool take(replica::view_ptr by);
   void follow(const replica::view& by);
@@ -150,9 +154,9 @@ class history_file {
     position_t position;
     base::time_point at;
   };
-  std::deque<mark> ages_;   ///< when it had come to some positions, from what it begins with on
-  base::duration rests_{};  ///< between two writes
-  base::time_point fed_at_{}, looked_at_{};
+  std::deque<mark> ages_;  ///< when it had come to some positions, from what it begins with on
+  base::duration batch_delay_{};
+  base::time_point hurries_until_{}, fed_at_{}, looked_at_{};
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
 
   // Its thread's.

@@ -24,10 +24,14 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
   if (!strand_.is_primary || !by) return refuse(errc::not_primary, "it is not in the primary component");
   if (!by->continues(behind))
     return refuse(errc::refused, "the history went on without position " + std::to_string(behind.position));
-  const position_t first = file_.first(), last = std::min(file_.last_of(*by), file_.last_written());
-  if (first == 0 || behind.position + 1 < first || behind.position > last)
-    return refuse(file_.is_settled() ? errc::refused : errc::window_full,
-                  "its file has " + range_text(first, last));
+  const position_t first = file_.first();
+  position_t last = std::min(file_.last_of(*by), file_.last_written());
+  if (first == 0 || behind.position + 1 < first || behind.position > last) {
+    if (file_.is_settled() || !is_log_behind(behind.position))
+      return refuse(file_.is_settled() ? errc::refused : errc::window_full,
+                    "its file has " + range_text(first, last));
+    last = behind.position;
+  }
   if (!has_place_for(to->peer())) return refuse(errc::window_full, "it is sending it to other nodes already");
   settings_.log(base::level::info, "sends " + to->peer() + " what it missed, from the history file: " +
                                        range_text(behind.position + 1, last));
@@ -36,6 +40,13 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
   guests_.push_back(one);
   file_.keep_for(std::shared_ptr<const history_range>(one, &one->from));
   file_.look([this, one](const history::ring* all) { serve_some(one, all); });
+}
+
+// After a crash of all, the founder's file may lack what the asker's own file has. That one then only has to
+// hear that the group went on from its end.
+bool history_guests::is_log_behind(position_t at) const {
+  const replica::status now = strand_.replica->current();
+  return at + 1 >= now.log_start && at <= now.committed;
 }
 
 /// One for each name, and none that has stopped reading.

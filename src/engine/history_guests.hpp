@@ -33,6 +33,8 @@ class history_guests {
     std::vector<std::span<const std::byte>> left{};              ///< of it, the last piece first
   };
 
+  /// The log has all that follows.
+  [[nodiscard]] bool is_log_behind(position_t at) const;
   [[nodiscard]] bool has_place_for(const std::string& name);
   void serve_some(const std::shared_ptr<guest>& one, const history::ring* all);
   [[nodiscard]] static bool take_record(guest& one, const history::ring* all);

@@ -10,6 +10,12 @@ position_t kept_by(const replica::view& by, const recovered_position& newest) {
   return fork == by.forks.end() ? 0 : fork->position;
 }
 
+const uuid& history_before(const replica::view& by, position_t at) {
+  const auto fork =
+      std::ranges::find_if(by.forks, [&](const recovered_position& one) { return at <= one.position + 1; });
+  return fork == by.forks.end() ? by.history : fork->history;
+}
+
 bool is_older(const replica::view& by, const replica::view_ptr& decided) {
   return decided && by.number < decided->number && decided->goes_on_from(by.history);
 }
@@ -33,11 +39,8 @@ result<void> settle(store& in, const replica::view& by) {
 
 result<void> keep(store& in, replica::past what, const replica::view& by) {
   if (in.last() != 0 && what.last() <= in.last()) return {};
-  if (in.last() == 0 || what.first() > in.last() + 1) {  // what is missing has left the log
-    const auto fork = std::ranges::find_if(
-        by.forks, [&](const recovered_position& one) { return what.first() <= one.position + 1; });
-    in.clear(fork == by.forks.end() ? by.history : fork->history);
-  }
+  if (in.last() == 0 || what.first() > in.last() + 1)  // what is missing has left the log
+    in.clear(history_before(by, what.first()));
   return in.append(in.last() != 0 && what.first() <= in.last() ? what.from(in.last() + 1) : std::move(what));
 }
 

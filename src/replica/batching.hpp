@@ -17,7 +17,7 @@ class batching {
   void release();
   /// Once it is known what is ordered and committed, and before any of that is sent.
   void choose();
-  /// This member broadcasts or fences.
+  /// For a while the application gets each message at once: it has broadcast or fenced, or a link is down.
   void note_active() { active_at_ = my_.now; }
 
   /// Up to here the application may have what is committed.

@@ -40,7 +40,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       ordering_(my_, out_, matching_, commits_, trimming_, spread_, leaving_, reforming_),
       batching_(my_),
       commits_(my_, out_, recorder_, membership_, matching_, flow_),
-      trimming_(my_, commits_),
+      trimming_(my_, commits_, history_feed_),
       fetching_(my_, out_, catch_up_, flow_),
       delivery_(my_, out_, tickets_, reforming_, flow_, batching_),
       history_feed_(my_, ordering_),
@@ -166,6 +166,7 @@ void core::handle_link_down(uuid process) {
   peer* p = my_.find_peer(process);
   if (p == nullptr || !p->is_up) return;
   p->is_up = false;
+  batching_.note_active();  // this member may be the next to stop
   my_.is_route_due = true;
   p->next_data = 0;
   p->next_order = 0;

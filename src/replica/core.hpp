@@ -85,7 +85,7 @@ class core {
   }
   std::optional<event> next_answer() { return out_.next_answer(); }
   [[nodiscard]] time_point next_deadline() const;
-  [[nodiscard]] std::optional<past> next_past(position_t after) const { return history_feed_.next(after); }
+  [[nodiscard]] std::optional<past> next_past(position_t after) { return history_feed_.next(after); }
 
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;

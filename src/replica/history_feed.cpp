@@ -6,7 +6,8 @@
 
 namespace hauberk::replica {
 
-std::optional<past> history_feed::next(position_t after) const {
+std::optional<past> history_feed::next(position_t after) {
+  taken_ = after;
   const position_t first = std::max(after + 1, my_.log.start());
   if (first > my_.progress.applied || my_.identity.arbitrator) return std::nullopt;
   past made{ordering_.make_order(first, std::min(my_.progress.applied, first + record_entries_max - 1)), {}};

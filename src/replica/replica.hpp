@@ -329,8 +329,8 @@ class replica {
   [[nodiscard]] std::optional<event> next_answer();
   [[nodiscard]] time_point next_deadline() const;
   /// Committed entries behind `after`, for this node's history file; what has left the window is passed over.
-  /// Nothing = there are no more now.
-  [[nodiscard]] std::optional<past> next_past(position_t after) const;
+  /// Nothing = there are no more now. A quarter of a window behind `after` stays for the next call.
+  [[nodiscard]] std::optional<past> next_past(position_t after);
 
   [[nodiscard]] status current() const;
   /// Of the members of `current_view`, in that order.

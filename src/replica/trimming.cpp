@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "replica/commits.hpp"
+#include "replica/history_feed.hpp"
 
 namespace hauberk::replica {
 
@@ -86,9 +87,15 @@ void trimming::trim_window(position_t lacked) {
     const std::uint64_t beside = my_.progress.retired_bytes - my_.log.bytes_at(my_.log.start());
     if (is_lacked && (my_.views.newest_at > my_.progress.applied || beside <= 2 * my_.settings.window_bytes))
       break;
+    if (is_history_kept && waits_for_file()) break;
     my_.progress.retired_bytes -= my_.log.bytes_at(my_.log.start());
     shares.drop(my_.log.trim_front());
   }
+}
+
+// The history file takes entries in batches. A large payload must not push those out that wait for the next.
+bool trimming::waits_for_file() const {
+  return feed_.taken() == my_.log.start() - 1 && my_.progress.retired_bytes <= my_.settings.window_bytes / 4;
 }
 
 // A member that gets its weight may lack a little, and the only other member with these entries may die.

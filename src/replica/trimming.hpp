@@ -9,10 +9,12 @@
 namespace hauberk::replica {
 
 class commits;
+class history_feed;
 
 class trimming {
  public:
-  trimming(member_state& my, commits& commits) : my_(my), commits_(commits) {}
+  trimming(member_state& my, commits& commits, history_feed& feed)
+      : my_(my), commits_(commits), feed_(feed) {}
 
   void trim();
   /// Up to here every member with weight has all entries.
@@ -24,12 +26,14 @@ class trimming {
   [[nodiscard]] position_t held_by_all(const view& in) const;
   void trim_window(position_t lacked);
   [[nodiscard]] bool is_data_awaited() const;
+  [[nodiscard]] bool waits_for_file() const;
   [[nodiscard]] position_t pinned_from() const;
   [[nodiscard]] position_t missed_from() const;
   [[nodiscard]] std::uint64_t window_for(position_t pin) const;
 
   member_state& my_;
   commits& commits_;
+  history_feed& feed_;
 };
 
 }  // namespace hauberk::replica

@@ -185,6 +185,95 @@ TEST_F(GroupHistory, GoesOnInAFileThatACrashCutShort) {
   EXPECT_TRUE(third.log().messages() == all);
 }
 
+TEST_F(GroupHistory, HasSmallMessagesThatALargeOnePushesOutOfMemory) {
+  auto first = start("db1", keeps("db1") + "; gcs.batch_delay=50ms");
+  for (std::size_t sent = 0; sent < 10;) {
+    load(*first, 1, ++sent % 2 == 0 ? 2'000'000 : 10);
+    ASSERT_TRUE(first->log().wait_messages(sent));
+  }
+  auto fresh = join(options("db2", keeps("db2")));
+  ASSERT_TRUE(fresh) << words_.said();
+  node second(std::move(*fresh));
+  ASSERT_TRUE(second.log().wait_messages(10));
+  EXPECT_TRUE(second.log().messages() == first->log().messages());
+}
+
+/// Two members whose applications go on only from what they have themselves, as databases do. Both have
+/// crashed after 200 messages, and `NAME.early` is what their files were after 100.
+class GroupHistoryAfterACrash : public GroupHistory {
+ protected:
+  void SetUp() override {
+    for (const std::string& name : names_) {
+      std::filesystem::create_directory(folder_ + "/" + name);
+      nodes_.push_back(start(name, kept(name)));
+    }
+    for (auto& one : nodes_) ASSERT_TRUE(one->log().wait_members(names_) && one->log().wait_settled());
+    for (const std::size_t count : {100U, 200U}) {
+      load(*nodes_[0], 100);
+      for (auto& one : nodes_) ASSERT_TRUE(one->log().wait_messages(count));
+      if (count == 200) break;
+      for (const std::string& name : names_)
+        std::filesystem::copy_file(file_of(name), file_of(name) + ".early");
+    }
+    all_ = nodes_[0]->log().messages();
+    line_ = nodes_[0]->log().views().back().history;
+    for (auto& one : nodes_) one->pause();
+    nodes_.clear();
+    peers_.clear();
+  }
+
+  [[nodiscard]] std::string kept(const std::string& name) const {
+    return keeps(name) + "; node.state_dir=" + folder_ + "/" + name;
+  }
+  [[nodiscard]] std::string file_of(const std::string& name) const {
+    return folder_ + "/" + name + ".history";
+  }
+  void cut_short(const std::string& name) {
+    std::filesystem::rename(file_of(name) + ".early", file_of(name));
+  }
+  void come_back(const std::string& name, const recovered_position& with) {
+    host hooks = words_.hooks(name);
+    hooks.needs_copy = true;
+    auto made = group::join(*config::parse(options(name, kept(name) + "; pc.wait_prim=no")), with, hooks);
+    ASSERT_TRUE(made) << made.error().text;
+    peers_ += (peers_.empty() ? "" : ",") + ("127.0.0.1:" + std::to_string(made->port()));
+    nodes_.push_back(std::make_unique<node>(std::move(*made)));
+  }
+
+  const std::vector<std::string> names_{"db1", "db2"};
+  std::vector<std::unique_ptr<node>> nodes_;
+  std::vector<seen_message> all_;
+  uuid line_;
+};
+
+TEST_F(GroupHistoryAfterACrash, AJoinerTakesFromItsOwnFileWhatTheFoundersLacks) {
+  cut_short("db1");
+  come_back("db1", {line_, all_.back().position});
+  come_back("db2", {line_, all_[149].position});
+  ASSERT_TRUE(nodes_[1]->log().wait_messages(50)) << words_.said();
+  EXPECT_TRUE(nodes_[1]->log().messages() == behind(all_[149].position, all_));
+  EXPECT_TRUE(nodes_[0]->log().wait_members(names_));
+}
+
+// While each waits for the other's file, the view that began the new history leaves the window.
+TEST_F(GroupHistoryAfterACrash, AFileThatNobodyCanFillBeginsAnewAndServesAgain) {
+  for (const std::string& name : names_) {
+    cut_short(name);
+    come_back(name, {line_, all_.back().position});
+  }
+  for (auto& one : nodes_) ASSERT_TRUE(one->log().wait_members(names_) && one->log().wait_settled());
+  load(*nodes_[0], 3000);
+  ASSERT_TRUE(nodes_[1]->log().wait_messages(3000));
+  ASSERT_TRUE(eventually([&] { return (*nodes_[0])->metrics().history_file_start > all_.back().position; }));
+
+  const recovered_position had = state_of(*nodes_[1]);
+  ASSERT_TRUE((*nodes_[1])->leave());
+  nodes_.pop_back();
+  load(*nodes_[0], 3000);
+  come_back("db2", had);
+  EXPECT_TRUE(nodes_[1]->log().wait_messages(3000)) << words_.said();
+}
+
 // It reads less than the others write, which is more than the file has room for.
 TEST_F(GroupHistory, KeepsWhatAJoinerIsAboutToRead) {
   auto first = start_keeper("db1"), third = start_keeper("db3"), second = start_keeper("db2");

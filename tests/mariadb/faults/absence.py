@@ -1,5 +1,5 @@
 # Servers that are gone for a while: killed, frozen, started in any order, with other addresses, or as a second group.
-import random, time
+import random, re, time
 
 from cluster import free_ports
 from faults import AT_ONCE, SUSPECTED, fault, gap_below, load
@@ -7,11 +7,26 @@ from faults.copying import fill
 from steps import demand, step, wait
 
 
+def leader_of(cluster):
+    epochs = [(int(epoch), one.number) for one in cluster.servers for epoch in re.findall(r"leads epoch (\d+)", one.log())]
+    return cluster.servers[max(epochs, default=(1, 1))[1] - 1]
+
+
+def make_leader(cluster, server):
+    """The server that sends most leads, and does so for ten seconds at least."""
+    def leads():
+        fill(server, 1)
+        return leader_of(cluster) is server
+    with step(f"{server.name} leads"):
+        wait(f"{server.name} leads", leads, 60, 0.2)
+
+
 @fault("kill", "another server is killed with -9, the leader, too: commits go on within 200 ms")
 def kill(cluster, given):
     first, second, third = cluster.servers
     with load(cluster, second) as rows:
         for one in (third, first):
+            if one is first: make_leader(cluster, first)
             with gap_below(AT_ONCE, rows, f"{one.name} is killed"): one.kill()
             with step(f"{one.name} is back"):
                 one.restart()
@@ -24,6 +39,7 @@ def freeze(cluster, given):
     first, second, third = cluster.servers
     with load(cluster, second) as rows:
         for one, most in ((third, AT_ONCE), (first, SUSPECTED)):
+            if one is first: make_leader(cluster, first)
             with gap_below(most, rows, f"{one.name} is frozen"):
                 one.freeze()
                 time.sleep(given.seconds or 20)
