@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 provider=$(realpath "${1:?the provider, a .so}")
 shift
 suites=$PWD/tests/mariadb/suites
-cmake/install-deps.sh mariadb-server mariadb-test mariadb-backup galera-4 rsync socat lsof
+cmake/install-deps.sh mariadb-server mariadb-test mariadb-backup galera-4 rsync socat lsof stunnel4
 case ${1:-all} in
   quick) mapfile -t tests < "$suites/quick.txt" ;;
   all) tests=(--suite=galera,galera_sr) ;;
