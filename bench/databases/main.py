@@ -46,21 +46,21 @@ def cpu_of(cluster):
 
 
 def sent_by(server):
-    """Write sets; none for the server alone."""
-    sent = server.status().get("replicated")
-    return None if sent is None else int(sent)
+    """Write sets."""
+    return int(server.value("SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'wsrep_replicated'"))
 
 
 def measure(cluster, given, test, threads):
     first = cluster.servers[0]
-    before, sent = cpu_of(cluster), sent_by(first)
+    replicates = len(cluster.servers) > 1 and test != "reads"
+    before, sent = cpu_of(cluster), sent_by(first) if replicates else 0
     said = sysbench(first, given, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
     ended = time.monotonic()
     for one in cluster.servers[1:]: one.query("SELECT 1", sync=True)
     lag = time.monotonic() - ended
     used = cpu_of(cluster) - before
     count, rate = re.search(r"transactions:\s+(\d+)\s+\(([\d.]+) per sec", said).groups()
-    if sent is not None and test != "reads":
+    if replicates:
         sent = sent_by(first) - sent
         demand(f"each of {count} transactions changes a row and is replicated, not {sent}", sent >= 0.99 * int(count))
     return {"tps": float(rate), "p99_ms": float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]),
