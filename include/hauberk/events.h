@@ -88,6 +88,7 @@ typedef struct hauberk_message {
   size_t size;
   int32_t part;    /**< HAUBERK_WHOLE: an ordinary message. `part` and `offset` exist since HAUBERK_ABI 6 */
   uint64_t offset; /**< where a fragment begins in the payload; in the last, empty one: the payload's size */
+  uint64_t cookie; /**< as it was given to hauberk_broadcast_gathered here; else 0; since HAUBERK_ABI 7 */
 } hauberk_message;
 
 /** The ends that a broadcast can have. */
@@ -97,6 +98,7 @@ typedef struct hauberk_outcome {
   uint64_t ticket;
   uint64_t position; /**< committed: it has this position or a lower one; else 0 */
   int32_t result;    /**< HAUBERK_COMMITTED or another end */
+  uint64_t cookie;   /**< as it was given to hauberk_broadcast_gathered; else 0; since HAUBERK_ABI 7 */
 } hauberk_outcome;
 
 /** The steps of a change of the group's policy. */
@@ -149,6 +151,9 @@ typedef struct hauberk_guest {
   const char* peer;    /**< name of the member at the other end */
   const char* purpose; /**< the text that it was opened with */
   hauberk_position at; /**< state request: the position of the last event that the snapshot includes */
+  /** State request: the position of the state that the joining node has. `history` is empty if it has none.
+     Since HAUBERK_ABI 7. */
+  hauberk_position has;
 } hauberk_guest;
 
 /** The kinds of events. */

@@ -19,6 +19,8 @@ namespace hauberk {
 
 /// Names one broadcast of this process until it is known how that ended. Grows by one per broadcast; never 0.
 using ticket_t = std::uint64_t;
+/// A number of the program's choice that comes back with its broadcast. It never leaves the process.
+using cookie_t = std::uint64_t;
 
 /// A member's certificate. All fields are empty in a plaintext group, and if the certificate is not known.
 struct certificate {
@@ -133,15 +135,16 @@ struct fragment {
   bool is_cancelled = false;  ///< the sender gave up: drop what has come
 };
 
-/// A committed message. `payload` is valid until the next `receive` on this group.
+/// A committed message. `payload` is valid until the next `receive` on this group, or see `group::hold`.
 struct message {
   position_t position = 0;  ///< the same at all members
-  /// Name of the sender; valid as long as `payload`. It may be the sender's id if that member was gone before
-  /// this node came back.
+  /// Name of the sender; valid until the next `receive`. It may be the sender's id if that member was gone
+  /// before this node came back.
   std::string_view sender;
   ticket_t ticket = 0;                 ///< as `broadcast` returned it; 0: another member sent this
   std::span<const std::byte> payload;  ///< as it was broadcast
   std::optional<fragment> part{};      ///< set if this is a fragment of a large payload
+  cookie_t cookie = 0;                 ///< as it was given to `broadcast` here; else 0
 
   [[nodiscard]] bool mine() const noexcept { return ticket != 0; }  ///< this node has broadcast it
   /// `payload` as characters; valid as long as `payload`.
@@ -164,6 +167,7 @@ struct outcome {
   ticket_t ticket = 0;                          ///< the ticket that `broadcast` returned
   outcome_kind result = outcome_kind::unknown;  ///< how it ended
   position_t position = 0;                      ///< committed: it has this position or a lower one; else 0
+  cookie_t cookie = 0;                          ///< as it was given to `broadcast`; else 0
 };
 
 /// Whose certificate ends: see `expiry`.
@@ -190,6 +194,9 @@ struct expiry {
 struct state_request {
   recovered_position at;  ///< the position of the last event that the snapshot includes
   stream to;              ///< leads to the joining application
+  /// The position of the state that the joining node has, for a program that can send only what differs. It
+  /// may be of another history. Nothing if that node has no state, or an older version.
+  std::optional<recovered_position> has{};
 };
 
 /// The last event. `reason` is errc::ok after `leave`.

@@ -68,6 +68,13 @@ class HAUBERK_API group {
   /// The same for many payloads: all are accepted, or none. The first has the returned ticket, the second
   /// that number plus 1, and so on.
   result<ticket_t> broadcast(std::span<const std::span<const std::byte>> payloads);
+  /// Like `broadcast` of one payload, and `cookie` comes back in its `message` or `outcome`. So the receiving
+  /// thread can tell whose it is, also before this call has returned.
+  result<ticket_t> broadcast(std::span<const std::byte> payload, cookie_t cookie) {
+    return broadcast_gathered({&payload, 1}, cookie);
+  }
+  /// The same for one payload that consists of `parts`, one behind the other. Each byte is copied once.
+  result<ticket_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts, cookie_t cookie = 0);
   /// Broadcasts a payload of any size. No member has to hold all of it in memory: the group reads `source`
   /// piece by piece, and members receive fragments (see `fragment`), with other messages between them.
   ///
@@ -91,6 +98,11 @@ class HAUBERK_API group {
   /// The same, for at most `timeout`. Returns nothing when the time is over, and after a farewell (`closed`
   /// tells the two apart).
   std::optional<event> receive(std::chrono::milliseconds timeout);
+  /// Keeps the payload of the message that `receive` returned last valid as long as the result lives, also
+  /// after the group is destroyed. Nothing is copied. Call it on the receiving thread; any thread may drop
+  /// the result. It is null after any other event. A payload shares its memory with its neighbours, usually
+  /// 272 KiB, and all of that is kept: copy small ones instead.
+  [[nodiscard]] std::shared_ptr<const void> hold() const;
   /// The position to store with the application's state, once the last event from `receive` is applied.
   /// `join(options, position)` then continues with the next event. The next `receive` moves the position on,
   /// so call `applied` before it, on the same thread. Before the first event it is where `join` started:
@@ -170,6 +182,15 @@ class HAUBERK_API group {
   /// refused (a plaintext group has no certificates), closed.
   result<void> set_option(std::string_view key, std::string_view value,
                           std::chrono::milliseconds timeout = std::chrono::seconds(30));
+  /// `set_option` for several options: `key=value; key=value`. It ignores those that have this value already,
+  /// so it takes what `options` returned, and those that `config::parse` ignores.
+  ///
+  /// All are checked first, and those of the group change in one step. If a key or a value is refused, here
+  /// or by the group, nothing changes. Only `socket.ssl_watch`, `socket.ssl_reload`, `pc.weight` and
+  /// `pc.bootstrap` can still fail after others have changed. They are carried out in this order. Errors: as
+  /// `set_option`.
+  result<void> set_options(std::string_view options,
+                           std::chrono::milliseconds timeout = std::chrono::seconds(30));
   /// Reads certificate, key, CAs and revocation lists from their files again. All files are checked first; if
   /// one is wrong, the old ones stay in force. Then each peer is checked again: one whose certificate is
   /// revoked, or whose CA is no longer trusted, loses its link at once. All other links are replaced one by

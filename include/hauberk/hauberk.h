@@ -48,7 +48,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 6
+#define HAUBERK_ABI 7
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.1.0". Do not free it. */
@@ -180,6 +180,9 @@ typedef struct hauberk_host {
   /** Set it to 1 if the application's state did not begin empty, such as a database that had data before. A
      join without `recovered` then takes a copy first. */
   int64_t needs_copy;
+  /** Called before each take_state, with the view at the position of the copy and the id with which this node
+     joins after it. Both are valid during the call. Since HAUBERK_ABI 7. */
+  void (*before_copy)(void* context, const hauberk_view* group, const char* own_id);
 } hauberk_host;
 
 /** For every `timeout`, which is in milliseconds: no limit. A `timeout` of 0 means not to wait. */
@@ -226,6 +229,10 @@ HAUBERK_C_API int hauberk_broadcast(hauberk_group* group, const void* payload, s
    so on. */
 HAUBERK_C_API int hauberk_broadcast_all(hauberk_group* group, const hauberk_bytes* payloads, size_t count,
                                         uint64_t* first_ticket, hauberk_error* error);
+/** The same for one payload that consists of `parts`, one behind the other. `cookie` comes back in its
+   message or outcome, and never leaves the process. Since HAUBERK_ABI 7. */
+HAUBERK_C_API int hauberk_broadcast_gathered(hauberk_group* group, const hauberk_bytes* parts, size_t count,
+                                             uint64_t cookie, uint64_t* ticket, hauberk_error* error);
 /** Broadcasts a payload of any size. No member has to hold all of it in memory. `read` writes the next bytes
    to `into` and returns how many, 0 at the end, or -1 to give up. It must not call Hauberk.
 
@@ -261,6 +268,10 @@ HAUBERK_C_API int hauberk_fence(hauberk_group* group, int64_t timeout, uint64_t*
    TIMED_OUT, CLOSED (the farewell was the last event). */
 HAUBERK_C_API int hauberk_receive(hauberk_group* group, int64_t timeout, const hauberk_event** event,
                                   hauberk_error* error);
+/** Keeps the payload of the message that hauberk_receive gave last valid until hauberk_free(*held), also
+   after hauberk_close. Nothing is copied, but its neighbours' memory is kept, too: copy small ones instead.
+   After any other event it is MISUSE. Since HAUBERK_ABI 7. */
+HAUBERK_C_API int hauberk_hold(hauberk_group* group, const void** held, hauberk_error* error);
 /** The position to store with the application's state, once the last event is applied. hauberk_join with that
    position continues with the next event. The next hauberk_receive moves it on, so make this call before
    that, on the same thread. Before the first event it is where hauberk_join started. `applied->history` is
@@ -324,6 +335,9 @@ HAUBERK_C_API int hauberk_allow(hauberk_group* group, const char* name, int64_t 
 /** Changes an option while the node runs: one of this node, or of the whole group. */
 HAUBERK_C_API int hauberk_set_option(hauberk_group* group, const char* key, const char* value,
                                      int64_t timeout, hauberk_error* error);
+/** The same for several: `key=value; key=value`. If one is refused, none changes. Since HAUBERK_ABI 7. */
+HAUBERK_C_API int hauberk_set_options(hauberk_group* group, const char* options, int64_t timeout,
+                                      hauberk_error* error);
 /** Reads certificate, key, CAs and revocation lists from their files again. */
 HAUBERK_C_API int hauberk_reload(hauberk_group* group, int64_t timeout, hauberk_error* error);
 /** The value in force now. (For a text with options: hauberk_get_option.) hauberk_free it. */

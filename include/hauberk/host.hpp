@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "hauberk/events.hpp"
 #include "hauberk/log.hpp"
 #include "hauberk/result.hpp"
 #include "hauberk/stream.hpp"
@@ -97,6 +98,10 @@ struct host {
   /// that history, and a node that has recovered this position or a later one joins without a copy. Ignored
   /// if `node.state_dir` already knows a group.
   std::optional<position_t> last_message{};
+  /// Called before each `take_state`, on the same thread. `group` is the view at the position of the copy,
+  /// without this node and without `start`, `epoch`, `leader` and certificates. It has no members if the copy
+  /// comes from an older version. `own_id` is the `member::id` with which this node joins after that copy.
+  std::function<void(const view& group, const std::string& own_id)> before_copy{};
 };
 
 }  // namespace hauberk

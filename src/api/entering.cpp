@@ -5,12 +5,25 @@
 #include <string>
 #include <utility>
 
+#include "api/events.hpp"
 #include "api/held_engine.hpp"
 #include "api/host_hooks.hpp"
 #include "api/stream.hpp"
 #include "api/values.hpp"
 
 namespace hauberk {
+namespace {
+
+/// Of the state that this stream brings, as far as its sender has told.
+view view_at(const engine::byte_stream& source) {
+  const auto told = wire::view_from(source.view());
+  view made = told ? view_of({*told, 0, 0, true, true}) : view{};
+  made.history = source.brings().history;
+  made.primary = true;
+  return made;
+}
+
+}  // namespace
 
 engine::settings settings_of(const config::values& from, std::optional<recovered_position> recovered,
                              base::logger words, host hooks) {
@@ -50,10 +63,12 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
 }
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
-                                      const host& hooks, std::chrono::milliseconds timeout) {
+                                      const host& hooks, const joiner& who,
+                                      std::chrono::milliseconds timeout) {
   constexpr int tries_max = 8;
   engine::settings how = settings_of(from, std::nullopt, words, hooks);
   how.is_guest = true;
+  how.guest_has = who.has;
   auto started = engine::engine::start(std::move(how));
   if (!started) return started.error();
   const held_engine guest(std::move(*started));
@@ -66,6 +81,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const std::string what =
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
     words(base::level::info, "copies " + what);
+    if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     stream giver(std::make_unique<stream::impl>(*source));
     auto taken = hooks.take_state(giver, at);
     if (taken && (taken->history != at.history || taken->position < at.position))

@@ -15,9 +15,16 @@ namespace hauberk {
                                            std::optional<recovered_position> recovered, base::logger words,
                                            host hooks);
 
+/// The node that needs a copy.
+struct joiner {
+  uuid id;  ///< with which it enters after the copy
+  std::optional<recovered_position> has;
+};
+
 /// A copy of the state from a member's application, by a guest of the group that has links and is no member.
 /// `timeout`: for somebody to answer at all.
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
-                                      const host& hooks, std::chrono::milliseconds timeout);
+                                      const host& hooks, const joiner& who,
+                                      std::chrono::milliseconds timeout);
 
 }  // namespace hauberk

@@ -74,9 +74,9 @@ view view_of(const replica::view_event& from) {
   return made;
 }
 
-message message_of(const engine::message_item& from) {
+message message_of(const engine::message_item& from, cookie_t cookie) {
   const auto [bytes, part] = unwrap(from.payload.bytes());
-  return message{from.position, *from.sender, from.ticket, bytes, part};
+  return message{from.position, *from.sender, from.ticket, bytes, part, cookie};
 }
 event event_of(const replica::view_event& from) { return view_of(from); }
 event event_of(const replica::policy_event& from) {
@@ -111,7 +111,7 @@ event event_of(engine::stream_item& from) {
 }
 event event_of(engine::state_item& from) {
   const recovered_position at = from.what->brings();
-  return state_request{at, stream(std::make_unique<stream::impl>(std::move(from.what)))};
+  return state_request{at, stream(std::make_unique<stream::impl>(std::move(from.what))), from.has};
 }
 event event_of(const replica::farewell_event& from) {
   return farewell{from.reason == errc::ok ? std::error_code() : make_error_code(from.reason), from.text};

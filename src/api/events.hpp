@@ -17,7 +17,7 @@ void add_leader(view& to, const replica::view& from, const replica::status& now)
 [[nodiscard]] std::vector<link_row> rows_of(const engine::link_knowledge& known, const replica::view& in,
                                             const view& as_told);
 
-[[nodiscard]] message message_of(const engine::message_item& from);
+[[nodiscard]] message message_of(const engine::message_item& from, cookie_t cookie = 0);
 [[nodiscard]] inline event event_of(const engine::message_item& from) { return message_of(from); }
 [[nodiscard]] event event_of(const replica::view_event& from);
 [[nodiscard]] event event_of(const replica::policy_event& from);

@@ -173,6 +173,17 @@ bool needs_head(std::span<const std::byte> payload) noexcept {
   return payload.size() >= mark.size() && std::memcmp(payload.data(), mark.data(), mark.size()) == 0;
 }
 
+bool needs_head(std::span<const std::span<const std::byte>> parts) noexcept {
+  std::size_t same = 0;
+  for (const std::span<const std::byte> one : parts) {
+    const std::size_t count = std::min(one.size(), mark.size() - same);
+    if (count != 0 && std::memcmp(one.data(), mark.data() + same, count) != 0) return false;
+    same += count;
+    if (same == mark.size()) return true;
+  }
+  return false;
+}
+
 std::vector<std::byte> with_head(std::span<const std::byte> payload) {
   std::vector<std::byte> made(head_bytes + payload.size());
   write_head(made, kind::whole, 0);

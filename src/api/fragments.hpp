@@ -1,6 +1,5 @@
 // Payloads that are read from a source travel as fragments: messages with a head of ours in front of the
-// bytes
-// (`proto/README.md`). The application sees neither heads nor marks.
+// bytes (`proto/README.md`). The application sees neither heads nor marks.
 #pragma once
 
 #include <chrono>
@@ -24,6 +23,8 @@ struct unwrapped {
 
 /// An application's own payload that begins as ours do gets a head, and no other one.
 [[nodiscard]] bool needs_head(std::span<const std::byte> payload) noexcept;
+/// The same for one that consists of parts.
+[[nodiscard]] bool needs_head(std::span<const std::span<const std::byte>> parts) noexcept;
 [[nodiscard]] std::vector<std::byte> with_head(std::span<const std::byte> payload);
 
 /// See `group::broadcast_from`.

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "api/applied_position.hpp"
+#include "api/cookies.hpp"
 #include "api/entering.hpp"
 #include "api/events.hpp"
 #include "api/fragments.hpp"
@@ -18,11 +19,11 @@
 #include "api/host_hooks.hpp"
 #include "api/live_options.hpp"
 #include "api/metrics.hpp"
-#include "api/option_change.hpp"
 #include "api/stream.hpp"
 #include "api/values.hpp"
 #include "api/waiting_node.hpp"
 #include "base/limits.hpp"
+#include "engine/draw_uuid.hpp"
 #include "engine/engine.hpp"
 #include "engine/latest.hpp"
 #include "engine/members.hpp"
@@ -48,6 +49,7 @@ class group::impl {
 
   options::live_options settled;
   std::timed_mutex one_source;  // held by the thread that broadcasts from one
+  hauberk::cookies cookies;
 
   [[nodiscard]] bool is_here() const noexcept { return engine_.is_here(); }
   engine::engine& inside() { return *engine_; }
@@ -65,10 +67,11 @@ class group::impl {
     if (const auto* text = std::get_if<engine::message_item>(&one)) {
       applied_.note(one);
       prefetch();
-      return std::optional<event>(std::in_place, message_of(*text));
+      return std::optional<event>(std::in_place, message_of(*text, cookies.take(text->ticket)));
     }
     remember(one);
     event made = std::visit([](auto& what) { return event_of(what); }, one);
+    if (auto* end = std::get_if<outcome>(&made)) end->cookie = cookies.take(end->ticket);
     if (auto* seen = std::get_if<view>(&made)) {
       const replica::view& inside = *std::get<replica::view_event>(one).what;
       add_certificates(*seen, inside, *engine_->linked());
@@ -76,6 +79,11 @@ class group::impl {
       if (now.epoch == seen->epoch) add_leader(*seen, inside, now);
     }
     return made;
+  }
+
+  [[nodiscard]] std::shared_ptr<const void> hold() const {
+    const auto* last = next_ == 0 ? nullptr : std::get_if<engine::message_item>(&batch_.items[next_ - 1]);
+    return last == nullptr ? nullptr : std::make_shared<const base::buffer>(last->payload);
   }
 
   [[nodiscard]] recovered_position applied() const { return applied_.get(engine_->newest_view()); }
@@ -172,8 +180,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     const base::logger words = logger_of(hooks);
     const config::values& values = options.inside();
     values.tell(words);
+    uuid own_id = engine::draw_uuid();  // of the next try to enter
     const auto enter = [&](const std::optional<recovered_position>& from) -> result<group> {
-      auto started = engine::engine::start(settings_of(values, from, words, hooks));
+      engine::settings how = settings_of(values, from, words, hooks);
+      how.meshing.self = std::exchange(own_id, engine::draw_uuid());
+      auto started = engine::engine::start(std::move(how));
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
                                         from.value_or(recovered_position{})));
@@ -191,9 +202,9 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     const bool is_told = recovered || values.bootstrap || values.arbitrator;
     const bool asks_first = hooks.needs_copy && hooks.take_state && !is_told;
     result<recovered_position> taken =
-        asks_first
-            ? take_state(values, words, hooks, values.wait_prim ? std::min(alive_within, patience) : patience)
-            : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
+        asks_first ? take_state(values, words, hooks, {own_id, recovered},
+                                values.wait_prim ? std::min(alive_within, patience) : patience)
+                   : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
     if (!taken && taken.error().code != errc::timed_out) return taken.error();
     auto made = taken ? enter(*taken) : enter(recovered);
     for (int copies = taken ? 1 : 0;
@@ -203,7 +214,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
                      "during the copy of the state the group has written more than its history holds: make "
                      "gcache.size larger at all members, or try again at a quieter time; " +
                          made.error().text);
-      taken = take_state(values, words, hooks, patience);
+      taken = take_state(values, words, hooks, {own_id, taken ? *taken : recovered}, patience);
       if (!taken) return taken.error();
       made = enter(*taken);
     }
@@ -230,6 +241,22 @@ result<ticket_t> group::broadcast(std::span<const std::span<const std::byte>> pa
     for (auto& one : all)
       if (is_ours(one)) one = headed.emplace_back(with_head(one));
     return impl_->inside().broadcast(all);
+  });
+}
+
+result<ticket_t> group::broadcast_gathered(std::span<const std::span<const std::byte>> parts,
+                                           cookie_t cookie) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] {
+    std::function<void(ticket_t)> note;
+    if (cookie != 0) note = [this, cookie](ticket_t ticket) { impl_->cookies.add(ticket, cookie); };
+    const std::uint64_t most = impl_->inside().payload_bytes_max();
+    const bool may_fit = std::ranges::all_of(parts, [&](auto one) { return one.size() <= most; });
+    if (!may_fit || !needs_head(parts)) return impl_->inside().broadcast_gathered(parts, note);
+    const std::vector<std::byte> head = with_head({});
+    std::vector<std::span<const std::byte>> all{head};
+    all.insert(all.end(), parts.begin(), parts.end());
+    return impl_->inside().broadcast_gathered(all, note);
   });
 }
 
@@ -266,6 +293,8 @@ std::optional<event> group::receive(std::chrono::milliseconds timeout) {
   // Without the memory for one event nothing could be answered, and skipping it would be a gap: stop.
   return [&]() noexcept { return impl_->receive(timeout); }();
 }
+
+std::shared_ptr<const void> group::hold() const { return is_usable(impl_) ? impl_->hold() : nullptr; }
 
 // Also in a process that ends: what was applied stays so.
 recovered_position group::applied() const { return impl_ ? impl_->applied() : recovered_position{}; }
@@ -333,38 +362,16 @@ result<void> group::allow(std::string_view name, std::chrono::milliseconds timeo
 result<void> group::set_option(std::string_view key, std::string_view value,
                                std::chrono::milliseconds timeout) {
   if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] {
+    return impl_->settled.change({{std::string(key), std::string(value)}}, impl_->inside(), timeout);
+  });
+}
+
+result<void> group::set_options(std::string_view options, std::chrono::milliseconds timeout) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
   return guarded([&]() -> result<void> {
-    const auto change = options::read_change(key, value);
-    if (!change) return change.error();
-    engine::engine& node = impl_->inside();
-    switch (change->what) {
-      case options::change_kind::refused:
-        break;
-      case options::change_kind::group:
-        return without_words(node.change_policy({{std::string(key), std::string(value)}}, false, timeout));
-      case options::change_kind::weight:
-        return set_weight(node.name(), change->weight, timeout);
-      case options::change_kind::file:
-        return node.set_file(change->file, std::string(value));
-      case options::change_kind::reload:
-        return change->wanted ? node.reload(timeout) : result<void>();
-      case options::change_kind::bootstrap:
-        return change->wanted ? node.force_primary(timeout) : result<void>();
-      case options::change_kind::isolation:
-        node.set_isolated(change->wanted);
-        return {};
-      case options::change_kind::watch:
-      case options::change_kind::entry:
-      case options::change_kind::node:
-        return impl_->settled.change(key, value, [&](const config::values& to) -> result<void> {
-          engine::settings wanted = settings_of(to, std::nullopt, {}, {});
-          if (change->what == options::change_kind::watch) return node.watch(wanted.watches_files);
-          if (change->what == options::change_kind::node) return node.tune(std::move(wanted));
-          node.set_entry(std::move(wanted.entry));
-          return {};
-        });
-    }
-    return {};
+    const auto wanted = impl_->settled.changes_in(options, impl_->inside());
+    return wanted ? impl_->settled.change(*wanted, impl_->inside(), timeout) : wanted.error();
   });
 }
 

@@ -1,11 +1,12 @@
 // The options of a node that runs: as it was configured, as they were changed since, and what the group says.
 #pragma once
 
-#include <functional>
+#include <chrono>
 #include <mutex>
 #include <string>
 #include <string_view>
 
+#include "api/option_change.hpp"
 #include "api/option_table.hpp"
 #include "api/values.hpp"
 #include "base/log.hpp"
@@ -17,10 +18,10 @@ class live_options {
  public:
   live_options(config at_start, base::logger words) : own_(std::move(at_start)), words_(std::move(words)) {}
 
-  /// Gives an option of this node another value: all are checked together, as at the start, and `use` makes
-  /// the node go by them. Errors: bad_option, and those of `use`; then nothing has changed.
-  result<void> change(std::string_view key, std::string_view value,
-                      const std::function<result<void>(const config::values&)>& use);
+  /// The options in this text that would change something. Errors: bad_option.
+  [[nodiscard]] result<engine::wish> changes_in(std::string_view text, const engine::engine& of) const;
+  /// See `group::set_options`.
+  result<void> change(const engine::wish& wanted, engine::engine& of, std::chrono::milliseconds timeout);
   /// Errors: bad_option.
   [[nodiscard]] result<std::string> get(std::string_view key, const engine::engine& of) const;
   /// All that are in force, in the order of the table: `key = value; key = value; `.
@@ -28,6 +29,9 @@ class live_options {
 
  private:
   [[nodiscard]] texts in_force(const engine::engine& of) const;
+  /// This node's own options with these changes: all are checked together, as at the start. With the mutex.
+  [[nodiscard]] result<config> own_with(const engine::wish& changes, const engine::engine& of) const;
+  result<void> change_own(const sorted_changes& wanted, engine::engine& of);
 
   mutable std::mutex mutex_;
   config own_;

@@ -32,6 +32,50 @@ std::string text_of(const tls::rekey_limits& keys) {
   return std::to_string(keys.records) + "," + bytes + base::options::text_of(keys.age);
 }
 
+result<void> add(sorted_changes& to, const std::string& key, const std::string& value) {
+  const auto found = known(key);
+  if (!found) return found.error();
+  const row& of = **found;
+  draft read;
+  const verdict outcome = of.apply(read, value);
+  const auto refusal = [&](const std::string& words) { return bad(shown(key, value) + words); };
+  bool is_allowed = outcome.what != verdict::kind::not_allowed;
+  const bool is_wanted = read.bootstrap || read.isolated || base::options::parse_boolean(value) == true;
+  to.kinds.insert(of.change);
+  switch (of.change) {
+    case change_kind::refused:
+      if (outcome.what == verdict::kind::no_effect)
+        return refusal(" has no effect here" + (outcome.words.empty() ? "" : ": " + outcome.words));
+      return refusal(": cannot be changed while the node runs: set it at the next start");
+    case change_kind::reload:
+      to.reloads = is_wanted;
+      break;
+    case change_kind::bootstrap:
+      to.forces = is_wanted;
+      break;
+    case change_kind::isolation:
+      to.is_isolated = is_wanted;
+      break;
+    case change_kind::weight:
+      is_allowed = outcome.what == verdict::kind::good;
+      to.weight = read.weight;
+      break;
+    case change_kind::file:
+      to.files.emplace_back(file_of(of.key), value);
+      return {};
+    case change_kind::group:
+      to.of_group.emplace_back(key, value);
+      return {};
+    case change_kind::watch:
+    case change_kind::entry:
+    case change_kind::node:
+      to.of_node.emplace_back(key, value);
+      return {};
+  }
+  if (!is_allowed) return refusal(" is not allowed: expected " + std::string(of.allowed));
+  return {};
+}
+
 }  // namespace
 
 result<const row*> known(std::string_view key) {
@@ -40,40 +84,10 @@ result<const row*> known(std::string_view key) {
   return bad("unknown option '" + std::string(key) + "': did you mean '" + std::string(nearest(key)) + "'?");
 }
 
-result<change> read_change(std::string_view key, std::string_view value) {
-  const auto found = known(key);
-  if (!found) return found.error();
-  const row& of = **found;
-  change made{of.change};
-  draft read;
-  const verdict outcome = of.apply(read, std::string(value));
-  const auto refusal = [&](const std::string& words) { return bad(shown(key, value) + words); };
-  switch (of.change) {
-    case change_kind::refused:
-      if (outcome.what == verdict::kind::no_effect)
-        return refusal(" has no effect here" + (outcome.words.empty() ? "" : ": " + outcome.words));
-      return refusal(": cannot be changed while the node runs: set it at the next start");
-    case change_kind::reload:
-    case change_kind::bootstrap:
-    case change_kind::isolation:
-      if (outcome.what == verdict::kind::not_allowed)
-        return refusal(" is not allowed: expected " + std::string(of.allowed));
-      made.wanted = read.bootstrap || read.isolated || base::options::parse_boolean(value) == true;
-      break;
-    case change_kind::weight:
-      if (outcome.what != verdict::kind::good)
-        return refusal(" is not allowed: expected " + std::string(of.allowed));
-      made.weight = read.weight;
-      break;
-    case change_kind::file:
-      made.file = file_of(of.key);
-      break;
-    case change_kind::group:
-    case change_kind::watch:
-    case change_kind::entry:
-    case change_kind::node:
-      break;  // what comes of it is checked with the others
-  }
+result<sorted_changes> sort_changes(const engine::wish& wanted) {
+  sorted_changes made;
+  for (const auto& [key, value] : wanted)
+    if (auto done = add(made, key, value); !done) return done.error();
   return made;
 }
 

@@ -1,6 +1,8 @@
-// What `group::set_option` can change while the node runs.
+// What `group::set_options` can change while the node runs.
 #pragma once
 
+#include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -12,18 +14,22 @@
 
 namespace hauberk::options {
 
-struct change {
-  change_kind what = change_kind::refused;
-  bool wanted = false;                         ///< reload, bootstrap, isolation: or not
-  unsigned weight = 0;                         ///< weight: this
-  std::string tls::settings::*file = nullptr;  ///< file: the one that is to be another
+/// Changes by what becomes of them.
+struct sorted_changes {
+  engine::wish of_group, of_node;
+  std::set<change_kind> kinds;  ///< that are among them
+  std::vector<std::pair<std::string tls::settings::*, std::string>> files;
+  std::optional<unsigned> weight;
+  std::optional<bool> is_isolated;
+  bool reloads = false, forces = false;
 };
 
 /// The row of that key. Errors: bad_option, with the nearest key that there is.
 [[nodiscard]] result<const row*> known(std::string_view key);
 
-/// Errors: bad_option, in the words of `config::parse`; `refused` never comes.
-[[nodiscard]] result<change> read_change(std::string_view key, std::string_view value);
+/// Errors: bad_option, in the words of `config::parse`. Values for the group and the node are not checked
+/// yet.
+[[nodiscard]] result<sorted_changes> sort_changes(const engine::wish& wanted);
 
 /// What `set_common` can set, and this node's files, as options say it.
 [[nodiscard]] std::vector<std::pair<std::string_view, std::string>> common_texts(

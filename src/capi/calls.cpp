@@ -23,6 +23,17 @@ std::span<const std::byte> bytes(const void* data, std::size_t size) {
   return {static_cast<const std::byte*>(data), size};
 }
 
+std::vector<std::span<const std::byte>> list_of(const hauberk_bytes* some, std::size_t count,
+                                                const char* what) {
+  if (some == nullptr || count == 0 || count > payloads_max)
+    throw misuse{"1 to " + std::to_string(payloads_max) + " " + what + " are expected, got " +
+                 (some == nullptr ? "NULL" : std::to_string(count))};
+  std::vector<std::span<const std::byte>> all;
+  all.reserve(count);
+  for (const hauberk_bytes& one : std::span(some, count)) all.push_back(bytes(one.data, one.size));
+  return all;
+}
+
 std::optional<recovered_position> recovered_from(const hauberk_position* told) {
   if (told == nullptr) return std::nullopt;
   const auto history = parse_uuid(text(told->history, "the recovered history"));
@@ -168,13 +179,16 @@ int hauberk_broadcast_all(hauberk_group* group, const hauberk_bytes* payloads, s
   return guarded(error, [&] {
     if (first_ticket != nullptr) *first_ticket = 0;
     const auto here = ledger::here().find(group);
-    if (payloads == nullptr || count == 0 || count > payloads_max)
-      throw misuse{"1 to " + std::to_string(payloads_max) + " payloads are expected, got " +
-                   (payloads == nullptr ? "NULL" : std::to_string(count))};
-    std::vector<std::span<const std::byte>> all;
-    all.reserve(count);
-    for (const hauberk_bytes& one : std::span(payloads, count)) all.push_back(bytes(one.data, one.size));
-    return report(error, (*here)->broadcast(all), first_ticket);
+    return report(error, (*here)->broadcast(list_of(payloads, count, "payloads")), first_ticket);
+  });
+}
+
+int hauberk_broadcast_gathered(hauberk_group* group, const hauberk_bytes* parts, size_t count,
+                               uint64_t cookie, uint64_t* ticket, hauberk_error* error) {
+  return guarded(error, [&] {
+    if (ticket != nullptr) *ticket = 0;
+    const auto here = ledger::here().find(group);
+    return report(error, (*here)->broadcast_gathered(list_of(parts, count, "parts"), cookie), ticket);
   });
 }
 
@@ -225,6 +239,18 @@ int hauberk_receive(hauberk_group* group, int64_t timeout, const hauberk_event**
     if (here->is_closing()) throw misuse{"this group was closed meanwhile", HAUBERK_CLOSED};
     if ((*here)->closed()) return report(error, HAUBERK_CLOSED, "the farewell was the last event");
     return report(error, HAUBERK_TIMED_OUT, "no event came in time");
+  });
+}
+
+int hauberk_hold(hauberk_group* group, const void** held, hauberk_error* error) {
+  return guarded(error, [&] {
+    const void*& to = place(held, "held");
+    const auto here = ledger::here().find(group);
+    const auto alone = receive_alone(*here);
+    const std::shared_ptr<const void> owner = (*here)->hold();
+    if (!owner) throw misuse{"the last event from hauberk_receive was no message"};
+    to = ledger::here().lend(owner.get(), owner);
+    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -292,6 +318,11 @@ int hauberk_set_option(hauberk_group* group, const char* key, const char* value,
   return on_group(group, error, [&](stay& here) {
     return here->set_option(text(key, "key"), text(value, "value"), patience(timeout));
   });
+}
+
+int hauberk_set_options(hauberk_group* group, const char* options, int64_t timeout, hauberk_error* error) {
+  return on_group(group, error,
+                  [&](stay& here) { return here->set_options(text(options, "options"), patience(timeout)); });
 }
 
 int hauberk_reload(hauberk_group* group, int64_t timeout, hauberk_error* error) {

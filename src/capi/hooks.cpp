@@ -14,6 +14,7 @@
 #include "capi/barrier.hpp"
 #include "capi/ledger.hpp"
 #include "capi/texts.hpp"
+#include "capi/told_view.hpp"
 
 namespace hauberk::capi {
 namespace {
@@ -133,6 +134,12 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
   if (has.take_state != nullptr)
     made.take_state = [from](stream& bytes, const recovered_position& at) {
       return from->take_state(bytes, at);
+    };
+  if (has.before_copy != nullptr)
+    made.before_copy = [from](const view& group, const std::string& own_id) {
+      const told_view told(group);
+      if (const call now(*from); now)
+        from->functions_.before_copy(from->functions_.context, told.face(), own_id.c_str());
     };
   made.needs_copy = has.needs_copy != 0;
   const hauberk_bytes& card = has.card;

@@ -46,7 +46,8 @@ void told_event::fill(const message& one) {
               : one.part->is_last      ? HAUBERK_LAST_FRAGMENT
               : one.part->is_cancelled ? HAUBERK_CANCELLED
                                        : HAUBERK_FRAGMENT,
-              one.part ? one.part->offset : 0};
+              one.part ? one.part->offset : 0,
+              one.cookie};
   face_.message = &message_;
 }
 
@@ -57,7 +58,7 @@ void told_event::fill(const filler& one) {
 
 void told_event::fill(const outcome& one) {
   face_.kind = HAUBERK_EVENT_OUTCOME;
-  outcome_ = {one.ticket, one.position, static_cast<int32_t>(one.result)};
+  outcome_ = {one.ticket, one.position, static_cast<int32_t>(one.result), one.cookie};
   face_.outcome = &outcome_;
 }
 
@@ -82,7 +83,7 @@ void told_event::tell_guest(int kind, stream& one) {
   peer_ = one.peer();
   purpose_ = one.purpose();
   face_.kind = kind;
-  guest_ = {nullptr, peer_.c_str(), purpose_.c_str(), {history_.c_str(), 0}};
+  guest_ = {nullptr, peer_.c_str(), purpose_.c_str(), {history_.c_str(), 0}, {"", 0}};
   guest_.stream = ledger::here().open(std::make_shared<held_stream>(std::move(one)));
   face_.guest = &guest_;
 }
@@ -96,6 +97,9 @@ void told_event::fill(state_request& one) {
   history_ = to_string(one.at.history);
   tell_guest(HAUBERK_EVENT_STATE_REQUEST, one.to);
   guest_.at.position = one.at.position;
+  if (!one.has) return;
+  had_history_ = to_string(one.has->history);
+  guest_.has = {had_history_.c_str(), one.has->position};
 }
 
 static_assert(static_cast<int>(outcome_kind::committed) == HAUBERK_COMMITTED &&

@@ -43,7 +43,7 @@ class told_event {
   hauberk_expiry expiry_{};
   hauberk_farewell farewell_{};
   hauberk_guest guest_{};
-  std::string peer_, purpose_, history_;  // of the guest
+  std::string peer_, purpose_, history_, had_history_;  // of the guest
   hauberk_event face_{};
 };
 

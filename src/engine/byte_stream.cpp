@@ -114,7 +114,8 @@ void byte_stream::tell_room() {
 }
 
 mesh::stream_room byte_stream::room() const {
-  return {granted_, has_end_ && came_.empty(), at_, received_, false, has_end_};
+  const bool may_be_first = is_asked_for_state_ && received_ == 0;  // that the other side gets
+  return {granted_, has_end_ && came_.empty(), at_, received_, false, has_end_, may_be_first ? view_ : ""};
 }
 
 /// The application uses it: now the other side may begin.
@@ -143,6 +144,11 @@ result<void> byte_stream::take_or_end(milliseconds after) {
 recovered_position byte_stream::brings() const {
   const lock hold(mutex_);
   return at_;
+}
+
+std::string byte_stream::view() const {
+  const lock hold(mutex_);
+  return view_;
 }
 
 bool byte_stream::has_failed() const {
@@ -390,7 +396,7 @@ void byte_stream::hear(const mesh::stream_room& what) {
   if (is_lasting_) forget_sent(what.received);
   if (what.goes_on) send_again(what);
   if (end_) return;
-  if (!std::exchange(is_answered_, true) && opened_here_) at_ = what.at;
+  if (!std::exchange(is_answered_, true) && opened_here_) std::tie(at_, view_) = std::tie(what.at, what.view);
   room_ = std::max(room_, what.upto);
   was_read_ = was_read_ || what.has_all;
 }
@@ -464,8 +470,9 @@ std::optional<net::connection_id> byte_stream::go_on(net::connection_id over) {
   return std::exchange(id_, over);
 }
 
-void byte_stream::set_state(recovered_position at) {
+void byte_stream::set_state(recovered_position at, std::string view) {
   const lock hold(mutex_);
+  view_ = std::move(view);
   at_ = at;
   is_asked_for_state_ = true;
 }

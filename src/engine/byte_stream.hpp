@@ -78,6 +78,8 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   result<void> take_or_end(milliseconds after);
   /// After that: whose state the other side brings.
   [[nodiscard]] recovered_position brings() const;
+  /// And the view at that position: see `mesh::stream_room::view`.
+  [[nodiscard]] std::string view() const;
   /// One of the application's calls has told it that something is wrong.
   [[nodiscard]] bool has_failed() const;
   result<std::size_t> read(std::span<std::byte> into, milliseconds patience);
@@ -93,7 +95,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
 
   std::string address;  ///< of the other side, for the strand alone
   /// From the strand, before the application has it: it asks for the state, and this is what it gets.
-  void set_state(recovered_position at);
+  void set_state(recovered_position at, std::string view = {});
   /// The same: it brings what was committed up to there.
   void set_past(recovered_position upto);
   /// The other side asked for the state, and it has not ended.
@@ -168,6 +170,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   std::optional<cut> broken_;
   bool has_failed_ = false;  // and the application knows
   recovered_position at_{};  // of a stream that brings a state
+  std::string view_;         // the same
 
   byte_queue came_;
   std::uint64_t received_ = 0, read_ = 0, granted_ = 0;

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <variant>
@@ -49,7 +50,9 @@ struct stream_item {
   std::shared_ptr<byte_stream> what;
 };
 /// The same, to bring the peer a copy of the state that all before this item make.
-struct state_item : stream_item {};
+struct state_item : stream_item {
+  std::optional<recovered_position> has{};  ///< the peer, as it says
+};
 using item = std::variant<message_item, replica::view_event, replica::policy_event, filler_item, outcome_item,
                           expiry_item, stream_item, state_item, replica::farewell_event>;
 

@@ -6,6 +6,13 @@
 #include "engine/waiting.hpp"
 
 namespace hauberk::engine {
+namespace {
+
+error only_votes() {
+  return {errc::refused, "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing"};
+}
+
+}  // namespace
 
 engine::engine(settings of)
     : settings_(std::move(of)),
@@ -52,12 +59,18 @@ result<void> engine::wait_primary(std::chrono::milliseconds timeout) { return wa
 
 result<std::uint64_t> engine::broadcast(std::span<const std::span<const std::byte>> payloads,
                                         const std::function<void(std::uint64_t ticket)>& note) {
-  if (settings_.arbitrator)
-    return error(errc::refused,
-                 "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing");
+  if (settings_.arbitrator) return only_votes();
   auto first = submissions_.add(payloads, note);
   if (first) core_.wake();
   return first;
+}
+
+result<std::uint64_t> engine::broadcast_gathered(std::span<const std::span<const std::byte>> parts,
+                                                 const std::function<void(std::uint64_t ticket)>& note) {
+  if (settings_.arbitrator) return only_votes();
+  auto ticket = submissions_.add_gathered(parts, note);
+  if (ticket) core_.wake();
+  return ticket;
 }
 
 result<std::uint64_t> engine::broadcast(std::span<const std::byte> payload, ticket_ends::listener ended) {
@@ -161,7 +174,7 @@ result<std::shared_ptr<byte_stream>> engine::ask_for_state(const std::vector<std
   return core_.copies().ask(first, last, timeout, patience);
 }
 
-result<void> engine::tune(settings wanted) {
+result<void> engine::may_tune(const settings& wanted) const {
   const std::uint64_t taken = settings_.replication.payload_bytes_max;
   if (wanted.replication.payload_bytes_max > taken)
     return error(
@@ -170,6 +183,11 @@ result<void> engine::tune(settings wanted) {
             " is not allowed while the node runs: at most " + std::to_string(taken) +
             ", its value at the start. To raise it, set it at all nodes and restart them one by one: "
             "members with a lower value would close their links");
+  return {};
+}
+
+result<void> engine::tune(settings wanted) {
+  if (auto allowed = may_tune(wanted); !allowed) return allowed;
   if (submissions_.is_closed()) return error(errc::closed, "the group was left: join again");
   const auto done = std::make_shared<std::promise<void>>();
   strand_.post([this, done, &wanted] {

@@ -36,6 +36,9 @@ class engine {
   /// See `submissions::add`.
   result<std::uint64_t> broadcast(std::span<const std::span<const std::byte>> payloads,
                                   const std::function<void(std::uint64_t ticket)>& note = {});
+  /// See `submissions::add_gathered`.
+  result<std::uint64_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts,
+                                           const std::function<void(std::uint64_t ticket)>& note = {});
   result<void> wait_writable(std::uint64_t bytes, std::chrono::milliseconds timeout);
   /// Until this node has a quorum, again and again: broadcasts are taken then. Errors: closed, timed_out.
   result<void> wait_quorum(std::chrono::milliseconds timeout) { return submissions_.wait_quorum(timeout); }
@@ -62,7 +65,7 @@ class engine {
   /// are proposed to the group, then: errors as `change_policy`.
   result<void> reload(std::chrono::milliseconds timeout);
   /// From the next time on that the files are loaded.
-  result<void> set_file(std::string tls::settings::*which, std::string path);
+  void set_file(std::string tls::settings::*which, std::string path);
   /// `reload` by itself whenever one of the files changes, or no longer.
   result<void> watch(bool wanted);
 
@@ -102,6 +105,8 @@ class engine {
   /// The rest that a node may change for itself (tuning.cpp): in force when it returns. Errors: bad_option,
   /// closed.
   result<void> tune(settings wanted);
+  /// Whether `tune` would take them. Errors: bad_option.
+  [[nodiscard]] result<void> may_tune(const settings& wanted) const;
   /// No links from now on; async-signal-safe.
   void isolate() noexcept;
   void set_isolated(bool wanted);

@@ -46,9 +46,8 @@ result<void> engine::propose_anchors(const guard::reloaded& loaded, std::chrono:
       "socket.ssl_ca has other trust anchors than the group, and the group has not accepted them: " + why);
 }
 
-result<void> engine::set_file(std::string tls::settings::*which, std::string path) {
+void engine::set_file(std::string tls::settings::*which, std::string path) {
   core_.files().set_file(which, std::move(path));
-  return {};
 }
 
 result<void> engine::watch(bool wanted) { return core_.files().watch(wanted); }

@@ -44,6 +44,7 @@ struct settings {
   std::size_t losses_max = 0;  ///< of one name within an hour, then it is evicted; 0 = any number
   bool is_isolated = false;    ///< has no links, until somebody ends that
   bool is_guest = false;       ///< has links, for streams, and never joins
+  std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for
 
   common_settings common;      ///< as configured
   bool watches_files = false;  ///< reload when one of its files changes, once there is encryption

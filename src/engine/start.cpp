@@ -98,7 +98,7 @@ result<void> core::start() {
   files_.begin();
   if (auto loaded = guard_.load(); !loaded) return loaded.error();
   if (auto opened = kept_.open(); !opened) return opened;
-  settings_.meshing.self = draw_uuid();
+  if (settings_.meshing.self.is_nil()) settings_.meshing.self = draw_uuid();
   replica::identity identity;
   identity.process = settings_.meshing.self;
   identity.name = settings_.name;

@@ -160,9 +160,11 @@ void stream_links::dial(const stream_ptr& one, const request& wanted, bool goes_
   if (const auto to = strand_.mesh->find(one->peer())) one->address = to->address;
   if (one->address.empty()) return fail(errc::bad_option, "there is no link with a member of that name");
   strand_.transport->dial(streams::token_of(id), one->address,
-                          [purpose = one->purpose(), key = one->key(), goes_on, wanted](link::settings& how) {
+                          [purpose = one->purpose(), key = one->key(), goes_on, wanted,
+                           has = settings_.guest_has](link::settings& how) {
                             how.mine.is_stream = true;
                             how.mine.asks_state = wanted.asks_state;
+                            if (wanted.asks_state) how.mine.has = has;
                             how.mine.asks_past = wanted.asks_past;
                             how.mine.purpose = purpose;
                             how.mine.stream = key;
@@ -186,7 +188,7 @@ void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offer
   if (peer.asks_state && !peer.asks_past && offered) {
     if (const auto can = can_give_state(); !can) return strand_.transport->close(id, can.error());
     const replica::status now = strand_.replica->current();  // all up to there is staged, and nothing beyond
-    offered->set_state({now.history, now.delivered});
+    offered->set_state({now.history, now.delivered}, wire::bytes_of(*strand_.replica->current_view()));
   }
   if (peer.goes_on || goes_on)
     settings_.log(base::level::info, "a stream with " + peer.name + " goes on: its connection had broken");
@@ -197,7 +199,7 @@ void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offer
   if (peer.asks_past)
     serve_past_(std::move(offered), *peer.asks_past);
   else if (peer.asks_state)
-    offer_(state_item{{std::move(offered)}});
+    offer_(state_item{{std::move(offered)}, peer.has});
   else
     offer_(stream_item{std::move(offered)});
 }

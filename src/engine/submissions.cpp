@@ -12,17 +12,38 @@
 namespace hauberk::engine {
 namespace {
 
+using parts_t = std::span<const submissions::payload_t>;
+
+void gather(parts_t parts, std::byte* into) {
+  for (const submissions::payload_t& one : parts) {
+    if (!one.empty()) std::memcpy(into, one.data(), one.size());
+    into += one.size();
+  }
+}
+
+/// Sizes come from the program: their sum must not wrap around.
+std::uint64_t bytes_in(parts_t parts) {
+  std::uint64_t sum = 0;
+  for (const submissions::payload_t& one : parts) sum += std::min<std::uint64_t>(one.size(), ~sum);
+  return sum;
+}
+
 /// What one thread broadcasts is copied here, one behind the other: many small payloads share an allocation,
 /// and what lies side by side is sent in one piece (link::outbox).
 class notepad {
  public:
-  base::buffer copy(submissions::payload_t from) {
-    if (from.size() > page_bytes_max / 8) return base::buffer::copy(from);
-    if (page_ == nullptr || from.size() > page_->size() - used_) turn(from.size());
-    const std::size_t at = std::exchange(used_, used_ + from.size());
-    if (!from.empty()) std::memcpy(page_->data() + at, from.data(), from.size());
-    prefetch(from.size());
-    return shares_.slice(all_, at, from.size());
+  /// `bytes`: of all parts.
+  base::buffer copy(parts_t parts, std::size_t bytes) {
+    if (bytes > page_bytes_max / 8) {
+      base::block* const own = base::block::allocate(bytes);
+      gather(parts, own->data());
+      return base::buffer::adopt(own, {own->data(), bytes});
+    }
+    if (page_ == nullptr || bytes > page_->size() - used_) turn(bytes);
+    const std::size_t at = std::exchange(used_, used_ + bytes);
+    gather(parts, page_->data() + at);
+    prefetch(bytes);
+    return shares_.slice(all_, at, bytes);
   }
 
  private:
@@ -50,9 +71,9 @@ class notepad {
   std::size_t used_ = 0;
 };
 
-base::buffer copy_of(submissions::payload_t payload) {
+base::buffer copy_of(parts_t parts, std::size_t bytes) {
   thread_local notepad mine;
-  return mine.copy(payload);
+  return mine.copy(parts, bytes);
 }
 
 }  // namespace
@@ -65,34 +86,45 @@ error left_group() { return {errc::closed, "the group was left or this handle is
 
 result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
                                        const std::function<void(std::uint64_t ticket)>& note) {
+  if (payloads.size() == 1) return add_gathered(payloads, note);
+  const std::uint64_t bytes = bytes_in(payloads);
+  std::uint64_t largest = 0;
+  for (const payload_t& one : payloads) largest = std::max<std::uint64_t>(largest, one.size());
+  if (auto room = admit(payloads.size(), bytes, largest); !room) return room.error();
+  reservation reserved{*this, bytes};
+  std::vector<base::buffer> made;
+  made.reserve(payloads.size());
+  for (const payload_t& one : payloads) made.push_back(copy_of({&one, 1}, one.size()));
+  return queue(made, reserved, note);
+}
+
+result<std::uint64_t> submissions::add_gathered(std::span<const payload_t> parts,
+                                                const std::function<void(std::uint64_t ticket)>& note) {
+  const std::uint64_t bytes = bytes_in(parts);
+  if (auto room = admit(1, bytes, bytes); !room) return room.error();
+  reservation reserved{*this, bytes};
+  base::buffer made = copy_of(parts, bytes);
+  return queue({&made, 1}, reserved, note);
+}
+
+result<void> submissions::admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest) {
   if (is_closed()) return left_group();
   if (!is_primary()) return not_primary();
-  std::uint64_t bytes = 0;
-  for (const payload_t& one : payloads) {
-    if (one.size() > payload_bytes_max_)
-      return error(errc::payload_too_large,
-                   "a payload of " + std::to_string(one.size()) +
-                       " bytes is above repl.max_ws_size=" + std::to_string(payload_bytes_max_));
-    bytes += one.size();
-  }
-  if (payloads.size() > 1 && bytes > window_bytes_)
+  if (largest > payload_bytes_max_)
+    return error(errc::payload_too_large,
+                 "a payload of " + std::to_string(largest) +
+                     " bytes is above repl.max_ws_size=" + std::to_string(payload_bytes_max_));
+  if (count > 1 && bytes > window_bytes_)
     return error(errc::payload_too_large,
                  "a batch of " + std::to_string(bytes) +
                      " bytes can never fit evs.send_window=" + std::to_string(window_bytes_) + ": split it");
-  if (throttled_.load(std::memory_order_relaxed) || has_used_share() || !reserve(bytes, payloads.size() == 1))
+  if (throttled_.load(std::memory_order_relaxed) || has_used_share() || !reserve(bytes, count == 1))
     return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
+  return {};
+}
 
-  reservation reserved{*this, bytes};
-  base::buffer only;
-  std::vector<base::buffer> several;
-  std::span<base::buffer> made(&only, 1);
-  if (payloads.size() == 1) {
-    only = copy_of(payloads.front());
-  } else {
-    several.reserve(payloads.size());
-    for (const payload_t& one : payloads) several.push_back(copy_of(one));
-    made = several;
-  }
+result<std::uint64_t> submissions::queue(std::span<base::buffer> made, reservation& reserved,
+                                         const std::function<void(std::uint64_t ticket)>& note) {
   const std::lock_guard hold(mutex_);
   if (closed_.load(std::memory_order_relaxed)) return left_group();
   if (has_too_many()) return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
@@ -107,7 +139,7 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
     waiting_.insert(waiting_.end(), std::make_move_iterator(made.begin()),
                     std::make_move_iterator(made.end()));
   }
-  reserved.bytes = 0;
+  const std::uint64_t bytes = std::exchange(reserved.bytes, 0);
   const std::uint64_t first = next_ticket_;
   next_ticket_ += made.size();
   messages_.store(messages_.load(std::memory_order_relaxed) + made.size(), std::memory_order_relaxed);

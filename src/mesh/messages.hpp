@@ -36,6 +36,7 @@ struct hello {
   bool keeps_streams = true;  ///< the sender can do so; older versions cannot
   /// It is to bring what was committed behind this position, out of a history file.
   std::optional<recovered_position> asks_past{};
+  std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has
 
   bool operator==(const hello&) const = default;
 };
@@ -183,6 +184,7 @@ struct stream_room {
   std::uint64_t received = 0;  ///< so many have come
   bool goes_on = false;        ///< the first one over another connection: what is missing comes again
   bool has_end = false;        ///< then: the end has come, too
+  std::string view{};          ///< answering `asks_state`: the view at that position, as `wire` writes one
 
   bool operator==(const stream_room&) const = default;
 };

@@ -59,6 +59,10 @@ struct encoded {
 inline constexpr std::size_t copied_bytes_most = 4096;
 [[nodiscard]] result<message> decode(const base::buffer& frame);
 
+/// A view alone, as it stands in frames. It is checked like them.
+[[nodiscard]] std::string bytes_of(const replica::view& what);
+[[nodiscard]] result<replica::view_ptr> view_from(const std::string& bytes);
+
 /// The longest frame that `base::limits` allow, without its 0x0A and length.
 inline constexpr std::size_t frame_bytes_most =
     base::limits::frame_head_bytes_max + base::limits::frame_payload_bytes_max + 16;

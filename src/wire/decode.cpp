@@ -12,9 +12,12 @@
 #include "wire/outline.hpp"
 #include "wire/refused.hpp"
 #include "wire/taker.hpp"
+#include "wire/views.hpp"
 
 namespace hauberk::wire {
 namespace {
+
+using wire::take;  // of views.hpp and mesh_frames.hpp: the overloads here would hide them
 
 // ---- spread, order, held ----
 
@@ -78,60 +81,6 @@ void take_run(taker& with, Made& made, const From& from, std::vector<base::buffe
   } else if (with.check("the offset of a chunk", made.offset, made.total)) {
     with.check("the size of a chunk", made.payloads.front().size(), made.total - made.offset);
   }
-}
-
-replica::member take(taker& with, const Member& from) {
-  return {with.seat(from.seat()),
-          with.name(from.name()),
-          with.address(from.address()),
-          with.weight(from.weight()),
-          with.weight(from.weight_wanted()),
-          from.catching_up(),
-          from.last(),
-          from.arbitrator(),
-          with.protocols(from.protocol_min(), from.protocol_max()),
-          with.card(from.card())};
-}
-
-replica::removal take(taker& with, const Removal& from) {
-  return {with.seat(from.seat()), from.last(), from.view_number()};
-}
-
-replica::group_policy take(taker& with, const Policy& from) {
-  return {from.number(),
-          with.policy(from.text()),
-          with.one_of("a step of a policy", from.step(), replica::policy_step::abort),
-          with.policy(from.prepared()),
-          from.prepared_in(),
-          from.is_trial(),
-          with.name(from.by()),
-          with.name(from.culprit()),
-          with.reason(from.words())};
-}
-
-replica::view_ptr take(taker& with, const View& from) {
-  const auto member = [&](const Member& one) { return take(with, one); };
-  replica::view made;
-  made.history = with.id(from.history());
-  made.number = from.number();
-  made.members = with.list("the number of members", from.members(), limits::members_max, member);
-  made.joined = with.seats("the number of joined members", from.joined(), limits::members_max);
-  made.left = with.list("the number of members that left", from.left(), limits::members_max, member);
-  made.lost = with.list("the number of lost members", from.lost(), limits::members_max, member);
-  made.removed = with.list("the number of removed seats", from.removed(), limits::removed_max,
-                           [&](const Removal& one) { return take(with, one); });
-  made.dead = with.seats("the number of proven deaths in a view", from.dead(), limits::members_max);
-  made.root = with.id(from.root());
-  made.forks = with.list("the number of forks", from.forks(), limits::forks_max, [&](const Fork& one) {
-    return recovered_position{with.id(one.history()), one.position()};
-  });
-  made.protocol = from.protocol();
-  made.evicted = with.list("the number of evicted members", from.evicted(), limits::members_max, member);
-  made.bans = with.list("the number of bans", from.bans(), limits::bans_max, [&](const Ban& one) {
-    return replica::ban{with.name(one.name()), with.name(one.by()), with.ban_text(one.text())};
-  });
-  if (from.has_policy()) made.policy = take(with, from.policy());
-  return std::make_shared<const replica::view>(std::move(made));
 }
 
 replica::order_item take(taker& with, const Entry& from) {

@@ -12,11 +12,12 @@
 #include "wire/mesh_frames.hpp"
 #include "wire/putter.hpp"
 #include "wire/varint.hpp"
+#include "wire/views.hpp"
 
 namespace hauberk::wire {
 namespace {
 
-using wire::put;  // of putter.hpp and mesh_frames.hpp: the overloads here would hide them
+using wire::put;  // of putter.hpp, views.hpp and mesh_frames.hpp: the overloads here would hide them
 
 // ---- spread, order, held ----
 
@@ -42,71 +43,6 @@ void put(Frame& frame, const replica::fetched& what) {
   into.set_total(what.total);
   into.set_offset(what.offset);
   put_sizes(frame, what.payloads);
-}
-
-void put(Member* into, const replica::member& what) {
-  put(into->mutable_seat(), what.seat);
-  put_name(into->mutable_name(), what.name);
-  put_address(into->mutable_address(), what.address);
-  into->set_weight(what.weight);
-  into->set_weight_wanted(what.weight_wanted);
-  into->set_catching_up(what.catching_up);
-  into->set_last(what.last);
-  into->set_arbitrator(what.arbitrator);
-  into->set_protocol_min(what.speaks.min);
-  into->set_protocol_max(what.speaks.max);
-  put_card(into->mutable_card(), what.card);
-}
-
-void put(Removal* into, const replica::removal& what) {
-  put(into->mutable_seat(), what.seat);
-  into->set_last(what.last);
-  into->set_view_number(what.view_number);
-}
-
-void put(Policy* into, const replica::group_policy& what) {
-  into->set_number(what.number);
-  put_policy(into->mutable_text(), what.text);
-  into->set_step(static_cast<std::uint32_t>(what.step));
-  put_policy(into->mutable_prepared(), what.prepared);
-  into->set_prepared_in(what.prepared_in);
-  into->set_is_trial(what.is_trial);
-  put_name(into->mutable_by(), what.by);
-  put_name(into->mutable_culprit(), what.culprit);
-  put_text(into->mutable_words(), what.words);
-}
-
-void put(View* into, const replica::view& what) {
-  HAUBERK_ASSERT(what.members.size() <= limits::members_max && what.joined.size() <= limits::members_max &&
-                     what.left.size() <= limits::members_max && what.lost.size() <= limits::members_max &&
-                     what.dead.size() <= limits::members_max && what.removed.size() <= limits::removed_max &&
-                     what.forks.size() <= limits::forks_max,
-                 "a view is bounded");
-  put(into->mutable_history(), what.history);
-  into->set_number(what.number);
-  for (const auto& member : what.members) put(into->add_members(), member);
-  for (const auto& seat : what.joined) put(into->add_joined(), seat);
-  for (const auto& member : what.left) put(into->add_left(), member);
-  for (const auto& member : what.lost) put(into->add_lost(), member);
-  for (const auto& removal : what.removed) put(into->add_removed(), removal);
-  HAUBERK_ASSERT(what.evicted.size() <= limits::members_max && what.bans.size() <= limits::bans_max,
-                 "a view is bounded");
-  for (const auto& member : what.evicted) put(into->add_evicted(), member);
-  for (const auto& ban : what.bans) {
-    auto& made = *into->add_bans();
-    put_name(made.mutable_name(), ban.name);
-    put_name(made.mutable_by(), ban.by);
-    put_ban_text(made.mutable_text(), ban.text);
-  }
-  for (const auto& seat : what.dead) put(into->add_dead(), seat);
-  into->set_protocol(what.protocol);
-  if (what.policy != replica::group_policy()) put(into->mutable_policy(), what.policy);
-  put(into->mutable_root(), what.root);
-  for (const auto& fork : what.forks) {
-    auto& made = *into->add_forks();
-    put(made.mutable_history(), fork.history);
-    made.set_position(fork.position);
-  }
 }
 
 /// The place of `seat` in the table of senders; a linear search, as there are few of them.

@@ -182,6 +182,10 @@ void put(Frame& frame, const mesh::hello& what) {
     if (!what.asks_past->history.is_nil()) put(into.mutable_past_history(), what.asks_past->history);
     into.set_past_position(what.asks_past->position);
   }
+  if (what.has) {
+    put(into.mutable_state_history(), what.has->history);
+    into.set_state_position(what.has->position);
+  }
   pad(frame, *into.mutable_padding());
 }
 
@@ -235,6 +239,7 @@ mesh::hello take(taker& with, const Hello& from) {
     made.asks_past.emplace().position = from.past_position();
     if (!from.past_history().empty()) made.asks_past->history = with.id(from.past_history());
   }
+  if (const uuid had = with.id(from.state_history()); !had.is_nil()) made.has = {had, from.state_position()};
   return made;
 }
 
@@ -359,11 +364,13 @@ void put(Frame& frame, const mesh::stream_room& what) {
   into.set_received(what.received);
   into.set_goes_on(what.goes_on);
   into.set_has_end(what.has_end);
+  if (!what.view.empty()) into.set_view(what.view);
 }
 
 mesh::stream_room take(taker& with, const StreamRoom& from) {
   return {from.upto(),     from.has_all(), {with.id(from.history()), from.position()},
-          from.received(), from.goes_on(), from.has_end()};
+          from.received(), from.goes_on(), from.has_end(),
+          from.view()};
 }
 
 }  // namespace hauberk::wire

@@ -80,16 +80,24 @@ void copies::resume() {
 
 // ---- the joiner ----
 
+void copies::expect(const view& group) {
+  members_ = {of_.host.card};
+  for (const member& one : group.members)
+    if (server_card card = server_card::of(one); card.server != of_.host.card.server)
+      members_.push_back(std::move(card));
+  std::ranges::sort(members_, &server_card::is_before);
+}
+
 // The server starts its script from an applier, which exists once `connect` has returned.
 std::optional<std::string> copies::ask_server(const recovered_position& at) {
   const auto request = std::make_shared<std::promise<std::optional<std::string>>>();
   auto answer = request->get_future();
   task one;
   one.is_alone = true;
-  one.run = [this, request, at](void*, bool&) {
+  one.run = [this, request, at, members = members_](void*, bool&) {
     view_image image;
     image.at = at;
-    image.members = {of_.host.card};
+    image.members = members;
     of_.state = local_state::joiner;
     request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
   };
@@ -144,6 +152,11 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
 void copies::give(state_request asked) {
   const std::lock_guard hold(mutex_);
   if (is_stopping_) return;
+  if (asked.has)
+    of_.host.log(log_level::info, asked.to.peer() + " asks for a copy of the state: it has " +
+                                      to_string(asked.has->history) + ":" +
+                                      std::to_string(asked.has->position) +
+                                      ", and no history (gcache.size) leads from there to now");
   try {
     givers_.emplace_back([this, to = std::make_shared<stream>(std::move(asked.to))] { serve(*to); });
   } catch (const std::system_error& why) {  // the joiner asks another server

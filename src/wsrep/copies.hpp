@@ -26,6 +26,8 @@ class copies {
   copies& operator=(const copies&) = delete;
   ~copies() { stop(); }
 
+  /// `host::before_copy`.
+  void expect(const view& group);
   /// `host::take_state`: the server's script takes it, from whoever is at the other end of the stream.
   result<recovered_position> take(stream& from, const recovered_position& at);
   /// The server waits for its state, and for ever where none comes.
@@ -56,6 +58,7 @@ class copies {
   result<void> serve(tunnel& way, const std::string& peer);
 
   node& of_;
+  std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::optional<script_end> taken_, given_;

@@ -60,6 +60,15 @@ constexpr std::array iso_units{unit_of_time{"H", 3600}, unit_of_time{"M", 60}, u
 constexpr std::array plain_units{unit_of_time{"", 1}, unit_of_time{"ms", 0.001}, unit_of_time{"s", 1},
                                  unit_of_time{"m", 60}, unit_of_time{"h", 3600}};
 
+/// Of an option that is not the group's: one of Galera's, or a mistake.
+result<void> check_own(const std::string& key, const std::string& value) {
+  if (key == read_timeout_key && !duration_of(value))
+    return error(errc::bad_option, key + "=" + value + " is not allowed: expected a duration, such as PT30S");
+  const auto read = config::parse("group.name=any;socket.ssl=no;" + option_line(key, value));
+  if (!read) return error(errc::bad_option, "Unknown parameter '" + key + "': " + read.error().text);
+  return {};
+}
+
 }  // namespace
 
 std::vector<std::pair<std::string, std::string>> split_options(std::string_view text) {
@@ -124,22 +133,26 @@ result<void> live_options::evict(const std::string& whom, group& in) {
 }
 
 result<void> live_options::set(std::string_view assignments, group& in) {
-  for (const auto& [key, value] : split_options(assignments))
-    if (auto done = set(key, value, in); !done) return done;
-  return {};
-}
-
-result<void> live_options::set(const std::string& key, const std::string& value, group& in) {
-  if (key == read_timeout_key && !duration_of(value))
-    return error(errc::bad_option, key + "=" + value + " is not allowed: expected a duration, such as PT30S");
-  if (key == "evs.evict") return evict(value, in);
-  const auto now = in.get_option(key);
-  if (now) return *now == value ? result<void>() : in.set_option(key, value);
-  // Not the group's: one of Galera's, or a mistake.
-  const auto read = config::parse("group.name=any;socket.ssl=no;" + option_line(key, value));
-  if (!read) return error(errc::bad_option, "Unknown parameter '" + key + "': " + read.error().text);
-  const std::lock_guard hold(mutex_);
-  own_[key] = value;
+  std::string of_group;
+  std::map<std::string, std::string> own;
+  std::vector<std::string> evicted;
+  for (const auto& [key, value] : split_options(assignments)) {
+    if (key == "evs.evict") {
+      evicted.push_back(value);
+    } else if (in.get_option(key)) {
+      of_group += value.empty() ? key + "=\"\"\n" : option_line(key, value);
+    } else {
+      if (auto allowed = check_own(key, value); !allowed) return allowed;
+      own[key] = value;
+    }
+  }
+  if (auto done = in.set_options(of_group); !done) return done;
+  {
+    const std::lock_guard hold(mutex_);
+    for (auto& [key, value] : own) own_[key] = std::move(value);
+  }
+  for (const std::string& whom : evicted)
+    if (auto done = evict(whom, in); !done) return done;
   return {};
 }
 

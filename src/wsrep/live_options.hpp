@@ -29,7 +29,7 @@ class live_options {
 
   /// What the group will go by: shown until it is there.
   void expect(std::string of_group);
-  /// All that differ from what is in force, up to the first that cannot be set.
+  /// All that differ from what is in force; none if one is refused.
   result<void> set(std::string_view assignments, group& in);
   /// `key = value; key = value; `
   [[nodiscard]] std::string text(const group* in) const;
@@ -40,7 +40,6 @@ class live_options {
   [[nodiscard]] std::chrono::milliseconds read_timeout() const;
 
  private:
-  result<void> set(const std::string& key, const std::string& value, group& in);
   static result<void> evict(const std::string& whom, group& in);
 
   mutable std::mutex mutex_;

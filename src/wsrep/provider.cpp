@@ -9,6 +9,7 @@
 #include <future>
 #include <utility>
 
+#include "wsrep/advice.hpp"
 #include "wsrep/allow_list.hpp"
 #include "wsrep/stream_reader.hpp"
 
@@ -70,11 +71,6 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
   }
   // Tools write back what they read, and nobody is to found a group by that.
   if (const auto shown = config::parse(settings + "pc.bootstrap=no\n")) options_.expect(shown->text());
-  if (how->get("socket.ssl").value() == "no")
-    node_.host.log(
-        log_level::info,
-        "the links of this group are not encrypted: to change that, set socket.ssl_cert, socket.ssl_key and "
-        "socket.ssl_ca in wsrep_provider_options at all servers");
   at_start_ = *how;
   stop_ = std::stop_source();
   state.resume();
@@ -110,6 +106,7 @@ void provider::run(const std::string& settings, bool founds, const std::vector<s
   hooks.card = node_.host.card.text();
   hooks.needs_copy = true;
   hooks.admit = ask_allow_list;
+  hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     begun(abi::ok);
     is_copied = true;
@@ -153,6 +150,7 @@ void provider::run(const std::string& settings, bool founds, const std::vector<s
   }
   const auto in = std::make_shared<group>(std::move(*joined));
   for_signals_ = in.get();
+  advise_on_security(node_.host, *in);
   node_.out.use(in);
   node_.begin_waits({});
 

@@ -33,15 +33,14 @@ void sender::leave() const {
 
 // What it has seen is read first, and then whether it was aborted. So the change that aborts it is either
 // later than that, and certification finds it, or it is noticed here.
-result<ticket_t> sender::broadcast(group& to, write_set& content, std::uint64_t number,
+result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t number,
                                    const std::atomic<bool>* stop) {
   wire::Message last;
   last.set_seen(committed_.passed());
   if (stop != nullptr && *stop) return error(errc::interrupted, "it was aborted");
-  last.set_number(number);
   last.set_lapses(lapses_);
   refusals.tell(last);
-  auto ticket = to.broadcast(content.payload(last));
+  auto ticket = to.broadcast(content.payload(last), number);
   if (ticket) refusals.told(last);
   return ticket;
 }
@@ -55,17 +54,14 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     {
       const std::lock_guard in_order(sending_);
       if (!takes_parts_ && is_part(one->flags)) return abi::connection_failed;
-      const std::uint64_t number = ++numbers_;
+      const cookie_t number = ++numbers_;
       {
         const std::lock_guard hold(mutex_);
-        waiting_[number] = {one, 0, gate::clock::now()};
+        waiting_[number] = {one, gate::clock::now()};
       }
       const auto ticket = broadcast(*group, one->content, number, &one->is_aborted);
+      if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
-      if (ticket) {
-        if (const auto at = waiting_.find(number); at != waiting_.end()) at->second.ticket = *ticket;
-        return abi::ok;
-      }
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile
       if (ticket.error().code != errc::window_full) return status_of(ticket.error());
       size = one->content.size();
@@ -85,7 +81,7 @@ abi::status sender::send(write_set& content) {
   return ticket ? abi::ok : status_of(ticket.error());
 }
 
-std::shared_ptr<transaction> sender::take(std::uint64_t number) {
+std::shared_ptr<transaction> sender::take(cookie_t number) {
   const std::lock_guard hold(mutex_);
   auto found = waiting_.extract(number);
   if (found.empty()) return nullptr;
@@ -94,19 +90,11 @@ std::shared_ptr<transaction> sender::take(std::uint64_t number) {
   return std::move(found.mapped().one);
 }
 
-void sender::lose(ticket_t ticket) {
-  std::shared_ptr<transaction> lost;
-  {
-    const std::lock_guard in_order(sending_);  // its ticket is noted by now
-    const std::lock_guard hold(mutex_);
-    for (auto at = waiting_.begin(); at != waiting_.end(); ++at) {
-      if (at->second.ticket != ticket) continue;
-      lost = std::move(at->second.one);
-      waiting_.erase(at);
-      break;
-    }
-  }
-  if (lost) lost->settle(fate::lost, 0, 0);
+void sender::lose(cookie_t number) {
+  std::unique_lock hold(mutex_);
+  const auto found = waiting_.extract(number);
+  hold.unlock();
+  if (!found.empty()) found.mapped().one->settle(fate::lost, 0, 0);
 }
 
 template <typename Which>

@@ -41,9 +41,9 @@ class sender {
   [[nodiscard]] std::uint64_t blocked() const noexcept { return blocked_; }
 
   /// Whose message this is, once; nobody's when it was given up.
-  std::shared_ptr<transaction> take(std::uint64_t number);
+  std::shared_ptr<transaction> take(cookie_t number);
   /// The fate of these will not be known: one broadcast, or all.
-  void lose(ticket_t ticket);
+  void lose(cookie_t number);
   void lose_all();
   /// There is no quorum: clients are told so, but for those whose transactions were aborted, or sent in parts
   /// to the last one. Their server will tell them to run these again, or that they are in doubt, and that has
@@ -59,27 +59,25 @@ class sender {
  private:
   struct waiter {
     std::shared_ptr<transaction> one;
-    ticket_t ticket = 0;
     gate::clock::time_point since;
   };
   void refuse_parts();
   template <typename Which>
   void lose_those(Which is_one);
-  result<ticket_t> broadcast(group& to, write_set& content, std::uint64_t number,
-                             const std::atomic<bool>* stop);
+  result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
 
   const gate& committed_;
   counters& counted_;
   std::atomic<std::uint64_t> blocked_{0};
   std::mutex sending_;  // the order of `seen` is that of the messages
-  std::uint64_t numbers_ = 0;
+  cookie_t numbers_ = 0;
   std::atomic<std::uint32_t> lapses_{0};
   bool takes_parts_ = true;  // under `sending_`, as the next
   std::atomic<std::uint64_t> part_refusals_{0};
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
   std::shared_ptr<group> group_;
   std::mutex mutex_;
-  std::unordered_map<std::uint64_t, waiter> waiting_;
+  std::unordered_map<cookie_t, waiter> waiting_;
 };
 
 }  // namespace hauberk::wsrep

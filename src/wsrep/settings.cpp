@@ -49,10 +49,9 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += option_line("node.state_file", "hauberk.gvwstate.dat");  // copying scripts leave it where it is
   made += option_line("gcs.fc_policy", "demote");                  // a slow server delays nobody
   made += option_line("gcs.batch_delay", "PT0.005S");
-  if (from.options.find("socket.ssl") == std::string::npos)
+  if ((from.options + to.address).find("socket.ssl") == std::string::npos)
     made += option_line("socket.ssl", "no");
-  else
-    made += option_line("socket.ssl_identity", "ca");
+  made += option_line("socket.ssl_identity", "ca");  // also for a change to TLS while it runs
   made += option_line("wsrep_cluster_name", to.group);
   made += option_line("wsrep_node_name", from.card.name);
   made += option_line("wsrep_node_address", from.address);

@@ -9,6 +9,9 @@
 namespace hauberk::wsrep {
 namespace {
 
+/// A smaller payload is copied: held, it would keep many times its size in memory.
+constexpr std::size_t held_bytes_min = 64U << 10U;
+
 std::vector<server_card> sorted_cards(const view& from) {
   std::vector<server_card> made;
   for (const member& one : from.members) made.push_back(server_card::of(one));
@@ -27,7 +30,7 @@ struct remote_set {
   position_t at = 0;
   std::uint32_t flags = 0;
   abi::meta about{};
-  std::vector<std::byte> data;
+  lasting_bytes data;
 };
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
@@ -36,7 +39,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;
   const abi::handle handle{set.about.from.transaction, nullptr};
-  const abi::buffer data{set.data.data(), set.data.size()};
+  const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   if (at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0) {
     at.pass(set.at);
     if (at.applied.passed() < set.at) ++at.counted.ended_early;
@@ -62,6 +65,7 @@ void stream_reader::start(const std::optional<recovered_position>& here) {
 }
 
 void stream_reader::run(group& from) {
+  from_ = &from;
   reading_duty& duty = of_.duty;
   duty.begin([&] { return read_next(from); }, [&] { from.call_when_receivable([&duty] { duty.call(); }); });
   for (;;) {
@@ -123,12 +127,11 @@ void stream_reader::take(event& one) {
     if (catches_up) return keep(past_view{*none->past});
     return keep(passed_position{none->position});
   }
-  if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->ticket);
+  if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie);
   if (auto* asked = std::get_if<state_request>(&one)) return give_(std::move(*asked));
   if (const auto* last = std::get_if<farewell>(&one)) return end(*last);
 }
 
-// A message that can be judged now is not copied.
 void stream_reader::take(const message& one) {
   of_.last_message = one.position;
   if (!read(one.payload, got_)) {
@@ -139,9 +142,12 @@ void stream_reader::take(const message& one) {
   }
   catch_up();
   if (!certifier_.is_whole()) heard_.hear(one.sender, got_.said);
-  if (kept_.empty() && handle(one.position, one.sender, one.mine(), got_)) return;
-  keep(kept_message{
-      one.position, std::string(one.sender), one.mine(), {one.payload.begin(), one.payload.end()}});
+  got_.number = one.cookie;
+  if (one.payload.size() >= held_bytes_min) got_.owner = from_->hold();
+  if (!kept_.empty() || !handle(one.position, one.sender, one.mine(), got_))
+    keep(kept_message{one.position, std::string(one.sender), one.mine(), one.cookie,
+                      lasting_bytes::of(got_, one.payload)});
+  got_.owner.reset();
 }
 
 // The group went on without this server: views that it does not get may have made the others forget.
@@ -153,13 +159,15 @@ void stream_reader::catch_up() {
 
 void stream_reader::keep(kept one) {
   kept_.push_back(std::move(one));
-  const auto handle_one = [this](const auto& what) {
-    if constexpr (std::is_same_v<std::decay_t<decltype(what)>, kept_message>)
-      return read(what.payload, again_) && handle(what.at, what.sender, what.is_mine, again_);
-    else
-      return handle(what);
-  };
+  const auto handle_one = [this](const auto& what) { return handle(what); };
   while (!kept_.empty() && std::visit(handle_one, kept_.front())) kept_.pop_front();
+}
+
+bool stream_reader::handle(const kept_message& one) {
+  received_set again;
+  again.number = one.number;
+  again.owner = one.payload.owner;
+  return read(one.payload.bytes, again) && handle(one.at, one.sender, one.is_mine, again);
 }
 
 void stream_reader::note(position_t at, bool is_refused) {
@@ -196,7 +204,7 @@ bool stream_reader::handle(position_t at, std::string_view sender, bool is_mine,
   // A part that nobody waits for any more: the server takes back what it has of that transaction, or all have
   // ended it. It does not know of a first one.
   const bool is_void = is_mine && is_part(said.flags());
-  if (const auto mine = is_mine ? of_.out.take(said.number()) : nullptr) {
+  if (const auto mine = is_mine ? of_.out.take(got.number) : nullptr) {
     const fate end = has_passed                        ? fate::passed
                      : judged.what == verdict::too_old ? fate::too_old
                                                        : fate::refused;
@@ -220,11 +228,11 @@ bool stream_reader::handle(position_t at, std::string_view sender, bool is_mine,
   set.about = {{to_abi(of_.history()), static_cast<abi::seqno>(at)},
                {server, said.transaction(), said.client()},
                static_cast<abi::seqno>(judged.after)};
-  set.data.assign(got.data.begin(), got.data.end());
+  set.data = lasting_bytes::of(got, got.data);
   task one;
   one.at = at;
   one.after = judged.after;
-  one.bytes = set.data.size();
+  one.bytes = got.data.size();
   one.run = [&at = of_, set = std::move(set)](void* applier, bool& is_last) {
     apply(at, applier, set, is_last);
   };

@@ -35,7 +35,8 @@ class stream_reader {
     position_t at = 0;
     std::string sender;
     bool is_mine = false;
-    std::vector<std::byte> payload;
+    cookie_t number = 0;
+    lasting_bytes payload;
   };
   struct passed_position {
     position_t at = 0;
@@ -61,6 +62,7 @@ class stream_reader {
   std::optional<judgement> judge(position_t at, std::string_view sender, const wire::Message& said);
   /// False: it cannot be judged until others tell more.
   bool handle(position_t at, std::string_view sender, bool is_mine, const received_set& got);
+  bool handle(const kept_message& one);
   bool handle(const view& now);
   bool handle(const past_view& one);
   bool handle(passed_position one);
@@ -78,11 +80,12 @@ class stream_reader {
   void pay_note();
 
   node& of_;
+  const group* from_ = nullptr;
   std::function<void(state_request)> give_;
   certifier certifier_;
   refusals_heard heard_;
   std::deque<kept> kept_;  // from the first one on that cannot be judged yet
-  received_set got_, again_;
+  received_set got_;
   struct sender_number {
     std::uint32_t lapses = 0, number = 0;
   };

@@ -2,6 +2,7 @@
 
 #include <google/protobuf/io/coded_stream.h>
 
+#include <algorithm>
 #include <array>
 #include <climits>
 
@@ -59,6 +60,13 @@ std::span<const std::byte> write_set::payload(const wire::Message& last) {
 }
 
 abi::buffer write_set::data() const noexcept { return {bytes_.data() + head_bytes, data_ends_ - head_bytes}; }
+
+lasting_bytes lasting_bytes::of(const received_set& set, std::span<const std::byte> bytes) {
+  if (set.owner || bytes.empty()) return {bytes, set.owner};
+  auto copy = std::make_shared_for_overwrite<std::byte[]>(bytes.size());  // NOLINT(*-avoid-c-arrays)
+  std::ranges::copy(bytes, copy.get());
+  return {{copy.get(), bytes.size()}, std::move(copy)};
+}
 
 bool read(std::span<const std::byte> payload, received_set& into) {
   into.data = {};

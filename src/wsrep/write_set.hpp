@@ -3,11 +3,12 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 
-#include "hauberk/types.hpp"
+#include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
 #include "wsrep/key_path.hpp"
 
@@ -40,9 +41,21 @@ class write_set {
 
 /// A message of another server, or an own one that comes back.
 struct received_set {
-  std::span<const std::byte> data;  ///< within the payload
-  wire::Message said;               ///< the rest
+  std::span<const std::byte> data;    ///< within the payload
+  wire::Message said;                 ///< the rest
+  cookie_t number = 0;                ///< of an own one, by which the sender finds who waits for it
+  std::shared_ptr<const void> owner;  ///< of the payload; null: it ends with the next event
 };
+
+/// Bytes that outlive their event.
+struct lasting_bytes {
+  std::span<const std::byte> bytes;
+  std::shared_ptr<const void> owner;
+
+  /// These bytes of that set's payload. They are copied unless it has an owner.
+  static lasting_bytes of(const received_set& set, std::span<const std::byte> bytes);
+};
+
 /// Reuses the memory of `into`. False where it is none of ours.
 [[nodiscard]] bool read(std::span<const std::byte> payload, received_set& into);
 

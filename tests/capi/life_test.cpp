@@ -1,6 +1,7 @@
 // A member in C that crashes and goes on where it was, loses its quorum, waits for it, and leaves in time.
 #include <gmock/gmock.h>
 
+#include <array>
 #include <fstream>
 #include <semaphore>
 #include <thread>
@@ -117,6 +118,26 @@ TEST_F(LifeInC, ReadsItsOptionsFromAFile) {
   EXPECT_EQ(read, nullptr);
   EXPECT_THAT(why_.text, HasSubstr(path + ": options, line 2: "));
   EXPECT_EQ(hauberk_load_options(folder.path().c_str(), &read, &why_), HAUBERK_BAD_FILE);
+}
+
+TEST_F(LifeInC, GathersAPayloadFindsItByItsCookieAndHoldsIt) {
+  hauberk_group* group = c_start("db1");
+  ASSERT_NE(next(group, HAUBERK_EVENT_VIEW), nullptr);
+  const void* held = &why_;
+  EXPECT_EQ(hauberk_hold(group, &held, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(held, nullptr);
+  const std::string body(100'000, 'b');
+  const std::array parts{hauberk_bytes{"head", 4}, hauberk_bytes{body.data(), body.size()}};
+  ASSERT_EQ(hauberk_broadcast_gathered(group, parts.data(), parts.size(), 42, nullptr, &why_), HAUBERK_OK);
+  const hauberk_event* event = next(group, HAUBERK_EVENT_MESSAGE);
+  ASSERT_NE(event, nullptr);
+  EXPECT_EQ(event->message->cookie, 42U);
+  const std::string_view payload(static_cast<const char*>(event->message->payload), event->message->size);
+  ASSERT_EQ(hauberk_hold(group, &held, &why_), HAUBERK_OK) << why_.text;
+  ASSERT_EQ(hauberk_close(group), HAUBERK_OK);
+  EXPECT_TRUE(payload == "head" + body);
+  EXPECT_EQ(hauberk_free(held), HAUBERK_OK);
+  EXPECT_EQ(hauberk_free(held), HAUBERK_MISUSE);
 }
 
 }  // namespace

@@ -24,6 +24,7 @@ std::vector<std::pair<const char*, call>> calls() {
   static const hauberk_view* view;
   static const hauberk_links* links;
   static const char* text;
+  static const void* held;
   static std::uint64_t number;
   static std::uint16_t port;
   static hauberk_metrics metrics{};
@@ -37,6 +38,10 @@ std::vector<std::pair<const char*, call>> calls() {
       {"leave", [](group_t g, error_t e) { return hauberk_leave(g, 0, e); }},
       {"broadcast", [](group_t g, error_t e) { return hauberk_broadcast(g, "x", 1, &number, e); }},
       {"broadcast_all", [](group_t g, error_t e) { return hauberk_broadcast_all(g, &bytes, 1, &number, e); }},
+      {"broadcast_gathered",
+       [](group_t g, error_t e) { return hauberk_broadcast_gathered(g, &bytes, 1, 7, &number, e); }},
+      {"hold", [](group_t g, error_t e) { return hauberk_hold(g, &held, e); }},
+      {"set_options", [](group_t g, error_t e) { return hauberk_set_options(g, "pc.weight=2", 0, e); }},
       {"broadcast_from",
        [](group_t g, error_t e) {
          return hauberk_broadcast_from(

@@ -23,6 +23,15 @@ class COptions : public CGroupTest {
   }
 };
 
+TEST_F(COptions, SeveralChangeTogetherOrNotAtAll) {
+  hauberk_group* group = c_start("db1");
+  EXPECT_EQ(hauberk_set_options(group, "pc.weight=2; gcs.fc_limit=junk", 10000, &why_), HAUBERK_BAD_OPTION);
+  EXPECT_EQ(value(group, "pc.weight"), "1");
+  ASSERT_EQ(hauberk_set_options(group, "pc.weight=2; gcs.fc_limit=8M", 10000, &why_), HAUBERK_OK)
+      << why_.text;
+  EXPECT_EQ(value(group, "pc.weight") + " " + value(group, "gcs.fc_limit"), "2 8M");
+}
+
 TEST_F(COptions, AreReadAsTheyAreNow) {
   hauberk_group* group = c_start("db1");
   ASSERT_EQ(hauberk_set_option(group, "evs.inactive_timeout", "PT20S", 10000, &why_), HAUBERK_OK)

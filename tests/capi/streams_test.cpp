@@ -94,8 +94,10 @@ TEST_F(CStreams, AJoinerTakesAStateAndGoesOnAfterIt) {
   ASSERT_NE(event, nullptr);
   const std::uint64_t first = event->position;
 
+  std::string joiner_has;
   const auto give = [&](const hauberk_guest& guest) {
     hauberk_error why{};
+    joiner_has = std::string(guest.has.history) + ":" + std::to_string(guest.has.position);
     EXPECT_GE(guest.at.position, first);
     EXPECT_EQ(hauberk_stream_write(guest.stream, "state", 5, 30000, &why), HAUBERK_OK) << why.text;
     EXPECT_EQ(hauberk_stream_finish(guest.stream, 30000, &why), HAUBERK_OK) << why.text;
@@ -105,6 +107,7 @@ TEST_F(CStreams, AJoinerTakesAStateAndGoesOnAfterIt) {
   struct taken {
     std::string state;
     std::uint64_t position = 0;
+    std::string first_member, own_id;
   } seen;
   hauberk_host host{};
   host.struct_size = sizeof host;
@@ -115,6 +118,11 @@ TEST_F(CStreams, AJoinerTakesAStateAndGoesOnAfterIt) {
     to.position = at->position;
     return static_cast<int>(HAUBERK_OK);
   };
+  host.before_copy = [](void* context, const hauberk_view* group, const char* own_id) {
+    auto& to = *static_cast<taken*>(context);
+    if (group->members_count != 0) to.first_member = group->members[0]->name;
+    to.own_id = own_id;
+  };
   // What it says to have belongs to another history, so no window can help it.
   const hauberk_position elsewhere{"00000000-0000-4000-8000-000000000001", 5};
   hauberk_group* joiner = nullptr;
@@ -122,8 +130,15 @@ TEST_F(CStreams, AJoinerTakesAStateAndGoesOnAfterIt) {
   open_.push_back(joiner);
   served.get();
   EXPECT_EQ(seen.state, "state");
+  EXPECT_EQ(joiner_has, "00000000-0000-4000-8000-000000000001:5");
+  EXPECT_EQ(seen.first_member, "db1");
   ASSERT_EQ(hauberk_receive(joiner, 30000, &event, &why_), HAUBERK_OK) << why_.text;
   EXPECT_EQ(event->position, seen.position + 1);
+  if (event->kind != HAUBERK_EVENT_VIEW) event = next(joiner, HAUBERK_EVENT_VIEW);
+  ASSERT_NE(event, nullptr);
+  ASSERT_EQ(event->view->members_count, 2U);
+  const hauberk_member* const* members = event->view->members;
+  EXPECT_EQ(members[members[0]->name == std::string("db2") ? 0 : 1]->id, seen.own_id);
 
   // With nothing to go on from, though the window has everything.
   seen = {};
@@ -137,6 +152,7 @@ TEST_F(CStreams, AJoinerTakesAStateAndGoesOnAfterIt) {
   open_.push_back(joiner);
   served.get();
   EXPECT_EQ(seen.state, "state");
+  EXPECT_EQ(joiner_has, ":0");
 }
 
 }  // namespace

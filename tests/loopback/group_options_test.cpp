@@ -41,6 +41,36 @@ TEST_F(GroupOptions, AreToldAsTextThatMakesTheSameOnes) {
   EXPECT_THAT(value(*one, "evs.suspect_timeot"), HasSubstr("did you mean 'evs.suspect_timeout'"));
 }
 
+TEST_F(GroupOptions, SeveralChangeTogetherOrNotAtAll) {
+  const auto all = start_three();
+  node& db1 = *all[0];
+  const std::string before = db1->options();
+  const std::string good =
+      "pc.weight=2; gcs.fc_limit=32M; gcs.fc_policy=demote; socket.ssl_compression=lz4; gcs.fc_factor=0.5; ";
+  for (const auto& [wrong, why] : {std::pair{"evs.suspect_timeout=junk", "evs.suspect_timeout=junk"},
+                                   {"gcs.max_packet_size=junk", "gcs.max_packet_size=junk"},
+                                   {"evs.inactive_timeout=PT0.1S", "at least evs.suspect_timeout"},
+                                   {"gcs.fc_mimit=5", "did you mean 'gcs.fc_limit'"},
+                                   {"node.name=db9", "cannot be changed while the node runs"},
+                                   {"socket.ssl_reload=perhaps", "socket.ssl_reload=perhaps"},
+                                   {"socket.ssl_cert=/nowhere.pem", "/nowhere.pem"},
+                                   {"socket.ssl_identity=list:db1,db2", "db3"}}) {
+    const auto done = db1->set_options(good + wrong);
+    ASSERT_FALSE(done) << wrong;
+    EXPECT_THAT(done.error().text, HasSubstr(why));
+    EXPECT_EQ(db1->options(), before) << wrong;
+  }
+  const std::uint64_t number = db1->current_view()->policy_number;
+  const auto done = db1->set_options(before + good);  // as tools do, which write back all that they have read
+  ASSERT_TRUE(done) << done.error().text;
+  EXPECT_EQ(value(db1, "pc.weight"), "2");
+  EXPECT_EQ(value(db1, "gcs.fc_limit"), "32M");
+  EXPECT_TRUE(eventually([&] { return value(*all[2], "gcs.fc_policy") == "demote"; }));
+  EXPECT_EQ(value(*all[2], "socket.ssl_compression"), "lz4");
+  EXPECT_TRUE(eventually([&] { return db1->current_view()->policy_number == number + 1; })) << "in one step";
+  EXPECT_TRUE(db1->set_options(""));
+}
+
 TEST_F(GroupOptions, OfANodeChangeAtOnceAndForItAlone) {
   const auto all = start_three();
   node& db1 = *all[0];

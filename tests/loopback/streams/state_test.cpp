@@ -53,6 +53,11 @@ class accountant {
     const std::lock_guard hold(mutex_);
     return kept_;
   }
+  /// What the last joiner said that it has.
+  std::optional<recovered_position> joiner_has() {
+    const std::lock_guard hold(mutex_);
+    return joiner_has_;
+  }
   std::atomic<bool> gives_state{true}, is_paused{false}, is_resting{false};
   std::atomic<int> asked{0};
   std::atomic<std::size_t> messages{0};  ///< taken since it began
@@ -72,6 +77,7 @@ class accountant {
     auto* request = std::get_if<state_request>(&one);
     if (request == nullptr) return;
     ++asked;
+    joiner_has_ = request->has;
     EXPECT_GE(request->at.position, kept_.at.position) << "this is what the copy is of";
     EXPECT_EQ(request->at.history, kept_.at.history);
     EXPECT_EQ(request->at, group_->applied());
@@ -85,6 +91,7 @@ class accountant {
 
   std::mutex mutex_;
   ledger kept_;
+  std::optional<recovered_position> joiner_has_;
   std::optional<group> group_;
   std::vector<std::future<void>> copies_;
   std::atomic<bool> is_stopping_{false};
@@ -336,6 +343,41 @@ TEST_F(GroupState, WhoNeedsACopyAndGetsNoneDoesNotJoin) {
   ASSERT_FALSE(ungiven);
   EXPECT_EQ(ungiven.error().code, errc::timed_out);
   EXPECT_THAT(ungiven.error().text, HasSubstr("no member gives its state; "));
+}
+
+TEST_F(GroupState, BothEndsKnowOfEachOtherBeforeTheCopy) {
+  begin(2);
+  const recovered_position old{all_[0]->kept().at.history, 1};
+  const auto id_of = [](const view& in, const std::string& name) {
+    const auto found = std::ranges::find(in.members, name, &member::name);
+    return found == in.members.end() ? "none" : found->id;
+  };
+  ASSERT_TRUE(eventually([&] { return id_of(*(**all_[0]).current_view(), "db2") != "none"; }));
+  for (const std::string name : {"db3", "db4"}) {
+    const auto has = name == "db3" ? std::optional(old) : std::nullopt;
+    const view before = (**all_[0]).current_view().value();
+    ledger copy;
+    view told;
+    std::string own_id;
+    host hooks = words_.hooks(name);
+    hooks.donors = {"db1"};
+    hooks.before_copy = [&](const view& group, const std::string& id) {
+      told = group;
+      own_id = id;
+    };
+    hooks.take_state = taker(copy, [&](const std::string&) { EXPECT_FALSE(own_id.empty()); });
+    auto joined = group::join(config::parse(options(name, small_)).value(), has, hooks);
+    ASSERT_TRUE(joined) << joined.error().text;
+    EXPECT_EQ(all_[0]->joiner_has(), has);
+    EXPECT_EQ(told.history, before.history);
+    EXPECT_GE(told.number, before.number);
+    EXPECT_EQ(told.members.size(), before.members.size());
+    EXPECT_EQ(id_of(told, "db2"), id_of(before, "db2"));
+    all_.push_back(std::make_unique<accountant>(copy));
+    all_.back()->start(std::move(*joined));
+    EXPECT_TRUE(eventually([&] { return id_of(*(**all_[0]).current_view(), name) == own_id; }));
+  }
+  expect_equal();
 }
 
 }  // namespace

@@ -270,6 +270,7 @@ class message_maker {
         mesh::hello made{small(),      small(), name(), name(),  id(),       address(), name(),
                          text(20'000), flag(),  flag(), small(), list_ids(), flag(),    name()};
         if (flag()) made.asks_past = {id(), small()};
+        if (flag()) made.has = {random_.id(), number()};
         return made;
       }
       case 1:
@@ -298,7 +299,7 @@ class message_maker {
       case 11:
         return mesh::stream_data{payload(random_.below(20'000)), flag()};
       case 12:
-        return mesh::stream_room{number(), flag(), {id(), number()}};
+        return mesh::stream_room{number(), flag(), {id(), number()}, number(), flag(), flag(), text(999)};
       default:
         if (random_.percent(20)) return replica::envelope{small(), body(kind), {random_.id(), random_.id()}};
         return replica::envelope{small(), body(kind)};

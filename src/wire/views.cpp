@@ -1,0 +1,150 @@
+#include "wire/views.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "wire/codec.hpp"
+#include "wire/putter.hpp"
+
+namespace hauberk::wire {
+namespace {
+
+using wire::put;  // of putter.hpp: the overloads here would hide them
+
+void put(Member* into, const replica::member& what) {
+  put(into->mutable_seat(), what.seat);
+  put_name(into->mutable_name(), what.name);
+  put_address(into->mutable_address(), what.address);
+  into->set_weight(what.weight);
+  into->set_weight_wanted(what.weight_wanted);
+  into->set_catching_up(what.catching_up);
+  into->set_last(what.last);
+  into->set_arbitrator(what.arbitrator);
+  into->set_protocol_min(what.speaks.min);
+  into->set_protocol_max(what.speaks.max);
+  put_card(into->mutable_card(), what.card);
+}
+
+void put(Policy* into, const replica::group_policy& what) {
+  into->set_number(what.number);
+  put_policy(into->mutable_text(), what.text);
+  into->set_step(static_cast<std::uint32_t>(what.step));
+  put_policy(into->mutable_prepared(), what.prepared);
+  into->set_prepared_in(what.prepared_in);
+  into->set_is_trial(what.is_trial);
+  put_name(into->mutable_by(), what.by);
+  put_name(into->mutable_culprit(), what.culprit);
+  put_text(into->mutable_words(), what.words);
+}
+
+replica::member take(taker& with, const Member& from) {
+  return {with.seat(from.seat()),
+          with.name(from.name()),
+          with.address(from.address()),
+          with.weight(from.weight()),
+          with.weight(from.weight_wanted()),
+          from.catching_up(),
+          from.last(),
+          from.arbitrator(),
+          with.protocols(from.protocol_min(), from.protocol_max()),
+          with.card(from.card())};
+}
+
+replica::group_policy take(taker& with, const Policy& from) {
+  return {from.number(),
+          with.policy(from.text()),
+          with.one_of("a step of a policy", from.step(), replica::policy_step::abort),
+          with.policy(from.prepared()),
+          from.prepared_in(),
+          from.is_trial(),
+          with.name(from.by()),
+          with.name(from.culprit()),
+          with.reason(from.words())};
+}
+
+}  // namespace
+
+void put(Removal* into, const replica::removal& what) {
+  put(into->mutable_seat(), what.seat);
+  into->set_last(what.last);
+  into->set_view_number(what.view_number);
+}
+
+replica::removal take(taker& with, const Removal& from) {
+  return {with.seat(from.seat()), from.last(), from.view_number()};
+}
+
+void put(View* into, const replica::view& what) {
+  HAUBERK_ASSERT(what.members.size() <= limits::members_max && what.joined.size() <= limits::members_max &&
+                     what.left.size() <= limits::members_max && what.lost.size() <= limits::members_max &&
+                     what.dead.size() <= limits::members_max && what.removed.size() <= limits::removed_max &&
+                     what.forks.size() <= limits::forks_max,
+                 "a view is bounded");
+  put(into->mutable_history(), what.history);
+  into->set_number(what.number);
+  for (const auto& member : what.members) put(into->add_members(), member);
+  for (const auto& seat : what.joined) put(into->add_joined(), seat);
+  for (const auto& member : what.left) put(into->add_left(), member);
+  for (const auto& member : what.lost) put(into->add_lost(), member);
+  for (const auto& removal : what.removed) put(into->add_removed(), removal);
+  HAUBERK_ASSERT(what.evicted.size() <= limits::members_max && what.bans.size() <= limits::bans_max,
+                 "a view is bounded");
+  for (const auto& member : what.evicted) put(into->add_evicted(), member);
+  for (const auto& ban : what.bans) {
+    auto& made = *into->add_bans();
+    put_name(made.mutable_name(), ban.name);
+    put_name(made.mutable_by(), ban.by);
+    put_ban_text(made.mutable_text(), ban.text);
+  }
+  for (const auto& seat : what.dead) put(into->add_dead(), seat);
+  into->set_protocol(what.protocol);
+  if (what.policy != replica::group_policy()) put(into->mutable_policy(), what.policy);
+  put(into->mutable_root(), what.root);
+  for (const auto& fork : what.forks) {
+    auto& made = *into->add_forks();
+    put(made.mutable_history(), fork.history);
+    made.set_position(fork.position);
+  }
+}
+
+replica::view_ptr take(taker& with, const View& from) {
+  const auto member = [&](const Member& one) { return take(with, one); };
+  replica::view made;
+  made.history = with.id(from.history());
+  made.number = from.number();
+  made.members = with.list("the number of members", from.members(), limits::members_max, member);
+  made.joined = with.seats("the number of joined members", from.joined(), limits::members_max);
+  made.left = with.list("the number of members that left", from.left(), limits::members_max, member);
+  made.lost = with.list("the number of lost members", from.lost(), limits::members_max, member);
+  made.removed = with.list("the number of removed seats", from.removed(), limits::removed_max,
+                           [&](const Removal& one) { return take(with, one); });
+  made.dead = with.seats("the number of proven deaths in a view", from.dead(), limits::members_max);
+  made.root = with.id(from.root());
+  made.forks = with.list("the number of forks", from.forks(), limits::forks_max, [&](const Fork& one) {
+    return recovered_position{with.id(one.history()), one.position()};
+  });
+  made.protocol = from.protocol();
+  made.evicted = with.list("the number of evicted members", from.evicted(), limits::members_max, member);
+  made.bans = with.list("the number of bans", from.bans(), limits::bans_max, [&](const Ban& one) {
+    return replica::ban{with.name(one.name()), with.name(one.by()), with.ban_text(one.text())};
+  });
+  if (from.has_policy()) made.policy = take(with, from.policy());
+  return std::make_shared<const replica::view>(std::move(made));
+}
+
+std::string bytes_of(const replica::view& what) {
+  View made;
+  put(&made, what);
+  return made.SerializeAsString();
+}
+
+result<replica::view_ptr> view_from(const std::string& bytes) {
+  View read;
+  if (bytes.empty() || !read.ParseFromString(bytes)) return error(errc::refused, "it is no view");
+  taker with;
+  replica::view_ptr made = take(with, read);
+  if (!with.problem.empty()) return error(errc::refused, with.problem);
+  return made;
+}
+
+}  // namespace hauberk::wire

@@ -1,0 +1,14 @@
+// Views as they stand in frames.
+#pragma once
+
+#include "replica/view.hpp"
+#include "wire/taker.hpp"
+
+namespace hauberk::wire {
+
+void put(Removal* into, const replica::removal& what);
+void put(View* into, const replica::view& what);
+[[nodiscard]] replica::removal take(taker& with, const Removal& from);
+[[nodiscard]] replica::view_ptr take(taker& with, const View& from);
+
+}  // namespace hauberk::wire
