@@ -27,6 +27,23 @@ esac
 . "$here/mariadb_nodes.sh"
 
 rows() { ask "$1" "SELECT COUNT(*) FROM shop.orders"; }
+rows_from() {  # NAME: those written there, as pxc1 has them
+  ask pxc1 "SET SESSION wsrep_sync_wait=1; SELECT COUNT(*) FROM shop.orders WHERE server = '$1'" || fail "pxc1 cannot count rows" >&2
+}
+
+# Lets the clients write for two seconds. New rows have to arrive from each of these servers.
+expect_rows() {  # NAMES…
+  local name now told=
+  local -A before
+  for name in "$@"; do before[$name]=$(rows_from "$name"); done
+  sleep 2
+  for name in "$@"; do
+    now=$(rows_from "$name")
+    [ "$now" -gt "${before[$name]}" ] || fail "no new rows have arrived from $name"
+    told+="${told:+, }$((now - ${before[$name]})) from $name"
+  done
+  say "  new rows in two seconds: $told"
+}
 
 begin_cluster() {
   step "pxc1 begins the cluster (--wsrep-new-cluster, which galera_new_cluster adds)"
@@ -69,26 +86,23 @@ use_proxy() {
 }
 
 lose_one() {
-  local before
+  local name
   step "clients write at all three servers"
   for name in "${names[@]}"; do write_at "$name"; done
-  sleep 2
-  say "  $(rows pxc1) rows so far"
+  expect_rows "${names[@]}"
   step "pxc3 is killed with -9: the others go on"
-  before=$(rows pxc1)
   kill_server pxc3
-  sleep 2
-  say "  $(($(rows pxc1) - before)) more rows meanwhile"
+  expect_rows pxc1 pxc2
   step "pxc3 is started again, and gets what it missed"
   restart_server pxc3
   until_synced pxc3 3
   write_at pxc3
+  expect_rows "${names[@]}"
 }
 
 renew_certificates() {
-  local name before
+  local name
   step "new certificates and keys for all, while the clients write"
-  before=$(rows pxc1)
   for name in "${names[@]}"; do
     make_certificate "$name"
     run_sql "$name" "FLUSH SSL"  # of both kinds: for clients, and for the other servers
@@ -96,18 +110,19 @@ renew_certificates() {
     until_true has_new_links "$name"
     say "  clients and the other servers now see serial number $(serial_of "$name")"
   done
-  sleep 2
+  expect_rows "${names[@]}"
   [ "$(ask pxc1 "SHOW STATUS LIKE 'wsrep_cluster_size'" | cut -f 2)" = 3 ] || fail "the cluster has lost a server"
-  say "  $(($(rows pxc1) - before)) more rows meanwhile, and nobody has left"
+  say "  nobody has left"
 }
 
 compare() {
-  local name sum sums=()
+  local name sum count checksum sums=()
   step "the clients stop: is everything everywhere?"
   stop_writers
   for name in "${names[@]}"; do
     sum=$(ask "$name" "SET SESSION wsrep_sync_wait=1; SELECT COUNT(*) FROM shop.orders; CHECKSUM TABLE shop.orders" | tr '\n\t' '  ')
-    say "  $name: $sum"
+    read -r count _ checksum <<<"$sum"
+    say "  $name: $count rows, checksum $checksum"
     sums+=("$sum")
   done
   [ "${sums[0]} ${sums[0]}" = "${sums[1]} ${sums[2]}" ] || fail "the servers differ"

@@ -13,6 +13,9 @@ fail() {
     [ -e "$work/$name/error.log" ] || continue
     say "--- the log of $name ends so:"
     grep -v -e '^\s' -e 'View:' "$work/$name/error.log" | tail -n 8 | cut -c1-300
+    [ -s "$work/$name/writer.log" ] || continue
+    say "--- the client that writes at $name said last:"
+    tail -n 1 "$work/$name/writer.log" | cut -c1-300
   done
   exit 1
 }
@@ -96,6 +99,7 @@ make_certificates() {
   step "certificates: a CA and three servers, by plain openssl, in $work/certificates"
   recipe openssl req -newkey rsa:2048 -x509 -nodes -days 365 -subj /CN=PXC-CA -keyout ca-key.pem -out ca.pem
   echo 'subjectAltName=DNS:localhost,IP:127.0.0.1' >"$work/certificates/names"  # where clients find the servers
+  say "  \$ echo $(cat "$work/certificates/names") >names"
   for name in "${names[@]}"; do make_certificate "$name"; done
 }
 
@@ -106,6 +110,7 @@ make_certificate() {  # NAME
   give_to_servers "$work/certificates"
   mv "$work/certificates/new-key.pem" "$work/certificates/$1-key.pem"
   mv "$work/certificates/new.pem" "$work/certificates/$1.pem"
+  say "  \$ mv new-key.pem $1-key.pem; mv new.pem $1.pem"
 }
 
 serial_of() { openssl x509 -noout -serial -in "$work/certificates/$1.pem" | cut -d = -f 2; }  # NAME: in its file
@@ -142,6 +147,7 @@ wsrep_cluster_name=demo
 wsrep_cluster_address=gcomm://$(printf '127.0.0.1:%s\n' "${group_port_of[@]}" | paste -sd ,)
 wsrep_node_name=$1
 wsrep_node_address=127.0.0.1:${group_port_of[$1]}
+wsrep_node_incoming_address=127.0.0.1:${port_of[$1]}
 wsrep_sst_method=rsync
 wsrep_sst_receive_address=127.0.0.1:${copy_port_of[$1]}
 
@@ -218,10 +224,10 @@ END
 }
 client() { mariadb --defaults-file="$work/client.cnf" --port="$1" "${@:2}"; }  # PORT ARGUMENTS…
 
-# A row every few milliseconds.
+# A row every few milliseconds. The client goes on after an error, which its log keeps.
 write_at() {  # NAME
   while echo "INSERT INTO shop.orders (server) VALUES ('$1');"; do sleep 0.005; done 2>/dev/null |
-    mariadb --defaults-file="$work/client.cnf" --port="${port_of[$1]}" --force >/dev/null 2>&1 &
+    mariadb --defaults-file="$work/client.cnf" --port="${port_of[$1]}" --force >"$work/$1/writer.log" 2>&1 &
   writers+=($!)
 }
 stop_writers() {

@@ -1,12 +1,14 @@
 # The command line of tests/mariadb/run.sh.
-import argparse, signal, sys
+import argparse, pathlib, signal, sys
 
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure
 from client import Lost, SqlError
 from cluster import Cluster
+from option_lines import OWN_LIST, check_options
 from steps import Failed, tell
 from story import tell_story
 from switch import tell_switch
+from tools import check_tools
 
 
 def options():
@@ -22,6 +24,10 @@ def options():
     switch = commands.add_parser("switch", help="from Galera's provider to this one and back, without a copy")
     switch.add_argument("provider")
     switch.add_argument("--galera", default="/usr/lib/galera/libgalera_smm.so", help="Galera's provider")
+    commands.add_parser("tools", help="what monitors and cluster managers read, with their real programs").add_argument("provider")
+    lines = commands.add_parser("options", help="a server starts with good lines of options, and refuses bad ones")
+    lines.add_argument("provider")
+    lines.add_argument("list", nargs="?", type=pathlib.Path, default=OWN_LIST, help="a file like option_lines.tsv")
     commands.add_parser("faults", help="lists the faults, and what has to come out")
     one = commands.add_parser("fault", help="one fault, or all")
     one.add_argument("name", choices=["all", *faults.known], metavar="NAME")
@@ -65,6 +71,8 @@ def main():
     given = options()
     if given.command == "story": return run(given, tell_story)
     if given.command == "switch": return run(given, lambda cluster: tell_switch(cluster, given.galera))
+    if given.command == "tools": return run(given, check_tools)
+    if given.command == "options": return run(given, lambda cluster: check_options(cluster, given.list), count=1)
     if given.command == "fault": return run_faults(given)
     for one in faults.known.values(): print(f"{one.name:14} {one.promise}")
     return True
