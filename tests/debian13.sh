@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Builds and tests Hauberk on Debian 13, with both compilers, in a folder of this machine: build/debian13, 4 GiB, kept for
-# the next time; then its MariaDB runs with our provider. Needs root. Warnings are no errors there, as for any user.
+# the next time; then its MariaDB runs the story and the quick list of its suites with our provider. Needs root.
+# Warnings are no errors there, as for any user.
 #   tests/debian13.sh [g++ | clang++ | mariadb] [ctest arguments…]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -39,6 +40,7 @@ exec chroot "$0" /usr/bin/env -i HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin L
     if [ "$step" = mariadb ]; then
       build g++ hauberk_wsrep
       tests/mariadb/run.sh --config plugin-wsrep-provider=ON story build/gcc/libhauberk_wsrep.so
+      REFERENCE=/usr/lib/galera/libgalera_smm.so tests/mariadb/suites.sh build/gcc/libhauberk_wsrep.so quick
     else
       build "$step"
       tests/ctest.sh "build/$c" "$@"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb (default: all)
 # HAUBERK_SIM_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -125,12 +125,23 @@ step_upgrade() {
   HAUBERK=build/release/bin/hauberk tests/upgrade.sh
 }
 
-# MariaDB's own suites, and each fault with three servers, with our provider; the change from Galera's and back.
+# With our provider: each fault with three servers, the change from Galera's and back, tools, options, and MariaDB's own
+# suites. The fault `mixed` also gets the provider of an older commit. Each command runs even if another one failed.
 step_mariadb() {
+  local provider=build/release/libhauberk_wsrep.so commit=01753b5 old=build/older-provider older=() failed=()
+  try() { echo "--- $*"; "$@" || failed+=("$*"); }
+  build_older() {
+    rm -rf $old && mkdir -p $old && git archive $commit | tar -x -C $old &&
+      $old/cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_wsrep && older=(--older "$old/$provider")
+  }
   cmake/build.sh release -- hauberk_wsrep
-  tests/mariadb/run.sh fault all build/release/libhauberk_wsrep.so
-  tests/mariadb/run.sh switch build/release/libhauberk_wsrep.so
-  tests/mariadb/suites.sh build/release/libhauberk_wsrep.so all
+  try build_older
+  try tests/mariadb/run.sh fault all $provider "${older[@]}"
+  try tests/mariadb/run.sh switch $provider
+  try tests/mariadb/run.sh tools $provider
+  try tests/mariadb/run.sh options $provider
+  try tests/mariadb/suites.sh $provider all
+  [ ${#failed[@]} -eq 0 ] || { printf 'FAILED: %s\n' "${failed[@]}"; return 1; }
 }
 
 run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not the night

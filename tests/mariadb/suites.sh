@@ -4,6 +4,7 @@
 #   tests/mariadb/suites.sh PROVIDER quick | all | TEST…      for example  … galera.galera_bf_abort
 # `quick` is what continuous integration runs: suites/quick.txt. Fails if a test fails that passes with Galera's,
 # unless suites/differs.tsv says why it has to.
+# The table is that of MariaDB 10.11. For another version set REFERENCE to Galera's provider: the tests then run with that one first.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 provider=$(realpath "${1:?the provider, a .so}")
@@ -19,14 +20,25 @@ esac
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 chmod 755 "$work"
-install -m 755 "$provider" "$work/provider.so"  # servers run as another user
 account=()
 if [ "$(id -u)" -eq 0 ]; then
   chown mysql:mysql "$work"
   account=(runuser -u mysql --)
 fi
-(cd /usr/share/mysql/mysql-test
- "${account[@]}" env WSREP_PROVIDER="$work/provider.so" HOME="$work" ./mtr --vardir="$work/var" --tmpdir="$work/tmp" \
-   --force --retry=0 --max-test-fail=0 --parallel="${MTR_JOBS:-2}" --build-thread="${MTR_THREAD:-620}" \
-   --testcase-timeout=4 --suite-timeout=600 "${tests[@]}" </dev/null) >"$work/log" 2>&1 || true
-python3 -B "$suites/compare.py" "$suites/reference.tsv" "$suites/differs.tsv" "$work/log" "${tests[@]}"
+folder=/usr/share/mariadb/mariadb-test
+[ -d $folder ] || folder=/usr/share/mysql/mysql-test  # MariaDB 10.11
+
+run() {  # PROVIDER LOG
+  install -m 755 "$1" "$work/provider.so"  # servers run as another user
+  (cd $folder
+   "${account[@]}" env WSREP_PROVIDER="$work/provider.so" HOME="$work" ./mtr --vardir="$work/var" --tmpdir="$work/tmp" \
+     --force --retry=0 --max-test-fail=0 --parallel="${MTR_JOBS:-2}" --build-thread="${MTR_THREAD:-620}" \
+     --testcase-timeout=4 --suite-timeout=600 "${tests[@]}" </dev/null) >"$2" 2>&1 || true
+}
+reference=$suites/reference.tsv
+if [ -n "${REFERENCE:-}" ]; then
+  reference=$work/reference.log
+  run "$REFERENCE" "$reference"
+fi
+run "$provider" "$work/log"
+python3 -B "$suites/compare.py" "$reference" "$suites/differs.tsv" "$work/log" "${tests[@]}"

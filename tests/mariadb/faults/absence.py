@@ -1,5 +1,5 @@
 # Servers that are gone for a while: killed, frozen, started in any order, with other addresses, or as a second group.
-import random, re, time
+import random, re, shutil, time
 
 from cluster import free_ports
 from faults import AT_ONCE, SUSPECTED, fault, gap_below, load
@@ -154,12 +154,19 @@ def new_addresses(cluster, given):
 
 @fault("mixed", "an older provider (--older) and this one are mixed, and each server is restarted twice: all join")
 def mixed(cluster, given):
+    if given.name == "all" and not given.older:
+        print("mixed is left out: no --older names the other provider", flush=True)
+        return
     demand("--older names the other provider", given.older)
+    older = cluster.folder / "older-provider.so"  # where the servers' account can read it
+    shutil.copyfile(given.older, older)
+    older.chmod(0o755)
+    demand("the two providers differ", older.read_bytes() != cluster.provider.read_bytes())
     with load(cluster, cluster.servers[0]):
-        for provider in (given.older, cluster.provider):
+        for provider in (older, cluster.provider):
             for one in cluster.servers[1:]:
                 for _ in range(2):
-                    with step(f"{one.name} is restarted with {provider}"):
+                    with step(f"{one.name} is restarted with {provider.name}"):
                         one.stop()
                         one.provider = provider
                         one.restart()

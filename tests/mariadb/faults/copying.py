@@ -1,5 +1,5 @@
 # Copies of all data, for a backup or a server that joins: who gives them goes on, and nobody else can read them.
-import contextlib, os, pathlib, re, subprocess, time
+import contextlib, ctypes, os, pathlib, re, subprocess, time
 
 from asker import Asker
 from faults import AT_ONCE, bound, fault, gap_below, load
@@ -58,20 +58,31 @@ def joining(cluster, given):
         demand("it was a full copy", cluster.full_copies() == copies + 1)
 
 
-@fault("long-absence", "a server is away until 90 % of the kept history is written: it gets what it missed and no full copy, and can"
-       " then give the same to another one")
+@fault("long-on-disk", "the same as long-absence, where the history is in files and not in memory", options="gcache.mem_size=256K")
+@fault("long-absence", "two servers are away until 90 % of the kept history is written: one gets what it missed and no full copy, and"
+       " then gives the same to the other")
 def long_absence(cluster, given):
     first, second, third = cluster.servers
+    copies = cluster.full_copies()
+
+    def catch_up(server, donor):
+        demand(f"only {donor.name} runs, so no other server can give it", cluster.running() == [donor])
+        known = len(server.log())
+        server.restart()
+        cluster.wait_synced()
+        demand("no full copy was made", cluster.full_copies() == copies)
+        if "gcache.mem_size" in cluster.options:
+            demand(f"it came from the file of {donor.name}", f"from the history file of {donor.name}" in server.log()[known:])
+        demand(f"{server.name} has the 57 MB", server.value("SELECT COUNT(*) FROM hauberk.ballast", sync=True) == str(57 * 16))
     with load(cluster, first):
-        copies = cluster.full_copies()
-        for away, donor in ((third, second), (second, third)):
-            with step(f"{away.name} misses 57 MB of 64, and gets them from {donor.name}"):
-                away.stop()
-                fill(first, 57)
-                away.config = f"wsrep_sst_donor={donor.name}"
-                away.restart()
-                cluster.wait_synced()
-                demand("no full copy was made", cluster.full_copies() == copies)
+        with step("n2 and n3 miss 57 MB of 64"):
+            for one in (second, third): one.stop()
+            fill(first, 57)
+        with step("n3 gets them from n1"): catch_up(third, first)
+        with step("n1 is stopped, and n2 gets them from n3"):
+            first.stop()
+            catch_up(second, third)
+        first.restart()
 
 
 @fault("broken-copy", "who takes a full copy is killed in the middle, then who gives one: no other server ends, and the copy is made anew")
@@ -89,13 +100,14 @@ def broken_copy(cluster, given):
         third.kill()
         cluster.wait_synced()
     with step("the donor is killed while n3 takes a copy") as now:
+        known = len(third.log())
         donor = begin_copy()
         donor.kill()
         now.note(donor.name)
-        wait("n3 says why it is not in the group", lambda: not third.runs() or "broke off" in third.log(), 30)
-        demand("n3 has not crashed", third.runs() or third.process.returncode >= 0)
+        wait("n3 says why it is not in the group", lambda: "The copy of the state broke off" in third.log()[known:], 30)
+        third.wait_end()
+        demand(f"n3 ends with an error and no crash, not with {third.process.returncode}", third.process.returncode > 0)
     with step("both are back"):
-        if third.runs(): third.stop()
         donor.restart()
         cluster.wait_synced()
         wait("n3's old script has ended", lambda: not any(
@@ -107,47 +119,131 @@ def broken_copy(cluster, given):
         cluster.wait_synced()
 
 
+def connections(of, to):
+    """The two addresses of each connection between these servers' processes, whichever of them opened it."""
+    listed = subprocess.run(["ss", "-Htnp", "state", "established"], capture_output=True, text=True, check=True).stdout.splitlines()
+    def ends(server): return {tuple(line.split()[2:4]) for line in listed if f"pid={server.process.pid}," in line}
+    return ends(of) & {(far, near) for near, far in ends(to)}
+
+
 def cut_connections(of, to):
-    """All of this server's connections with the group's port of another one, as a firewall that restarts does."""
-    listed = subprocess.run(["ss", "-Htnp", "state", "established", f"( dport = :{to.ports.group} )"], capture_output=True, text=True)
-    ports = [line.split()[2].rsplit(":", 1)[1] for line in listed.stdout.splitlines() if f"pid={of.process.pid}," in line]
-    for port in ports: subprocess.run(["ss", "-K", f"( sport = :{port} )"], capture_output=True)
-    return len(ports)
+    """All of them, as a firewall that restarts does."""
+    before = connections(of, to)
+    demand("the copy has a connection beside the link", len(before) >= 2)
+    said = [subprocess.run(["ss", "-HtK", f"src {near} and dst {far}"], capture_output=True, text=True).stderr for near, far in before]
+    left = before & connections(of, to)  # ss ends with 0 also where it could not cut
+    demand(f"all connections are cut, which takes root and CONFIG_INET_DIAG_DESTROY; left: {left} {''.join(said)}", not left)
+    return len(before)
 
 
-@fault("cut-copy", "the connections with the donor are cut in the middle of a slow copy: it goes on, and tells its progress every 10 s",
-       method="mariabackup", config="wsrep_sst_donor=n2\n[sst]\nrlimit=5m")
+@fault("cut-copy", "the connections with the donor are cut twice in a slow copy of at least 180 s (--seconds): it goes on, and tells"
+       " its progress every 10 s", method="mariabackup")
 def cut_copy(cluster, given):
     first, second, third = cluster.servers
-    with step("there is some data"): fill(first, given.megabytes or 130)
+    seconds = given.seconds or 180
+    demand("--seconds is at least 40, for three lines of progress", seconds >= 40)
+    with step("there is some data, and n2 sends it slowly"):
+        fill(first, given.megabytes or 130)
+        second.stop()
+        size = sum(one.stat().st_size for pattern in ("*/*", "ibdata*") for one in (second.folder / "data").glob(pattern))
+        second.config = f"[sst]\nrlimit={size // seconds}"
+        second.restart()
+        cluster.wait_synced()
     third.stop()
     third.wipe()
+    third.config = "wsrep_sst_donor=n2"
     copies, known = cluster.full_copies(), len(third.log())
 
-    def told(): return re.findall(r"takes a copy of the state from n2(.*)", third.log()[known:])
-    with load(cluster, first), step("n3 gets all from n2, and is cut off twice") as now:
+    def told():
+        """For each line about the copy: the second of its time stamp, and the MiB so far."""
+        lines = re.findall(r"^(\S+ +\S+) .*takes a copy of the state from n2(?:: (\S+) MiB)?", third.log()[known:], re.MULTILINE)
+        return [(second_of(stamp), float(size or 0)) for stamp, size in lines]
+    with load(cluster, first) as rows:
         third.start()
-        wait("the copy has begun", told)
+        wait("the log says that data has come", lambda: any(size for _, size in told()))
         for _ in range(2):
-            time.sleep(8)
-            demand("there is a connection to cut", cut_connections(third, second))
-        cluster.wait_synced(180)
-        demand("it was one copy", cluster.full_copies() == copies + 1)
-        now.note(", ".join(told()[1:]))
-        demand("the log tells the progress", len(told()) > 2)
+            with step("n3 is cut off from n2") as now:
+                time.sleep(seconds / 5)
+                now.note(f"{cut_connections(third, second)} connections")
+        cut_at = time.time()
+        rows.stop()  # each row makes the copy longer
+        with step("n3 gets the rest of the same copy") as now:
+            cluster.wait_synced(2 * seconds + 60)
+            demand("it was one copy", cluster.full_copies() == copies + 1)
+            times, sizes = zip(*told())
+            end = second_of(re.search(r"^(\S+ +\S+) .*WSREP: SST (received|succeeded)", third.log()[known:], re.MULTILINE)[1])
+            now.note(f"{end - times[0]:.0f} s, {len(times) - 1} lines of progress, up to {sizes[-1]} MiB")
+            demand(f"the copy takes at least {seconds} s", end - times[0] >= seconds)
+            pauses = [after - before for before, after in zip(times, [*times[1:], end])]
+            demand(f"a line comes every 10 s, by time stamps of whole seconds: {pauses}", max(pauses) <= 11)
+            later = [size for when, size in told() if when > cut_at]
+            demand(f"the lines show that data came after the last cut: {later}", len(set(later)) > 1)
 
 
-@fault("password", "root's password is changed, and wsrep_sst_auth is not set: a server joins by a full copy", config="wsrep_sst_auth=")
+def second_of(stamp): return time.mktime(time.strptime(" ".join(stamp.split()), "%Y-%m-%d %H:%M:%S"))
+
+
+@fault("password", "root's password is changed, and wsrep_sst_auth is not set: a server joins by a copy that mariadb-backup makes, with"
+       " the account `mysql` that Debian's packages create", method="mariabackup")
 def password(cluster, given):
-    third = cluster.servers[2]
-    with step("the password is changed"):
-        cluster.servers[0].query("ALTER USER root@localhost IDENTIFIED BY 'changed'")
+    first, _, third = cluster.servers
+    with step("the password is changed, and no server has wsrep_sst_auth"):
+        # mariadb-backup then logs in under the name of the system's user. The test's installation has no such account.
+        account = f"'{(first.folder / 'pid').owner()}'@localhost"
+        first.query(f"GRANT RELOAD, PROCESS, LOCK TABLES, BINLOG MONITOR ON *.* TO {account} IDENTIFIED VIA unix_socket")
+        first.query("ALTER USER root@localhost IDENTIFIED BY 'changed'")
         cluster.password = "changed"
-    with load(cluster, cluster.servers[0]), step("n3 joins with nothing"):
+        for one in cluster.servers:
+            one.stop()
+            one.config = "wsrep_sst_auth="
+            one.restart()
+            cluster.wait_synced()
+    with load(cluster, first), step("n3 joins with nothing"):
+        copies = cluster.full_copies()
         third.stop()
         third.wipe()
         third.start()
+        third.wait_synced(3)
+        demand("it was a full copy", cluster.full_copies() == copies + 1)
+
+
+@fault("open-address", "a joiner's script listens at an address that is not loopback: it joins, and one warning names the setting; on"
+       " loopback there is none")
+def open_address(cluster, given):
+    first, second, third = cluster.servers
+    address = "198.51.100.1"
+
+    def warnings(server): return re.findall(r"\[Warning\] WSREP: the script that takes the copy (.*)", server.log())
+    with step("n2 and n3 took their copies on loopback, without a warning"):
+        demand("there were two copies", cluster.full_copies() == 2)
+        for one in cluster.servers: demand(f"{one.name} does not warn: {warnings(one)}", not warnings(one))
+    for one in (third, second, first): one.stop()
+    with own_network(address), step(f"n3 takes a copy at {address}, and warns") as now:
+        first.start("--wsrep-new-cluster")
+        first.wait_synced(1)
+        third.wipe()
+        third.config = f"wsrep_sst_receive_address={address}:{third.ports.copy}"
+        third.start()
         cluster.wait_synced()
+        demand(f"there is one warning: {warnings(third)}", len(warnings(third)) == 1)
+        now.note(line := warnings(third)[0])
+        demand("it names the address", f"listens at {address}:{third.ports.copy}," in line)
+        demand("it names the setting", f"wsrep_sst_receive_address=127.0.0.1:{third.ports.copy}" in line)
+        cluster.check_equal()
+
+
+@contextlib.contextmanager
+def own_network(address):
+    """What starts meanwhile is in a new network namespace with this address, which no other machine reaches. Needs root."""
+    libc, clone_newnet = ctypes.CDLL(None), 0x40000000
+    with open("/proc/thread-self/ns/net") as former:
+        demand("a network namespace can be made, which takes root", libc.unshare(clone_newnet) == 0)
+        try:
+            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+            subprocess.run(["ip", "address", "add", f"{address}/32", "dev", "lo"], check=True)
+            yield
+        finally:
+            demand("the test is back in its former network", libc.setns(former.fileno(), clone_newnet) == 0)
 
 
 @fault("eavesdropper", "a server joins by a full copy while all that goes between servers is listened to: not a word of the data is"

@@ -4,9 +4,10 @@ import threading, time
 from asker import Asker
 from faults import AT_ONCE, bound, fault, gap_below, load
 from hot_rows import HotRows
-from steps import demand, step
+from steps import demand, step, wait
 
 SLOW_CALL = 0.01  # seconds for SHOW STATUS: monitors ask every second, and some give up soon
+INDEX_KEYS = 2 * 32768 + 100  # with one new key in each transaction: two generations of positions, and the keys of tables
 
 
 @fault("locked", "FLUSH TABLES WITH READ LOCK at another server for 60 s (--seconds): commits go on within 200 ms")
@@ -19,25 +20,35 @@ def locked(cluster, given):
         with gap_below(AT_ONCE, rows, "n3 is unlocked, and catches up"): client.query("UNLOCK TABLES")
 
 
-@fault("hanging", "another server's network answers, but it applies nothing for 60 s (--seconds), as when its disk hangs:"
-       " commits go on within 200 ms, and the certification index does not grow without end", config="slave_run_triggers_for_rbr=ENFORCE")
+@fault("hanging", "another server's network answers, but it applies nothing for 60 s (--seconds) and 100,000 commits, as when its disk"
+       " hangs: commits go on within 200 ms, and no certification index grows beyond its limit",
+       config="slave_run_triggers_for_rbr=ENFORCE")
 def hanging(cluster, given):
     first, _, third = cluster.servers
-    seconds = given.seconds or 60
-    with third.connect() as client:  # a trigger at n3 alone is what an applier sleeps in
+    with third.connect() as client:  # an applier sleeps in a trigger at n3 alone, until a variable that is not needed here changes
         client.query("SET SESSION wsrep_on=OFF")
-        client.query("CREATE TABLE hauberk.asleep (id INT PRIMARY KEY)")
+        client.query("SET GLOBAL init_slave='DO 1'")
         client.query("CREATE TRIGGER hauberk.sleep AFTER INSERT ON hauberk.hot FOR EACH ROW"
-                     f" INSERT INTO hauberk.asleep SELECT SLEEP({seconds}) + NEW.id")
+                     " WHILE @@GLOBAL.init_slave = 'DO 1' DO DO SLEEP(0.1); END WHILE")
     with load(cluster, first) as rows:
         with gap_below(AT_ONCE, rows, "n3 applies nothing") as now:
             first.query("INSERT INTO hauberk.hot VALUES (1000, 0)")
-            time.sleep(seconds)
-            now.note(f"{first.status().get('cert_index_size')} keys in the index after {len(rows.acknowledged)} rows")
-        with third.connect() as client:
+            hangs_at = int(first.status()["last_committed"])
+            end, before, most = time.monotonic() + (given.seconds or 60), len(rows.acknowledged), 0
+            while time.monotonic() < end or len(rows.acknowledged) < before + 100_000:
+                rows.wait_more(1000)
+                sizes = {one.name: int(one.status()["cert_index_size"]) for one in cluster.servers}
+                most = max(most, *sizes.values())
+                demand(f"no index has more than {INDEX_KEYS} keys: {sizes}", most <= INDEX_KEYS)
+            now.note(f"at most {most} keys in an index during {len(rows.acknowledged) - before} commits")
+            demand("the status counts the keys", most > 0)
+            demand("n3 has hung all the time", int(third.status()["last_committed"]) < hangs_at)
+        with step("n3 goes on, and catches up"), third.connect(timeout=300) as client:
             client.query("SET SESSION wsrep_on=OFF")
-            client.query("DROP TABLE hauberk.asleep")
+            client.query("SET GLOBAL init_slave=''")
             client.query("DROP TRIGGER hauberk.sleep")
+            reached = int(first.status()["last_committed"])
+            wait("n3 has applied what it missed", lambda: int(third.status()["last_committed"]) >= reached, 120, 0.5)
 
 
 @fault("hot-rows", "clients at all servers change the same rows for 600 s (--seconds), and are killed at random: each change"

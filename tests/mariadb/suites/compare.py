@@ -1,5 +1,6 @@
 # compare.py REFERENCE DIFFERS LOG TEST…: what a run of MariaDB's suites passed, beside what the reference provider passes. DIFFERS
-# has the tests that cannot pass, with the reason: they count as not passed, and do not fail the run.
+# has the tests that cannot pass, with the reason: they count as not passed, and do not fail the run. REFERENCE is a
+# table (.tsv), or the log of a run with the reference provider.
 import re, sys
 
 
@@ -15,9 +16,14 @@ def pairs_in(path):
     with open(path) as file: return dict(line.rstrip("\n").split("\t")[:2] for line in file if "\t" in line)
 
 
+def reference_in(path):
+    if path.endswith(".tsv"): return pairs_in(path)
+    with open(path, errors="replace") as log: return results_of(log)
+
+
 def main(reference_path, differs_path, log_path, *tests):
     with open(log_path, errors="replace") as log: lines = log.readlines()
-    reference, differs = pairs_in(reference_path), pairs_in(differs_path)
+    reference, differs = reference_in(reference_path), pairs_in(differs_path)
     mine = results_of(lines)
     suites = [suite for test in tests if test.startswith("--suite=") for suite in test[8:].split(",")]
     expected = {test for test, result in reference.items()
