@@ -182,13 +182,12 @@ class HAUBERK_API group {
   /// refused (a plaintext group has no certificates), closed.
   result<void> set_option(std::string_view key, std::string_view value,
                           std::chrono::milliseconds timeout = std::chrono::seconds(30));
-  /// `set_option` for several options: `key=value; key=value`. It ignores those that have this value already,
-  /// so it takes what `options` returned, and those that `config::parse` ignores.
+  /// `set_option` for several options: `key=value; key=value`. It ignores those that are written as `options`
+  /// has them, and those that `config::parse` ignores.
   ///
-  /// All are checked first, and those of the group change in one step. If a key or a value is refused, here
-  /// or by the group, nothing changes. Only `socket.ssl_watch`, `socket.ssl_reload`, `pc.weight` and
-  /// `pc.bootstrap` can still fail after others have changed. They are carried out in this order. Errors: as
-  /// `set_option`.
+  /// All are checked first, and those of the group change in one step. If a key, a value or a file is wrong,
+  /// or a member cannot take the change, nothing changes. Only these can fail after others have changed: the
+  /// proposal of new CAs by `socket.ssl_reload`, `pc.weight`, and `pc.bootstrap`. Errors: as `set_option`.
   result<void> set_options(std::string_view options,
                            std::chrono::milliseconds timeout = std::chrono::seconds(30));
   /// Reads certificate, key, CAs and revocation lists from their files again. All files are checked first; if

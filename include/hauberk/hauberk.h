@@ -181,7 +181,8 @@ typedef struct hauberk_host {
      join without `recovered` then takes a copy first. */
   int64_t needs_copy;
   /** Called before each take_state, with the view at the position of the copy and the id with which this node
-     joins after it. Both are valid during the call. Since HAUBERK_ABI 7. */
+     joins after it. Both are valid during the call. The view has no members if the copy comes from an older
+     version. Since HAUBERK_ABI 7. */
   void (*before_copy)(void* context, const hauberk_view* group, const char* own_id);
 } hauberk_host;
 
@@ -335,7 +336,7 @@ HAUBERK_C_API int hauberk_allow(hauberk_group* group, const char* name, int64_t 
 /** Changes an option while the node runs: one of this node, or of the whole group. */
 HAUBERK_C_API int hauberk_set_option(hauberk_group* group, const char* key, const char* value,
                                      int64_t timeout, hauberk_error* error);
-/** The same for several: `key=value; key=value`. If one is refused, none changes. Since HAUBERK_ABI 7. */
+/** The same for several: `key=value; key=value`. If one is wrong, none changes. Since HAUBERK_ABI 7. */
 HAUBERK_C_API int hauberk_set_options(hauberk_group* group, const char* options, int64_t timeout,
                                       hauberk_error* error);
 /** Reads certificate, key, CAs and revocation lists from their files again. */

@@ -99,8 +99,8 @@ struct host {
   /// if `node.state_dir` already knows a group.
   std::optional<position_t> last_message{};
   /// Called before each `take_state`, on the same thread. `group` is the view at the position of the copy,
-  /// without this node and without `start`, `epoch`, `leader` and certificates. It has no members if the copy
-  /// comes from an older version. `own_id` is the `member::id` with which this node joins after that copy.
+  /// without `start`, `epoch`, `leader` and certificates. It has no members if the copy comes from an older
+  /// version. `own_id` is the `member::id` with which this node joins after that copy: that view lacks it.
   std::function<void(const view& group, const std::string& own_id)> before_copy{};
 };
 

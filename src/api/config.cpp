@@ -32,17 +32,6 @@ using options::verdict;
 
 error bad(std::string words) { return {errc::bad_option, std::move(words)}; }
 
-/// MariaDB can have each of the provider's options as a variable: wsrep_provider_gcache_size is gcache.size.
-std::string key_of(const std::string& variable) {
-  constexpr std::string_view prefix = "wsrep_provider_";
-  if (!variable.starts_with(prefix)) return variable;
-  std::string key = variable.substr(prefix.size());
-  const auto is_known = [&] { return options::find(key) != nullptr || options::is_galera_key(key); };
-  if (!is_known())
-    if (const std::size_t group = key.find('_'); group != key.npos) key[group] = '.';
-  return is_known() ? key : variable;
-}
-
 /// With the place of the option that was not taken, where it stands in a file.
 result<void> located(result<void> taken, const std::string& file, std::size_t line) {
   if (taken || file.empty()) return taken;
@@ -92,7 +81,7 @@ class parser {
   }
 
   result<void> assign(const grammar::assignment& one) {
-    const std::string key = key_of(one.key);
+    const std::string key = options::key_of(one.key);
     const std::string& value = one.value;
     const options::row* row = options::find(key);
     if (row == nullptr) return pass_over(one);
@@ -329,6 +318,16 @@ class parser {
 };
 
 }  // namespace
+
+std::string options::key_of(const std::string& variable) {
+  constexpr std::string_view prefix = "wsrep_provider_";
+  if (!variable.starts_with(prefix)) return variable;
+  std::string key = variable.substr(prefix.size());
+  const auto is_known = [&] { return find(key) != nullptr || is_galera_key(key); };
+  if (!is_known())
+    if (const std::size_t group = key.find('_'); group != key.npos) key[group] = '.';
+  return is_known() ? key : variable;
+}
 
 result<config> options::read(const std::vector<grammar::assignment>& all, const std::string& file) {
   auto checked = parser().run(all, file);

@@ -14,4 +14,7 @@ namespace hauberk::options {
 [[nodiscard]] result<config> read(const std::vector<base::options::assignment>& all,
                                   const std::string& file = {});
 
+/// MariaDB can have each of the provider's options as a variable: wsrep_provider_gcache_size is gcache.size.
+[[nodiscard]] std::string key_of(const std::string& variable);
+
 }  // namespace hauberk::options

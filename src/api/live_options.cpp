@@ -3,25 +3,43 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/config_reader.hpp"
 #include "api/entering.hpp"
-#include "api/galera_keys.hpp"
 #include "base/options.hpp"
 #include "engine/members.hpp"
 
 namespace hauberk::options {
 namespace {
 
-/// The names of the files stay as they were unless the group agrees.
-result<void> change_group(const sorted_changes& wanted, engine::engine& of,
-                          std::chrono::milliseconds timeout) {
-  const tls::settings before = wanted.files.empty() ? tls::settings() : of.common().security;
+/// Files, policy and reload. The names of the files stay as they were unless those were taken.
+result<void> change_security(const sorted_changes& wanted, engine::engine& of,
+                             std::chrono::milliseconds timeout) {
+  const engine::common_settings before = wanted.files.empty() ? engine::common_settings() : of.common();
+  const auto take_back = [&] {
+    for (const auto& [which, path] : wanted.files) of.set_file(which, before.security.*which);
+  };
   for (const auto& [which, path] : wanted.files) of.set_file(which, path);
-  if (wanted.of_group.empty()) return {};
-  const auto done = of.change_policy(wanted.of_group, false, timeout);
-  if (done) return {};
-  if (done.error().code != errc::timed_out)  // else it may still come, and needs them
-    for (const auto& [which, path] : wanted.files) of.set_file(which, before.*which);
-  return done.error();
+  if (!wanted.of_group.empty()) {
+    const auto done = of.change_policy(wanted.of_group, false, timeout);
+    if (!done && done.error().code != errc::timed_out) take_back();  // else it may still come, and needs them
+    if (!done) return done.error();
+  }
+  if (!wanted.reloads) return {};
+  const std::uint64_t loads = of.counted().reloads;
+  auto done = of.reload(timeout);
+  if (!done && wanted.of_group.empty() && of.counted().reloads == loads) take_back();
+  return done;
+}
+
+/// What only a group with TLS can do.
+result<void> check_encrypted(const sorted_changes& wanted, bool watches, const engine::engine& of) {
+  const auto turns_on = [](const auto& one) { return one.first == "socket.ssl"; };
+  if ((!wanted.reloads && !watches) || std::ranges::any_of(wanted.of_group, turns_on) ||
+      of.common().is_encrypted)
+    return {};
+  return error(errc::refused,
+               std::string("this group is plaintext (socket.ssl=no): it has no certificates to ") +
+                   (wanted.reloads ? "load again" : "watch"));
 }
 
 result<void> change_weight(unsigned weight, engine::engine& of, std::chrono::milliseconds timeout) {
@@ -32,6 +50,20 @@ result<void> change_weight(unsigned weight, engine::engine& of, std::chrono::mil
   return done ? result<void>() : done.error();
 }
 
+/// With those inside of `wsrep_provider_options`.
+result<std::vector<base::options::assignment>> assignments_in(std::string_view text) {
+  const auto read = base::options::parse(text);
+  if (!read) return read.error();
+  std::vector<base::options::assignment> all;
+  for (const auto& one : *read) {
+    const auto some = one.key == base::options::provider_options ? base::options::parse_provider_options(one)
+                                                                 : std::vector{one};
+    if (!some) return some.error();
+    all.insert(all.end(), some->begin(), some->end());
+  }
+  return all;
+}
+
 bool has_no_effect(const row& of, const std::string& value) {
   draft unused;
   return of.change == change_kind::refused && of.apply(unused, value).what == verdict::kind::no_effect;
@@ -40,21 +72,21 @@ bool has_no_effect(const row& of, const std::string& value) {
 }  // namespace
 
 result<engine::wish> live_options::changes_in(std::string_view text, const engine::engine& of) const {
-  const auto read = base::options::parse(text);
-  if (!read) return read.error();
+  const auto all = assignments_in(text);
+  if (!all) return all.error();
   texts now = in_force(of);
   engine::wish made;
-  for (const auto& one : *read) {
-    const row* const ours = find(one.key);
-    if (ours == nullptr) {
-      const auto alone =
-          config::parse("group.name=any; socket.ssl=no; " + one.key + "=" + base::options::quoted(one.value));
-      if (!alone) return alone.error();
-      if (!is_galera_key(one.key)) alone->inside().tell(words_);
-    } else if (std::exchange(now[std::string(ours->key)], one.value) != one.value &&
-               !has_no_effect(*ours, one.value)) {
-      made.emplace_back(one.key, one.value);
+  for (const auto& one : *all) {
+    const std::string key = key_of(one.key);
+    const row* const ours = find(key);
+    if (ours != nullptr && std::exchange(now[std::string(ours->key)], one.value) == one.value) continue;
+    if (ours != nullptr && !has_no_effect(*ours, one.value)) {
+      made.emplace_back(key, one.value);
+      continue;
     }
+    const auto alone = read({{"group.name", "any"}, {"socket.ssl", "no"}, one});  // ignored, or a mistake
+    if (!alone) return alone.error();
+    alone->inside().tell(words_);
   }
   return made;
 }
@@ -63,23 +95,36 @@ result<void> live_options::change(const engine::wish& wanted, engine::engine& of
                                   std::chrono::milliseconds timeout) {
   const auto all = sort_changes(wanted);
   if (!all) return all.error();
+  bool watches = false;
   if (!all->of_node.empty()) {
     const std::lock_guard hold(mutex_);
-    if (const auto checked = own_with(all->of_node, of); !checked) return checked.error();
+    const auto checked = own_with(*all, of);
+    if (!checked) return checked.error();
+    watches = all->kinds.contains(change_kind::watch) && checked->inside().watches_files;
   }
-  if (auto done = change_group(*all, of, timeout); !done) return done;
+  if (auto possible = check_encrypted(*all, watches, of); !possible) return possible;
+  if (auto done = change_security(*all, of, timeout); !done) return done;
   if (auto done = change_own(*all, of); !done) return done;
   if (all->is_isolated) of.set_isolated(*all->is_isolated);
-  if (all->reloads)
-    if (auto done = of.reload(timeout); !done) return done;
   if (all->weight)
     if (auto done = change_weight(*all->weight, of, timeout); !done) return done;
   return all->forces ? of.force_primary(timeout) : result<void>();
 }
 
-result<config> live_options::own_with(const engine::wish& changes, const engine::engine& of) const {
+result<config> live_options::own_with(const sorted_changes& wanted, const engine::engine& of) const {
   std::string text = written(own_.inside().in_force);
-  for (const auto& [key, value] : changes) text += key + " = " + base::options::quoted(value) + "; ";
+  const auto add = [&](std::string_view key, const std::string& value) {
+    text += std::string(key) + " = " + base::options::quoted(value) + "; ";
+  };
+  // It has to fit the group's timeouts: those of now, or of this very change.
+  if (std::ranges::any_of(wanted.of_node,
+                          [](const auto& one) { return one.first == "evs.inactive_timeout"; })) {
+    for (const auto& [key, value] : common_texts(of.common()))
+      if (key.starts_with("evs.")) add(key, value);
+    for (const auto& [key, value] : wanted.of_group)
+      if (key.starts_with("evs.")) add(key, value);
+  }
+  for (const auto& [key, value] : wanted.of_node) add(key, value);
   auto made = config::parse(text);
   if (!made) return made;
   if (auto allowed = of.may_tune(settings_of(made->inside(), std::nullopt, {}, {})); !allowed)
@@ -90,7 +135,7 @@ result<config> live_options::own_with(const engine::wish& changes, const engine:
 result<void> live_options::change_own(const sorted_changes& wanted, engine::engine& of) {
   if (wanted.of_node.empty()) return {};
   const std::lock_guard one_at_a_time(mutex_);
-  const auto made = own_with(wanted.of_node, of);
+  const auto made = own_with(wanted, of);
   if (!made) return made.error();
   const engine::settings to = settings_of(made->inside(), std::nullopt, {}, {});
   if (wanted.kinds.contains(change_kind::watch))

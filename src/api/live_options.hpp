@@ -30,7 +30,7 @@ class live_options {
  private:
   [[nodiscard]] texts in_force(const engine::engine& of) const;
   /// This node's own options with these changes: all are checked together, as at the start. With the mutex.
-  [[nodiscard]] result<config> own_with(const engine::wish& changes, const engine::engine& of) const;
+  [[nodiscard]] result<config> own_with(const sorted_changes& wanted, const engine::engine& of) const;
   result<void> change_own(const sorted_changes& wanted, engine::engine& of);
 
   mutable std::mutex mutex_;

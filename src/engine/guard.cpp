@@ -204,6 +204,12 @@ result<guard::proposal> guard::propose(const wish& wanted) {
   return propose([&](common_settings& to) -> result<void> {
     for (const auto& [key, value] : wanted)
       if (auto done = settings_.set_common(to, key, value); !done) return done;
+    // A plaintext policy has no place for them: they would be forgotten.
+    for (const auto& [key, value] : wanted)
+      if (!to.is_encrypted && key.starts_with("socket.ssl_") && key != "socket.ssl_compression")
+        return error(errc::bad_option, "option " + key +
+                                           " has no effect in a plaintext group: set it together "
+                                           "with socket.ssl=yes, or afterwards");
     return {};
   });
 }

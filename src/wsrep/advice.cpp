@@ -8,6 +8,12 @@
 
 namespace hauberk::wsrep {
 
+log_level level_of_risk(std::string_view own_address) {
+  const bool is_trial = own_address.starts_with("127.") || own_address.starts_with("[::1]") ||
+                        own_address.substr(0, own_address.find(':')) == "localhost";
+  return is_trial ? log_level::info : log_level::warning;
+}
+
 void advise_on_security(const server& to, const group& in) {
   const auto now = [&](std::string_view key) {
     const auto value = in.get_option(key);
@@ -17,10 +23,7 @@ void advise_on_security(const server& to, const group& in) {
     return std::ranges::any_of(given, [&](const auto& one) { return one.first == key; });
   };
   if (now("socket.ssl") == "no") {
-    const std::string address = now("node.address");
-    const bool stays_here =
-        address.starts_with("127.") || address.starts_with("[::1]") || address.starts_with("localhost:");
-    to.log(stays_here || is_given("socket.ssl") ? log_level::info : log_level::warning,
+    to.log(is_given("socket.ssl") ? log_level::info : level_of_risk(now("node.address")),
            "the links of this group are not encrypted, and anybody who reaches its port can join. To change "
            "that while it runs: SET GLOBAL wsrep_provider_options='socket.ssl_cert=FILE;socket.ssl_key=FILE;"
            "socket.ssl_ca=FILE' at each server, then 'socket.ssl=yes' at one. Then add the three files to "

@@ -2,10 +2,16 @@
 // with the way to more.
 #pragma once
 
+#include <string_view>
+
 #include "hauberk/group.hpp"
 #include "wsrep/server.hpp"
 
 namespace hauberk::wsrep {
+
+/// A warning, unless the server's own address is on the loopback interface: a cluster on one machine is a
+/// trial. MariaDB's own suites are such, and fail at any warning that they do not know.
+[[nodiscard]] log_level level_of_risk(std::string_view own_address);
 
 /// By what is in force in the group that this server has joined.
 void advise_on_security(const server& to, const group& in);

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <utility>
 
+#include "wsrep/advice.hpp"
 #include "wsrep/tunnel.hpp"
 
 namespace hauberk::wsrep {
@@ -109,6 +110,22 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
   return answer.get();
 }
 
+void copies::lead(tunnel& way, const script_address& to) const {
+  const auto words = [port = std::to_string(to.port)](const std::string& where) {
+    return "the script that takes the copy listens at " + where + ":" + port +
+           ", where other machines can reach it. Only this provider needs to: set ";
+  };
+  if (!to.is_loopback()) {
+    of_.host.log(log_level::warning, words(to.host) +
+                                         "wsrep_sst_receive_address=127.0.0.1:" + std::to_string(to.port) +
+                                         ", and for mariabackup sockopt=bind=127.0.0.1 in a section [sst]");
+    return way.lead_to(to, {});
+  }
+  way.lead_to(to, [this, words] {
+    of_.host.log(level_of_risk(of_.host.address), words("*") + "sockopt=bind=127.0.0.1 in a section [sst]");
+  });
+}
+
 result<recovered_position> copies::take(stream& from, const recovered_position& at) {
   is_taking_ = true;
   const auto request = ask_server(at);
@@ -123,16 +140,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
                  "a server cannot take a copy of the state while it runs: start it again");
   }
   tunnel way(from);
-  if (auto script = script_address::find(*request)) {
-    if (!script->is_loopback())
-      of_.host.log(log_level::warning,
-                   "the script that takes the copy listens at " + script->host + ":" +
-                       std::to_string(script->port) +
-                       ", where other machines can reach it. Only this provider needs to: set "
-                       "wsrep_sst_receive_address=127.0.0.1:" +
-                       std::to_string(script->port));
-    way.lead_to(std::move(*script));
-  }
+  if (const auto script = script_address::find(*request)) lead(way, *script);
   way.run();
   const std::string what = "takes a copy of the state from " + from.peer();
   of_.host.log(log_level::info, what);

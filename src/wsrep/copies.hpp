@@ -18,6 +18,7 @@
 namespace hauberk::wsrep {
 
 class tunnel;
+struct script_address;
 
 class copies {
  public:
@@ -54,6 +55,8 @@ class copies {
                            bool needs_other);
   void end_with(std::optional<script_end>& which, const script_end& how);
   std::optional<std::string> ask_server(const recovered_position& at);
+  /// Says so if other machines can reach that script.
+  void lead(tunnel& way, const script_address& to) const;
   void serve(stream& to);
   result<void> serve(tunnel& way, const std::string& peer);
 

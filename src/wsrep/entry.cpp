@@ -285,6 +285,11 @@ HAUBERK_PROVIDER_API int wsrep_init_config_service_v1(hauberk::wsrep::abi::param
 }
 HAUBERK_PROVIDER_API void wsrep_deinit_config_service_v1() {}
 
+// For lines in the server's status file (wsrep_status_file); this provider has none. Servers from 11 on warn
+// if it is missing.
+HAUBERK_PROVIDER_API int wsrep_init_event_service_v1(void*) { return 0; }
+HAUBERK_PROVIDER_API void wsrep_deinit_event_service_v1() {}
+
 // From the server's handler of crashes: the others need not wait until its memory is on the disk.
 HAUBERK_PROVIDER_API int wsrep_node_isolation_mode_set_v1(int mode) {
   if (auto* const one = hauberk::wsrep::in_use.load(); one != nullptr && mode != 0) one->isolate();

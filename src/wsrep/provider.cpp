@@ -223,6 +223,7 @@ abi::status provider::disconnect() {
   const std::lock_guard hold(coming_and_going_);
   if (!reader_.joinable()) return abi::ok;
   node_.is_leaving = true;
+  node_.state = local_state::undefined;  // load balancers send nobody here any more
   stop_.request_stop();
   state.stop();
   // Who has an error put to the vote hears first how it ended: else it would take its data for bad.

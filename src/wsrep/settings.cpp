@@ -49,7 +49,8 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += option_line("node.state_file", "hauberk.gvwstate.dat");  // copying scripts leave it where it is
   made += option_line("gcs.fc_policy", "demote");                  // a slow server delays nobody
   made += option_line("gcs.batch_delay", "PT0.005S");
-  if ((from.options + to.address).find("socket.ssl") == std::string::npos)
+  if (from.options.find("socket.ssl") == std::string::npos &&
+      to.address.find("socket.ssl_cert") == std::string::npos)
     made += option_line("socket.ssl", "no");
   made += option_line("socket.ssl_identity", "ca");  // also for a change to TLS while it runs
   made += option_line("wsrep_cluster_name", to.group);

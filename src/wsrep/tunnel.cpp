@@ -10,7 +10,9 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <cstdlib>
 #include <cstring>
+#include <fstream>
 #include <utility>
 #include <vector>
 
@@ -71,6 +73,20 @@ int connect_to(const script_address& to) {
   }
   ::freeaddrinfo(found);
   return socket;
+}
+
+/// By the kernel's tables, which have the listening sockets first: `0: 00000000:115C 00000000:0000 0A …`.
+bool is_listened_on_all_addresses(std::uint16_t port) {
+  for (const char* name : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream table(name);
+    std::string number, here, there, state, rest;
+    while (std::getline(table, rest) && table >> number >> here >> there >> state && state == "0A") {
+      const std::size_t colon = here.find_first_not_of('0');
+      if (colon != here.npos && here[colon] == ':' && std::strtoul(&here[colon + 1], nullptr, 16) == port)
+        return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -213,6 +229,7 @@ int tunnel::find_or_connect(std::uint32_t id) {
     if (const auto at = connections_.find(id); at != connections_.end()) return at->second.socket;
   }
   if (!leads_to_) return -1;
+  if (is_open_ && is_listened_on_all_addresses(leads_to_->port)) std::exchange(is_open_, nullptr)();
   const int socket = connect_to(*leads_to_);
   if (socket < 0) return -1;
   open(id, socket);

@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -42,8 +43,12 @@ class tunnel {
 
   /// The donor's end: a port on loopback for its script.
   result<std::uint16_t> listen();
-  /// The joiner's end: where its script listens.
-  void lead_to(script_address to) { leads_to_ = std::move(to); }
+  /// The joiner's end: where its script listens. `is_open` is called if that listens on all addresses
+  /// instead.
+  void lead_to(script_address to, std::function<void()> is_open) {
+    leads_to_ = std::move(to);
+    is_open_ = std::move(is_open);
+  }
   /// Passes on what comes, from now on.
   void run();
 
@@ -73,6 +78,7 @@ class tunnel {
 
   stream& through_;
   std::optional<script_address> leads_to_;
+  std::function<void()> is_open_;
   int listener_ = -1;
   std::thread accepting_, reading_;
   std::mutex sending_;

@@ -71,6 +71,35 @@ TEST_F(GroupOptions, SeveralChangeTogetherOrNotAtAll) {
   EXPECT_TRUE(db1->set_options(""));
 }
 
+TEST_F(GroupOptions, SeveralAreReadAsAtTheStartAndCheckedByWhatIsInForce) {
+  const auto one = start("db1", "evs.suspect_timeout=PT30S; evs.inactive_timeout=PT60S");
+  const auto set = [&](const char* line) {
+    const auto done = (*one)->set_options(line);
+    return done ? "" : done.error().text;
+  };
+  EXPECT_EQ(set("wsrep_provider_options='pc.weight=2;gcs.fc_factor=0.5'\nwsrep_provider_gcs_fc_limit=8M"),
+            "");
+  EXPECT_EQ(value(*one, "pc.weight") + " " + value(*one, "gcs.fc_limit"), "2 8M");
+  EXPECT_EQ(set("evs.suspect_timeout=PT5S; evs.inactive_timeout=PT15S"), "");
+  EXPECT_EQ(set("evs.inactive_timeout=PT6S"), "");
+  const std::string before = (*one)->options();
+  EXPECT_THAT(set("evs.suspect_timeout=PT20S; evs.inactive_timeout=PT7S"), HasSubstr("at least evs.suspect"));
+  EXPECT_THAT(set("gcs.fc_limit=9M; socket.ssl_cert=/typo.pem; socket.ssl_reload=1"), HasSubstr("/typo.pem"));
+  EXPECT_EQ((*one)->options(), before);
+}
+
+TEST_F(GroupOptions, ThoseOfTlsAreRefusedInAPlaintextGroup) {
+  is_plain_ = true;
+  const auto one = start("db1");
+  const std::string before = (*one)->options();
+  for (const std::string of_tls : {"socket.ssl_identity=ca", "socket.ssl_watch=yes", "socket.ssl_reload=1"}) {
+    const auto done = (*one)->set_options("gcs.fc_policy=evict; " + of_tls);
+    ASSERT_FALSE(done) << of_tls;
+    EXPECT_THAT(done.error().text, HasSubstr("plaintext"));
+    EXPECT_EQ((*one)->options(), before) << of_tls;
+  }
+}
+
 TEST_F(GroupOptions, OfANodeChangeAtOnceAndForItAlone) {
   const auto all = start_three();
   node& db1 = *all[0];

@@ -1,7 +1,7 @@
 # The command line of tests/mariadb/run.sh.
 import argparse, pathlib, signal, sys
 
-import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure
+import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
 from client import Lost, SqlError
 from cluster import Cluster
 from option_lines import OWN_LIST, check_options
@@ -39,9 +39,9 @@ def options():
     return parser.parse_args()
 
 
-def run(given, test, config="", options="", **how):
+def run(given, test, config="", options="", tls=True, **how):
     """Whether it passes; a failure is told with the servers' logs."""
-    cluster = Cluster(given.provider, tls=not given.plain, config=config + "\n" + given.config.replace("|", "\n"),
+    cluster = Cluster(given.provider, tls=tls and not given.plain, config=config + "\n" + given.config.replace("|", "\n"),
                       options=";".join(filter(None, (options, given.options))), keep=given.keep, **how)
     try:
         test(cluster)
@@ -58,6 +58,9 @@ def run(given, test, config="", options="", **how):
 
 def run_faults(given):
     chosen = [one for one in faults.known.values() if given.name in ("all", one.name)]
+    if given.name == "all" and not given.older:
+        print("mixed is left out: no --older names the other provider", flush=True)
+        chosen.remove(faults.known["mixed"])
     results = {}
     for one in chosen:
         print(f"=== {one.name}: {one.promise}", flush=True)

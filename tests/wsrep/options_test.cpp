@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "cluster.hpp"
+#include "library.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -56,6 +57,13 @@ TEST_F(ProviderOptions, certificates_in_the_clusters_address_count) {
   warnings_with(
       "", "?socket.ssl_cert=" + files.cert + "&socket.ssl_key=" + files.key + "&socket.ssl_ca=" + files.ca);
   EXPECT_THAT(in_force(), testing::HasSubstr("socket.ssl = yes;"));
+}
+
+// A server logs a warning for each that it does not find.
+TEST(ProviderServices, all_are_there_that_servers_look_up) {
+  for (const std::string name : {"allowlist", "config", "event"})
+    for (const char* step : {"wsrep_init_", "wsrep_deinit_"})
+      EXPECT_NE(library::loaded().symbol<void (*)()>((step + name + "_service_v1").c_str()), nullptr) << name;
 }
 
 }  // namespace

@@ -154,9 +154,6 @@ def new_addresses(cluster, given):
 
 @fault("mixed", "an older provider (--older) and this one are mixed, and each server is restarted twice: all join")
 def mixed(cluster, given):
-    if given.name == "all" and not given.older:
-        print("mixed is left out: no --older names the other provider", flush=True)
-        return
     demand("--older names the other provider", given.older)
     older = cluster.folder / "older-provider.so"  # where the servers' account can read it
     shutil.copyfile(given.older, older)

@@ -207,6 +207,23 @@ def password(cluster, given):
         demand("it was a full copy", cluster.full_copies() == copies + 1)
 
 
+@fault("open-port", "the script of mariabackup listens on all addresses, whatever its own is: the log names the setting against that, and"
+       " a copy works with it", method="mariabackup")
+def open_port(cluster, _):
+    third = cluster.servers[2]
+
+    def remarks(): return re.findall(r"WSREP: the script that takes the copy listens at \*:(\d+), .*sockopt=bind=127.0.0.1", third.log())
+    with step("n3 has said so once"): demand(f"of its port, in {remarks()}", remarks() == [str(third.ports.copy)])
+    with step("with the setting it takes a copy, and says nothing"):
+        third.stop()
+        third.wipe()
+        third.config = "[sst]\nsockopt=bind=127.0.0.1"
+        third.start()
+        cluster.wait_synced(120)
+        demand("no second time", len(remarks()) == 1)
+        cluster.check_equal()
+
+
 @fault("open-address", "a joiner's script listens at an address that is not loopback: it joins, and one warning names the setting; on"
        " loopback there is none")
 def open_address(cluster, given):

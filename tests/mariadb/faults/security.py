@@ -1,0 +1,122 @@
+# Security that changes under load: from plaintext to TLS, to certificates with names, to another CA. Each test does
+# what the log or examples/galera.md says.
+from client import SqlError
+from faults import AT_ONCE, fault, gap_below, load
+from steps import demand, step, wait
+
+
+def set_options(server, text): server.query(f"SET GLOBAL wsrep_provider_options='{text}'")
+
+
+def is_refused(server, text):
+    try:
+        set_options(server, text)
+    except SqlError:
+        return True
+    return False
+
+
+def in_force(server):
+    set_options(server, "gmcast.isolate=0")  # the server asks its provider only after a SET
+    return server.value("SELECT @@wsrep_provider_options")
+
+
+def views(cluster): return [one.status()["cluster_conf_id"] for one in cluster.servers]
+
+
+def files(cluster, name):
+    folder = cluster.folder / "certificates"
+    return f"socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem"
+
+
+def wait_encrypted(cluster):
+    wait("three links have TLS", lambda: cluster.servers[0].status()["hauberk_links"].count("TLS_") == 3)
+
+
+def lines_with(server, words): return [line for line in server.log().splitlines() if words in line]
+
+
+@fault("to-tls", "a plaintext cluster changes to TLS under load, with certificates that name no server, and then to names;"
+       " no view changes, and a new server joins", tls=False)
+def to_tls(cluster, _):
+    first, second, third = cluster.servers
+    configure = cluster.configure
+    cluster.configure = lambda *given: configure(*given).replace(";socket.ssl=no", "")
+    with step("all start again without a word about TLS, and each log names the way to it"):
+        for one in cluster.servers:
+            one.stop()
+            one.restart()
+            cluster.wait_synced()
+            demand(f"{one.name} says it once for each start", len(lines_with(one, "are not encrypted")) == 2)
+    cluster.make_certificates([f"machine-{one.number}" for one in cluster.servers])
+    with load(cluster, first) as rows:
+        wait("all have their votes", lambda: first.status()["cluster_weight"] == "3")
+        before = views(cluster)
+        with gap_below(AT_ONCE, rows, "TLS is refused while one server has no certificate"):
+            for one in (first, second): set_options(one, files(cluster, f"machine-{one.number}"))
+            demand("it is refused", is_refused(first, "socket.ssl=yes;evs.inactive_timeout=PT20S"))
+            demand("the log names that server", any(third.name in line for line in lines_with(first, "is aborted")))
+            demand("the other option of that line has not changed", "evs.inactive_timeout = PT5S;" in in_force(first))
+        with gap_below(AT_ONCE, rows, "all change to TLS"):
+            set_options(third, files(cluster, "machine-3") + ";socket.ssl=yes")
+            wait_encrypted(cluster)
+        demand("no view has changed", views(cluster) == before)
+        with step("one starts again with the files in its configuration, and an empty one joins"):
+            for one in cluster.servers: one.options = files(cluster, f"machine-{one.number}")
+            second.stop()
+            second.restart()
+            cluster.wait_synced()
+            third.stop()
+            third.wipe()
+            third.start()
+            cluster.wait_synced(120)
+            wait_encrypted(cluster)
+            demand("its log recommends names", len(lines_with(third, "socket.ssl_identity=name")) == 1)
+        with gap_below(AT_ONCE, rows, "names are checked once every certificate has one"):
+            demand("not before", is_refused(first, "socket.ssl_identity=name"))
+            for one in cluster.servers:
+                cluster.make_certificate(one.name)
+                set_options(one, files(cluster, one.name) + ";socket.ssl_reload=1")
+            set_options(first, "socket.ssl_identity=name")
+            wait("all go by names", lambda: all("socket.ssl_identity = name;" in in_force(one) for one in cluster.servers))
+
+
+@fault("new-ca", "the CA is replaced under load by FLUSH SSL; no view changes, and a server with a certificate of the old CA"
+       " reads why it is refused")
+def new_ca(cluster, _):
+    first, second, third = cluster.servers
+    folder = cluster.folder / "certificates"
+    cluster.make_authority("next")
+    old, new = (folder / "ca.pem").read_text(), (folder / "next.pem").read_text()
+    old_pair = {one: one.read_text() for one in (folder / "n3.pem", folder / "n3-key.pem")}
+
+    def trust(text):
+        changes = len(lines_with(third, "is in force from position"))
+        (folder / "ca.pem").write_text(text)
+        first.query("FLUSH SSL")
+        wait("the group has agreed", lambda: len(lines_with(third, "is in force from position")) > changes)
+
+    with load(cluster, first) as rows:
+        wait("all have their votes", lambda: first.status()["cluster_weight"] == "3")
+        before = views(cluster)
+        with gap_below(AT_ONCE, rows, "all trust both CAs"): trust(old + new)
+        with gap_below(AT_ONCE, rows, "each gets a certificate of the new one"):
+            for one in cluster.servers:
+                cluster.make_certificate(one.name, "next")
+                one.query("FLUSH LOCAL SSL")
+        with gap_below(AT_ONCE, rows, "all trust the new one alone"): trust(new)
+        demand("no view has changed", views(cluster) == before)
+        with step("a server with a certificate of the old CA is refused") as now:
+            third.stop()
+            new_pair = {one: one.read_text() for one in old_pair}
+            for path, text in old_pair.items(): path.write_text(text)
+            said = len(third.log())
+            third.restart()
+            third.wait_end()
+            why = [line for line in third.log()[said:].splitlines() if "[ERROR]" in line and "n3.pem" in line]
+            demand("a line of its log names the certificate", why)
+            now.note(why[0].partition("WSREP: ")[2])
+        with step("and joins with its new one"):
+            for path, text in new_pair.items(): path.write_text(text)
+            third.restart()
+            cluster.wait_synced()
