@@ -27,15 +27,18 @@ namespace {
 /// Galera takes any `gcache.size`: one that is below the least here becomes that.
 std::string with_least_history(std::string options) {
   constexpr std::string_view key = "gcache.size", least = "256K";
+  std::size_t at = 0;  // behind the options that were looked at: a key may stand twice
   for (const auto& [name, value] : split_options(options)) {
+    at = options.find('=', options.find(name, at));
+    if (at == options.npos) break;
     std::uint64_t size = 0;
     const auto read = std::from_chars(value.data(), value.data() + value.size(), size);
     const std::string_view unit =
         std::string_view(value).substr(static_cast<std::size_t>(read.ptr - value.data()));
     const bool is_less = (unit.empty() && size < 262'144) || ((unit == "K" || unit == "k") && size < 256);
     if (name != key || read.ec != std::errc() || !is_less) continue;
-    const std::size_t at = options.find(value, options.find(key) + key.size());
-    options.replace(at, value.size(), least);
+    if (const std::size_t begin = options.find(value, at); begin != options.npos)
+      options.replace(begin, value.size(), least);
   }
   return options;
 }

@@ -44,7 +44,7 @@ TEST_F(ProviderLife, three_servers_have_the_same_rows) {
 }
 
 TEST_F(ProviderLife, starts_with_any_cache_that_galera_takes) {
-  all_.push_back(make(0, ";gcache.size=1K"));
+  all_.push_back(make(0, ";gcache.size=100M;gcache.page_size=10M;gcache.size=0;gcache.size = 1K"));
   ASSERT_TRUE(at(0).start(address(), true));
   EXPECT_GE(add_surely(at(0), 1, 1), 0);
 }
