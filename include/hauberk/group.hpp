@@ -185,9 +185,10 @@ class HAUBERK_API group {
   /// `set_option` for several options: `key=value; key=value`. It ignores those that are written as `options`
   /// has them, and those that `config::parse` ignores.
   ///
-  /// All are checked first, and those of the group change in one step. If a key, a value or a file is wrong,
-  /// or a member cannot take the change, nothing changes. Only these can fail after others have changed: the
-  /// proposal of new CAs by `socket.ssl_reload`, `pc.weight`, and `pc.bootstrap`. Errors: as `set_option`.
+  /// All are checked first, and those of the group change in one step. If a key or a value is wrong, or a
+  /// member cannot take the change, nothing changes. Files are checked only if this call loads them, as with
+  /// `socket.ssl_reload=1`. Only these can fail after others have changed: the proposal of new CAs by
+  /// `socket.ssl_reload`, `pc.weight`, and `pc.bootstrap`. Errors: as `set_option`.
   result<void> set_options(std::string_view options,
                            std::chrono::milliseconds timeout = std::chrono::seconds(30));
   /// Reads certificate, key, CAs and revocation lists from their files again. All files are checked first; if
