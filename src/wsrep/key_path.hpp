@@ -1,5 +1,6 @@
 // What a transaction touches, as hashes: a key is a path such as database, table, row, and its parents are
-// touched, too, in the weakest way. So a change of a table's schema meets the changes of its rows.
+// referenced. So what takes a whole table (a change of its schema, a bulk insert) meets the changes of its
+// rows, whichever comes first.
 #pragma once
 
 #include <cstdint>

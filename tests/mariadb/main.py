@@ -2,6 +2,7 @@
 import argparse, pathlib, signal, sys
 
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
+import faults.conflicts
 from client import Lost, SqlError
 from cluster import Cluster
 from option_lines import OWN_LIST, check_options

@@ -1,6 +1,10 @@
 // What certification says of transactions that touch the same, and of who has forgotten what.
 #include <gtest/gtest.h>
 
+#include <string_view>
+#include <utility>
+#include <vector>
+
 #include "wsrep/certifier.hpp"
 
 namespace hauberk::wsrep {
@@ -13,6 +17,54 @@ wire::Message changes(std::uint64_t path, position_t seen, std::uint32_t flags =
   made.add_exclusive(path);
   made.add_shared(1);  // their table
   return made;
+}
+
+using named_key = std::pair<std::vector<std::string_view>, abi::key_type>;
+
+/// As it arrives when a server has named these keys, and had seen nothing.
+wire::Message with_keys(const std::vector<named_key>& keys) {
+  write_set set;
+  for (const auto& [names, how] : keys) {
+    std::vector<abi::buffer> parts;
+    for (const std::string_view name : names) parts.push_back({name.data(), name.size()});
+    set.keys.add(parts, how);
+  }
+  wire::Message made;
+  made.set_flags(abi::begins | abi::ends);
+  set.seal(made);
+  return made;
+}
+
+/// Of the second, where two servers send one each.
+verdict second_of(const std::vector<named_key>& first, const std::vector<named_key>& second) {
+  certifier one;
+  one.forget(0);
+  EXPECT_EQ(one.judge(1, 1, with_keys(first)).what, verdict::passed);
+  return one.judge(2, 2, with_keys(second)).what;
+}
+
+// A bulk insert into an empty table names the table, and no row.
+TEST(CertifierKeys, a_whole_table_and_one_of_its_rows_conflict_in_both_orders) {
+  const named_key table{{"db", "t"}, abi::exclusive};
+  for (const abi::key_type how : {abi::reference, abi::update, abi::exclusive}) {
+    const named_key row{{"db", "t", "1"}, how};
+    EXPECT_EQ(second_of({row}, {table}), verdict::refused) << how;
+    EXPECT_EQ(second_of({table}, {row}), verdict::refused) << how;
+  }
+}
+
+// A deletion that may cascade names the children's table as shared, and then their rows.
+TEST(CertifierKeys, a_table_that_was_named_as_shared_is_still_the_parent_of_its_rows) {
+  EXPECT_EQ(second_of({{{"db", "t"}, abi::shared}, {{"db", "t", "1"}, abi::exclusive}},
+                      {{{"db", "t"}, abi::exclusive}}),
+            verdict::refused);
+}
+
+TEST(CertifierKeys, neighbours_do_not_conflict) {
+  const named_key row{{"db", "t", "1"}, abi::exclusive};
+  EXPECT_EQ(second_of({row}, {{{"db", "t", "2"}, abi::exclusive}}), verdict::passed);
+  EXPECT_EQ(second_of({row}, {{{"db", "u"}, abi::exclusive}}), verdict::passed);
+  EXPECT_EQ(second_of({row}, {{{"db", "t"}, abi::shared}}), verdict::passed);
 }
 
 class Certifier : public testing::Test {

@@ -31,7 +31,7 @@ TEST(KeyPath, each_path_once_in_the_strongest_way) {
        : one.how == abi::update    ? update
        : one.how == abi::reference ? reference
                                    : shared);
-  EXPECT_EQ(std::tuple(exclusive, update, reference, shared), std::tuple(1, 1, 1, 1));
+  EXPECT_EQ(std::tuple(exclusive, update, reference, shared), std::tuple(1, 1, 2, 0));
 }
 
 TEST(KeyPath, where_a_part_ends_counts) {
@@ -61,7 +61,7 @@ TEST(WriteSet, comes_out_as_it_went_in) {
     EXPECT_EQ(got.said.seen(), seen);
     EXPECT_EQ(got.said.transaction(), 5U);
     EXPECT_EQ(got.said.exclusive_size(), 1);
-    EXPECT_EQ(got.said.shared_size(), 2);
+    EXPECT_EQ(got.said.reference_size(), 2);
   }
 }
 
