@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb (default: all)
-# HAUBERK_SIM_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb chaos (default: all)
+# HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exec </dev/null
@@ -144,6 +144,12 @@ step_mariadb() {
   [ ${#failed[@]} -eq 0 ] || { printf 'FAILED: %s\n' "${failed[@]}"; return 1; }
 }
 
+# Random faults on real servers, with a fresh seed.
+step_chaos() {
+  cmake/build.sh release -- hauberk_wsrep hauberk_tool
+  tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --minutes "${HAUBERK_CHAOS_MINUTES:-60}"
+}
+
 run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not the night
   local began=$SECONDS verdict=passed
   echo "=== $1"
@@ -152,7 +158,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb chaos)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

@@ -12,6 +12,8 @@ MARK = "HAUBERK_TEST_CLUSTER"  # in the environment of all that a cluster starts
 
 
 class Cluster:
+    server_type = Server
+
     def __init__(self, provider, count=3, tls=True, method="rsync", config="", options="", keep=False):
         """`config`: more lines of my.cnf; `options`: more options of the provider; `keep`: the folder stays."""
         self.provider, self.tls, self.method = pathlib.Path(provider).resolve(), tls, method
@@ -30,7 +32,7 @@ class Cluster:
         self.provider.chmod(0o755)
         if tls: self.make_certificates([f"n{number + 1}" for number in range(count)])
         ports = free_ports(count)
-        self.servers = [Server(self, number + 1, ports[number]) for number in range(count)]
+        self.servers = [self.server_type(self, number + 1, ports[number]) for number in range(count)]
 
     def give(self, path):
         """To the account that the servers run as."""
@@ -59,15 +61,19 @@ class Cluster:
         subprocess.run(["openssl", *arguments], cwd=folder, check=True, stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         for one in folder.iterdir(): self.give(one)
 
+    def tls_options(self, name):
+        folder = self.folder / "certificates"
+        return [f"socket.ssl_cert={folder}/{name}.pem", f"socket.ssl_key={folder}/{name}-key.pem",
+                f"socket.ssl_ca={folder}/ca.pem"] if self.tls else ["socket.ssl=no"]
+
     def configure(self, server, template):
-        ports, certificates = server.ports, self.folder / "certificates"
-        options = [f"base_port={ports.group}", f"gmcast.listen_addr=tcp://127.0.0.1:{ports.group}",
-                   f"ist.recv_addr=127.0.0.1:{ports.transfer}", "gcache.size=64M", self.options, server.options]
-        options += [f"socket.ssl_cert={certificates}/{server.name}.pem", f"socket.ssl_key={certificates}/{server.name}-key.pem",
-                    f"socket.ssl_ca={certificates}/ca.pem"] if self.tls else ["socket.ssl=no"]
+        ports = server.ports
+        options = [f"base_port={ports.group}", f"gmcast.listen_addr=tcp://{server.host}:{ports.group}",
+                   f"ist.recv_addr={server.host}:{ports.transfer}", "gcache.size=64M", self.options, server.options]
+        options += self.tls_options(server.name)
         return template.format(folder=server.folder, name=server.name, ports=ports, provider=server.provider, method=self.method,
                                options=";".join(filter(None, options)), config=f"{self.config}\n{server.config}",
-                               addresses=",".join(f"127.0.0.1:{one.ports.group}" for one in self.servers))
+                               host=server.host, addresses=",".join(f"{one.host}:{one.ports.group}" for one in self.servers))
 
     # --- all of them
 

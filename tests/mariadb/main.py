@@ -3,6 +3,7 @@ import argparse, pathlib, signal, sys
 
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
 import faults.conflicts
+from chaos import command as chaos
 from client import Lost, SqlError
 from cluster import Cluster
 from option_lines import OWN_LIST, check_options
@@ -37,6 +38,7 @@ def options():
                        ("seed", "for what is left to chance")):
         one.add_argument(f"--{name}", type=int, help=help)
     one.add_argument("--older", help="another provider, for `mixed`")
+    chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
     return parser.parse_args()
 
 
@@ -73,6 +75,7 @@ def run_faults(given):
 
 def main():
     given = options()
+    if given.command == "chaos": sys.exit(chaos.main(given))
     if given.command == "story": return run(given, tell_story)
     if given.command == "switch": return run(given, lambda cluster: tell_switch(cluster, given.galera))
     if given.command == "tools": return run(given, check_tools)

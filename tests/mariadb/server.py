@@ -32,7 +32,7 @@ wsrep_provider_options="{options}"
 wsrep_cluster_name=hauberk-test
 wsrep_cluster_address=gcomm://{addresses}
 wsrep_node_name={name}
-wsrep_node_address=127.0.0.1:{ports.group}
+wsrep_node_address={host}:{ports.group}
 wsrep_node_incoming_address=127.0.0.1:{ports.client}
 wsrep_sst_method={method}
 wsrep_sst_auth=root:
@@ -45,6 +45,8 @@ ACCOUNT = "mysql" if os.geteuid() == 0 else None  # a copy by rsync fails for a 
 
 
 class Server:
+    host = "127.0.0.1"  # where the other servers reach it
+
     def __init__(self, cluster, number, ports):
         self.cluster, self.number, self.name, self.ports = cluster, number, f"n{number}", ports
         self.folder = cluster.folder / self.name

@@ -1,0 +1,1 @@
+"""Random faults on real servers: README.md describes the test."""

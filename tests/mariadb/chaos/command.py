@@ -1,0 +1,169 @@
+"""The command line of `run.sh chaos`, and the run: cluster after cluster."""
+import argparse
+import collections
+import functools
+import itertools
+import pathlib
+import random
+import time
+import traceback
+from collections.abc import Collection, Iterator
+
+from .checker import HARMLESS, Finding
+from .faults import FAULTS
+from .site import SERVERS, Shape, Site, is_galera
+from .system import Broken, withdraw
+from .trial import Trial
+from .work import OPTIONAL
+
+PASSED, FAILED, BROKEN = 0, 1, 2
+ALWAYS_TOLD = ("acknowledged", "refused", "unknown", "copies", "self-exits",
+               "lost", "different-data", "person")
+
+
+def some_of(known: Collection[str], text: str) -> list[str]:
+    if unknown := set(text.split(",")).difference(known):
+        raise argparse.ArgumentTypeError(f"unknown: {sorted(unknown)}")
+    return text.split(",")
+
+
+def add_arguments(parser: argparse.ArgumentParser) -> None:
+    add = parser.add_argument
+    add("provider", type=pathlib.Path)
+    add("--seed", default=str(random.randrange(10 ** 9)),
+        help="for layouts and faults; default: a new one")
+    length = parser.add_mutually_exclusive_group()
+    length.add_argument("--minutes", type=float, default=5,
+                        help="no round begins later (5)")
+    length.add_argument("--rounds", type=int, help="so many rounds")
+    add("--layout", choices=SERVERS, help="default: from the seed")
+    add("--log-bin", choices=["yes", "no"], help="default: from the seed")
+    add("--method", choices=["rsync", "mariabackup"],
+        help="of copies; default: from the seed")
+    add("--faults", type=functools.partial(some_of, FAULTS),
+        default=list(FAULTS),
+        help=f"some, with commas, of: {' '.join(FAULTS)}")
+    add("--without", type=functools.partial(some_of, OPTIONAL), default=[],
+        help=f"kinds of work, with commas, of: {' '.join(OPTIONAL)}")
+    add("--cluster-rounds", type=int, default=20,
+        help="a new cluster begins after so many rounds (20)")
+    add("--rate", type=float, default=40,
+        help="transactions a second between the bursts (40)")
+    add("--patience", type=float, default=60,
+        help="seconds until a person is needed (60)")
+    add("--first-failure", action="store_true", help="ends the run")
+    add("--tool", type=pathlib.Path,
+        help="the arbitrator; default: bin/hauberk beside the provider")
+    add("--older", type=pathlib.Path,
+        help="servers begin with this provider, and change one in a round")
+
+
+def seeds(first: str) -> Iterator[str]:
+    """7, 7.1, 7.2 and so on; a run with the seed 7.1 goes on from there."""
+    stem, _, start = first.partition(".")
+    for number in itertools.count(int(start or 0)):
+        yield f"{stem}.{number}" if number else stem
+
+
+def shape_of(seed: str, given: argparse.Namespace) -> Shape:
+    dice = random.Random(f"{seed} shape")
+    layout = dice.choices(list(SERVERS), (2, 1, 1))[0]
+    log_bin = dice.choice(["yes", "no"])
+    method = dice.choices(["rsync", "mariabackup"], (5, 1))[0]
+    return Shape(given.layout or layout, (given.log_bin or log_bin) == "yes",
+                 given.method or method)
+
+
+def in_words(counts: collections.Counter, always: tuple[str, ...]) -> str:
+    return " ".join(f"{key}={counts[key]}"
+                    for key in dict.fromkeys([*always, *sorted(+counts)]))
+
+
+class Run:
+    def __init__(self, given: argparse.Namespace) -> None:
+        self.given, self.began = given, time.monotonic()
+        self.counts: collections.Counter = collections.Counter()
+        self.rounds = self.failures = 0
+
+    def is_over(self) -> bool:
+        if self.failures and self.given.first_failure:
+            return True
+        if self.given.rounds is not None:
+            return self.rounds >= self.given.rounds
+        return time.monotonic() - self.began >= 60 * self.given.minutes
+
+    def try_cluster(self, seed: str) -> None:
+        """A round that fails is its last, and its folder stays."""
+        shape = shape_of(seed, self.given)
+        print(f"=== seed {seed}: {shape}", flush=True)
+        site = Site(self.given, shape)
+        trial = Trial(site, seed, self.given)
+        try:
+            trial.begin()
+            for number in range(1, self.given.cluster_rounds + 1):
+                if not self.try_round(trial, number):
+                    site.keep = True
+                    break
+                if self.is_over():
+                    break
+        except Exception:
+            site.keep = True
+            raise
+        finally:
+            trial.load.end()
+            if site.keep:
+                trial.write_history()
+            site.close()
+
+    def try_round(self, trial: Trial, number: int) -> bool:
+        began = time.monotonic()
+        story, found, counts = trial.play_round(number)
+        counts.update(one.kind for one in found)
+        wrong = [one for one in found if one.kind != HARMLESS]
+        self.counts += counts
+        self.rounds += 1
+        self.failures += bool(wrong)
+        print(f"{'FAILED' if wrong else 'ok    '} {trial.seed}/{number:<2}"
+              f" {time.monotonic() - began:5.1f} s  {', '.join(story)}"
+              f" | {in_words(counts, ALWAYS_TOLD[:1])}", flush=True)
+        self.explain(trial.site, wrong)
+        return not wrong
+
+    def explain(self, site: Site, wrong: list[Finding]) -> None:
+        """The first of each kind; the journal gets them all."""
+        for one in wrong:
+            site.note(f"{one.kind}: {one.detail}")
+        for kind, detail in dict(reversed(wrong)).items():
+            print(f"       {kind}: {detail[:500]}", flush=True)
+
+
+def check_files(given: argparse.Namespace) -> None:
+    given.tool = (given.tool
+                  or given.provider.parent / "bin/hauberk").resolve()
+    needs_tool = (not is_galera(given.provider)
+                  and given.layout in (None, "arbitrator"))
+    for path in (given.provider, given.older, needs_tool and given.tool):
+        if path and not path.is_file():
+            raise Broken(f"{path} is not there")
+
+
+def main(given: argparse.Namespace) -> int:
+    run, code = Run(given), BROKEN
+    try:
+        check_files(given)
+        withdraw()
+        for seed in seeds(given.seed):
+            run.try_cluster(seed)
+            if run.is_over():
+                break
+        code = FAILED if run.failures else PASSED
+    except Broken as error:
+        print(f"the test cannot go on: {error}", flush=True)
+    except Exception:
+        traceback.print_exc()
+    finally:
+        print(f"{('PASSED', 'FAILED', 'BROKEN')[code]} seed {given.seed}:"
+              f" {run.rounds} rounds, {run.failures} failed,"
+              f" {time.monotonic() - run.began:.0f} s"
+              f" | {in_words(run.counts, ALWAYS_TOLD)}", flush=True)
+    return code

@@ -1,0 +1,82 @@
+"""A member's data folder: ext4 on a loop device that can lose its power."""
+import contextlib
+import fcntl
+import os
+import pathlib
+import shutil
+import struct
+import time
+
+from .system import Broken, call
+
+SIZE = 1 << 30
+SHUT_DOWN, WITHOUT_FLUSH = 0x8004587D, 2  # EXT4_IOC_SHUTDOWN, and its flag
+
+
+class Disk:
+    def __init__(self, image: pathlib.Path, folder: pathlib.Path) -> None:
+        self.image, self.folder = image, folder
+        self.backup = image.with_suffix(".backup")
+        self.has_power = True
+        owner = folder.stat()
+        with image.open("wb") as file:
+            file.truncate(SIZE)
+        call("mkfs.ext4", "-q", "-b", 4096, "-N", 8192, "-J", "size=16",
+             "-E", f"root_owner={owner.st_uid}:{owner.st_gid}", image)
+        self.mount()
+        self.wipe()
+
+    def mount(self) -> None:
+        call("mount", "-o", "loop,noinit_itable", self.image, self.folder)
+
+    def unmount(self) -> None:
+        """The kernel may hold files of a killed process for a moment."""
+        for attempts_left in reversed(range(100)):
+            try:
+                call("umount", self.folder)
+                return
+            except Broken:
+                if not attempts_left:
+                    raise
+                time.sleep(0.1)
+
+    def cut_power(self) -> None:
+        """What has not been synced by now never reaches the device."""
+        handle = os.open(self.folder, os.O_RDONLY)
+        try:
+            fcntl.ioctl(handle, SHUT_DOWN, struct.pack("I", WITHOUT_FLUSH))
+        finally:
+            os.close(handle)
+        self.has_power = False
+
+    def power_on(self) -> None:
+        if not self.has_power:
+            self.unmount()
+            self.mount()
+            self.has_power = True
+
+    def sync(self) -> None:
+        call("sync", "--file-system", self.folder)
+
+    def wipe(self) -> None:
+        call("find", self.folder, "-mindepth", 1, "-delete")
+        self.sync()
+
+    def copy_to(self, target: pathlib.Path) -> None:
+        shutil.rmtree(target, ignore_errors=True)
+        call("cp", "-a", "--sparse=always", self.folder, target)
+
+    def back_up(self) -> None:
+        self.copy_to(self.backup)
+
+    def restore(self) -> None:
+        self.wipe()
+        call("cp", "-a", f"{self.backup}/.", self.folder)
+        self.sync()
+
+    def keep_small_files(self, target: pathlib.Path) -> None:
+        """The providers' state files, as they are now."""
+        target.mkdir(exist_ok=True)
+        for path in [*self.folder.glob("*.dat"), *self.folder.glob("*.state")]:
+            with contextlib.suppress(FileNotFoundError):  # being replaced
+                shutil.copy(path, target)

@@ -1,0 +1,237 @@
+"""The faults. Each leaves things broken, until `Stage.mend`."""
+import contextlib
+import signal
+import time
+from collections.abc import Callable
+from typing import NamedTuple
+
+from client import Lost, SqlError
+
+from .logs import Logs
+from .members import Database
+from .recovery import comes_back
+from .stage import Stage, names
+
+
+class Fault(NamedTuple):
+    act: Callable[[Stage], None]
+    weight: int
+    # It may come on top of another one. The others need a healthy cluster.
+    can_follow: bool = True
+    # Another one may come on top of it.
+    can_lead: bool = True
+
+
+def any_count(stage: Stage) -> int:
+    size = len(stage.site.members)
+    return stage.dice.choice([1, 2, size - 1, size])
+
+
+def kill_one(stage: Stage) -> None:
+    stage.crash(stage.some(1), is_power_cut=False)
+
+
+def kill_two(stage: Stage) -> None:
+    stage.crash(stage.some(2), is_power_cut=False)
+
+
+def kill_all_but_one(stage: Stage) -> None:
+    stage.crash(stage.some(len(stage.site.members) - 1), is_power_cut=False)
+
+
+def kill_all(stage: Stage) -> None:
+    stage.crash(stage.some(len(stage.site.members)), is_power_cut=False)
+
+
+def power_cut(stage: Stage) -> None:
+    stage.crash(stage.some(any_count(stage)), is_power_cut=True)
+
+
+def pause(stage: Stage) -> None:
+    members = stage.some(stage.dice.choice([1, any_count(stage)]))
+    stage.lead_in()
+    for one in members:
+        one.freeze()
+    stage.tell(f"pause {names(members)}")
+
+
+def partition(stage: Stage) -> None:
+    members = stage.some(len(stage.site.members))
+    size = stage.dice.randint(1, len(members) // 2)
+    few, rest = members[:size], members[size:]
+    kind = stage.dice.choice(["split", "split", "mute", "deaf", "one-way",
+                              "bridge", "bridge", "islands"])
+    stage.lead_in()
+    if kind == "split":
+        stage.cut(kind, few, rest)
+    elif kind == "mute":
+        stage.cut(kind, few, rest, is_one_way=True)
+    elif kind == "deaf":
+        stage.cut(kind, rest, few, is_one_way=True)
+    elif kind == "one-way":
+        stage.cut(kind, few[:1], rest[:1], is_one_way=True)
+    elif kind == "bridge":  # one member reaches both sides
+        stage.cut(kind, few, rest[1:])
+    else:
+        stage.cut(kind, members, members)
+
+
+def lag(stage: Stage) -> None:
+    """One has received much that it has not applied, and the others die."""
+    behind = stage.dice.choice(stage.site.servers)
+    members = stage.some(len(stage.site.members))
+    is_power_cut = stage.dice.random() < 0.3
+    stage.hold_appliers(behind)
+    stage.nap(0.3, 1.5)
+    stage.crash([one for one in members if one is not behind], is_power_cut)
+    if stage.dice.random() < 0.4:
+        stage.gap()
+        stage.crash([behind], is_power_cut)
+
+
+def stops_and_kills(stage: Stage) -> None:
+    """The last server never stops in order: that would end the cluster."""
+    for index, one in enumerate(stage.some(any_count(stage))):
+        if index:
+            stage.gap(is_short=index > 1)
+        is_last = [one] == [each for each in stage.site.servers
+                            if each.is_up()]
+        if is_last or (index and stage.dice.random() < 0.5):
+            stage.crash([one], is_power_cut=stage.dice.random() < 0.3)
+        else:
+            stage.stop(one)
+        if stage.dice.random() < 0.5:
+            one.disk.back_up()
+
+
+def broken_stop(stage: Stage) -> None:
+    """A crash during a regular stop, or right after it."""
+    one = stage.dice.choice(stage.site.servers)
+    stage.lead_in()
+    stage.tell(f"stopping {one.name}")
+    one.halt(signal.SIGTERM)
+    one.has_ended(stage.dice.choice([0.1, 1, 3]) * stage.dice.random())
+    stage.strike([one], is_power_cut=stage.dice.random() < 0.7)
+    one.clear_away()
+
+
+def stop_all(stage: Stage) -> None:
+    """As planned: the server that stops last begins the group again."""
+    members = stage.some(len(stage.site.members))
+    members.sort(key=lambda one: isinstance(one, Database))
+    for one in members:
+        stage.stop(one)
+    stage.tell(f"bootstrap {members[-1].name}")
+    members[-1].bring_up("--wsrep-new-cluster")
+    comes_back(stage.site, stage.patience)
+
+
+def take_out(stage: Stage, server: Database) -> bool:
+    """Whether the others go on without it, and have all that it had."""
+    stage.take_down(server)
+    if not comes_back(stage.site, 10):
+        return False
+    with contextlib.suppress(Lost, SqlError):
+        for one in stage.site.servers:
+            if one is not server:
+                one.query("UPDATE chaos.marks SET count = count + 1",
+                          sync=True, timeout=10)
+        return True
+    return False
+
+
+def wipe(stage: Stage) -> Database | None:
+    one = stage.dice.choice(stage.site.servers)
+    if not take_out(stage, one):
+        return None
+    stage.tell(f"wipe {one.name}")
+    one.disk.wipe()
+    return one
+
+
+def restore(stage: Stage) -> None:
+    """A cold copy of an earlier round, or else a snapshot of the volume."""
+    servers = stage.site.servers
+    one = stage.dice.choice(
+        [each for each in servers if each.disk.backup.exists()] or servers)
+    if not one.disk.backup.exists():
+        stage.tell(f"snapshot {one.name}")
+        one.freeze()
+        one.disk.back_up()
+        one.thaw()
+        stage.nap(0.5, 1.5)
+    if take_out(stage, one):
+        stage.tell(f"restore {one.name}")
+        one.disk.restore()
+
+
+def broken_copy(stage: Stage) -> None:
+    joiner = wipe(stage)
+    if not joiner:
+        return
+    logs, end = Logs(stage.site.members), time.monotonic() + stage.patience
+    joiner.bring_up()
+    while not (donors := logs.donors()):
+        if time.monotonic() > end:
+            return
+        time.sleep(0.05)
+    stage.nap(0, 1.2)
+    victim = stage.dice.choice([joiner, donors[0], None])
+    stage.tell(f"copy {donors[0].name}>{joiner.name}")
+    if victim:
+        stage.strike([victim], is_power_cut=stage.dice.random() < 0.3)
+        victim.clear_away()
+    else:
+        stage.cut("split", [joiner], [one for one in stage.site.members
+                                      if one is not joiner])
+
+
+def upgrade(stage: Stage) -> None:
+    """One more server changes from the older provider."""
+    one = stage.dice.choice(stage.site.outdated())
+    stage.take_down(one)
+    stage.tell(f"upgrade {one.name}")
+    one.provider = stage.site.provider
+
+
+FAULTS = {
+    "kill-one": Fault(kill_one, 3),
+    "kill-two": Fault(kill_two, 3),
+    "kill-all-but-one": Fault(kill_all_but_one, 3),
+    "kill-all": Fault(kill_all, 4),
+    "power-cut": Fault(power_cut, 5),
+    "pause": Fault(pause, 3),
+    "partition": Fault(partition, 7),
+    "lag": Fault(lag, 3, can_follow=False),
+    "stops-and-kills": Fault(stops_and_kills, 3, can_follow=False),
+    "broken-stop": Fault(broken_stop, 1, can_follow=False),
+    "stop-all": Fault(stop_all, 1, can_follow=False),
+    "wipe": Fault(wipe, 1, can_follow=False, can_lead=False),
+    "restore": Fault(restore, 2, can_follow=False, can_lead=False),
+    "broken-copy": Fault(broken_copy, 2, can_follow=False, can_lead=False),
+}
+
+
+def play(stage: Stage, allowed: list[str]) -> None:
+    """A fault, perhaps a second on top, perhaps one during the recovery."""
+    def draw(faults: list[Fault]) -> Fault:
+        return stage.dice.choices(faults, [one.weight for one in faults])[0]
+
+    faults = [FAULTS[name] for name in allowed]
+    followers = [one for one in faults if one.can_follow]
+    first = (Fault(upgrade, 1, can_lead=False) if stage.site.outdated()
+             else draw(faults))
+    has_pair, has_relapse = (
+        stage.dice.random() < 0.3 and first.can_lead and followers
+        for _ in range(2))
+    first.act(stage)
+    if has_pair:
+        stage.gap()
+        draw(followers).act(stage)
+    time.sleep(stage.span())
+    stage.mend()
+    if has_relapse:
+        stage.nap(0.1, 2.5)
+        draw(followers).act(stage)
+        time.sleep(stage.span())
+        stage.mend()

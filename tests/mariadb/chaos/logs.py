@@ -1,0 +1,35 @@
+"""What the members' logs tell about a round."""
+import re
+
+from .checker import Finding
+from .service import Service
+
+COPY_BEGINS = re.compile(r"Running: .*--role 'donor'(?!.*--bypass)")
+# A server whose data differ may notice that itself and take a copy, which
+# would leave nothing for the comparison to find.
+SIGNS = {
+    "apply-failed": re.compile(r".*Could not execute \w+ event.*"),
+    "crash": re.compile(r".*(got signal \d+ ;|Assertion.* fail).*"),
+}
+
+
+class Logs:
+    """From now on."""
+
+    def __init__(self, members: list[Service]) -> None:
+        self.known = {one: one.log_size() for one in members}
+
+    def texts(self) -> dict[Service, str]:
+        return {one: one.log_from(at) for one, at in self.known.items()}
+
+    def donors(self) -> list[Service]:
+        """One for each full copy that has begun."""
+        return [one for one, text in self.texts().items()
+                for _ in COPY_BEGINS.findall(text)]
+
+    def findings(self) -> list[Finding]:
+        return [Finding(kind, f"{one.name}: {match[0]}")
+                for one, text in self.texts().items()
+                for kind, sign in SIGNS.items()
+                if (match := next(filter(None, map(
+                    sign.match, text.splitlines())), None))]

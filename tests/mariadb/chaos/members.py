@@ -1,0 +1,86 @@
+"""The two kinds of members: a MariaDB server, and an arbitrator."""
+from __future__ import annotations
+
+import re
+import subprocess
+from typing import TYPE_CHECKING
+
+from client import Lost, SqlError
+from cluster import Ports
+from server import Server
+
+from .service import Service
+
+if TYPE_CHECKING:
+    from .site import Site
+
+
+class Database(Service, Server):
+    def __init__(self, site: Site, number: int, ports: Ports) -> None:
+        Server.__init__(self, site, number, ports)
+        Service.__init__(self, self.name, number, self.folder, site.note)
+        self.position = ""  # what the last start recovered
+        self.blind_starts = 0
+
+    def launch(self, *arguments: str) -> subprocess.Popen:
+        """As systemd's unit does: with the position that it recovers.
+
+        Where a copy broke off, the folder may be one that no engine opens.
+        The server then starts without a position, which is counted.
+        """
+        known = self.log_size()
+        self.begin(lambda: self.spawn("--wsrep-recover")).wait()
+        found = re.findall(r"Recovered position: (\S+)", self.log_from(known))
+        self.position = found[-1] if found else ""
+        if found:
+            arguments += (f"--wsrep_start_position={self.position}",)
+        process = self.begin(lambda: self.spawn(*arguments))
+        self.blind_starts += not found
+        self.note(f"{self.name} starts: {' '.join(arguments)}")
+        return process
+
+    def threads(self) -> str:
+        """What its threads are doing, for the journal."""
+        try:
+            return str(self.query(
+                "SELECT time, state, info FROM information_schema.processlist"
+                " WHERE command != 'Sleep' OR user = 'system user'",
+                timeout=5))
+        except (Lost, SqlError) as error:
+            return str(error)
+
+
+class Arbitrator(Service):
+    def __init__(self, site: Site, number: int) -> None:
+        super().__init__("arb", number, site.folder / "arb", site.note)
+        self.site = site
+        (self.folder / "data").mkdir(parents=True)
+        if site.tls:
+            site.make_certificate(self.name)
+
+    def command(self) -> list[str]:
+        site = self.site
+        peers = ",".join(f"{one.host}:{one.ports.group}"
+                         for one in site.servers)
+        options = [site.options, *site.tls_options(self.name)]
+        if site.is_galera:
+            return ["garbd", "--group=hauberk-test", f"--name={self.name}",
+                    f"--address=gcomm://{peers}",
+                    f"--options={';'.join(options)}"]
+        options += ["group.name=hauberk-test", f"node.name={self.name}",
+                    f"gmcast.peers={peers}", f"node.address={self.host}",
+                    f"node.state_dir={self.disk.folder}", "pc.arbitrator=yes",
+                    "gcs.fc_policy=demote", "pc.wait_prim_timeout=PT900S"]
+        if site.tls:
+            options.append("socket.ssl_identity=ca")
+        return [str(site.tool), "node", "--stay",
+                "--options", ";".join(options)]
+
+    def launch(self, *arguments: str) -> subprocess.Popen:
+        with open(self.folder / "error.log", "a") as log:
+            process = self.begin(lambda: subprocess.Popen(
+                self.command(), cwd=self.disk.folder, stdin=subprocess.DEVNULL,
+                stdout=subprocess.DEVNULL, stderr=log,
+                env=self.site.environment, start_new_session=True))
+        self.note(f"{self.name} starts")
+        return process

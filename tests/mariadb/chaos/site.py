@@ -1,0 +1,123 @@
+"""A cluster whose members each have a machine: a network and a disk."""
+import argparse
+import dataclasses
+import datetime
+import pathlib
+import shutil
+
+from cluster import Cluster
+
+from .disk import Disk
+from .members import Arbitrator, Database
+from .network import Network
+from .service import Service
+from .system import call
+
+SERVERS = {"three": 3, "five": 5, "arbitrator": 2}
+SUSPECTED, REMOVED = 1, 3  # seconds of silence, for both providers
+OPTIONS = (f"evs.suspect_timeout=PT{SUSPECTED}S;"
+           f"evs.inactive_timeout=PT{REMOVED}S;gcache.size=16M")
+GALERA_OPTIONS = ("evs.keepalive_period=PT0.3S;evs.install_timeout=PT3S;"
+                  "evs.join_retrans_period=PT0.3S;pc.wait_prim_timeout=PT900S")
+CONFIG = """
+innodb_flush_log_at_trx_commit=1
+innodb_buffer_pool_size=16M
+innodb_log_file_size=8M
+innodb_log_buffer_size=2M
+innodb_use_native_aio=OFF
+innodb_stats_persistent=OFF
+innodb_lock_wait_timeout=2
+aria_pagecache_buffer_size=1M
+"""
+LOG_BIN = """
+log_bin=binlog
+sync_binlog=1
+log_slave_updates=ON
+server_id=1
+wsrep_gtid_mode=ON
+wsrep_gtid_domain_id={domain}
+"""
+GTID_DOMAIN = 77
+
+
+@dataclasses.dataclass(frozen=True)
+class Shape:
+    layout: str
+    has_log_bin: bool
+    method: str
+
+    def __str__(self) -> str:
+        return f"{self.layout}, {self.method}" + ", log_bin" * self.has_log_bin
+
+
+def is_galera(provider: pathlib.Path) -> bool:
+    return "galera" in provider.name
+
+
+class Site(Cluster):
+    server_type = Database
+    servers: list[Database]
+
+    def __init__(self, given: argparse.Namespace, shape: Shape) -> None:
+        self.shape, self.tool = shape, given.tool
+        self.is_galera = is_galera(given.provider)
+        self.network = Network()
+        self.members: list[Service] = []
+        options = [OPTIONS, GALERA_OPTIONS * self.is_galera, given.options]
+        super().__init__(
+            given.provider, SERVERS[shape.layout], tls=not given.plain,
+            method=shape.method, options=";".join(filter(None, options)),
+            config=CONFIG
+            + LOG_BIN.format(domain=GTID_DOMAIN) * shape.has_log_bin
+            + given.config.replace("|", "\n"))
+        self.keep = given.keep
+        self.images = self.folder / "images"
+        self.images.mkdir()
+        call("mount", "-t", "tmpfs", "images", self.images)
+        members: list[Service] = list(self.servers)
+        if shape.layout == "arbitrator":
+            members.append(Arbitrator(self, len(members) + 1))
+        for one in members:
+            self.network.add(one.name, one.number)
+            one.disk = Disk(self.images / one.name, one.folder / "data")
+            self.members.append(one)
+        for one in self.servers:
+            one.config = f"gtid_domain_id={one.number}\n"
+            if self.is_galera:  # ours takes its copies on loopback
+                one.config += ("wsrep_sst_receive_address="
+                               f"{one.host}:{one.ports.copy}\n")
+        if given.older:
+            older = shutil.copy(given.older, self.folder / "older.so")
+            older.chmod(0o755)
+            for one in self.servers:
+                one.provider = older
+
+    def note(self, text: str) -> None:
+        """A line of the journal, with the clock of the servers' logs."""
+        now = datetime.datetime.now().isoformat(" ", "milliseconds")
+        with open(self.folder / "journal", "a") as journal:
+            print(now, text, file=journal)
+
+    def found(self) -> None:
+        """Starts the first server, on new data."""
+        first = self.servers[0]
+        self.install(first)
+        shutil.rmtree(first.disk.folder / "sys")  # a hundred files to copy
+        first.disk.sync()
+        first.bring_up("--wsrep-new-cluster")
+
+    def outdated(self) -> list[Database]:
+        return [one for one in self.servers if one.provider != self.provider]
+
+    def close(self) -> None:
+        for one in self.members:
+            one.clear_away()
+        for one in self.members:
+            if self.keep:
+                one.disk.copy_to(one.folder / "last-data")
+            one.disk.unmount()
+        self.members = []
+        if (self.folder / "images").is_mount():
+            call("umount", "--lazy", self.folder / "images")
+        self.network.close()
+        super().close()

@@ -1,0 +1,130 @@
+"""The single things that can be done to members; faults are made of them."""
+import contextlib
+import itertools
+import random
+import signal
+import time
+from collections.abc import Sequence
+
+from client import Lost, SqlError
+
+from .checker import Finding
+from .load import Load
+from .members import Database
+from .service import Service
+from .site import REMOVED, SUSPECTED, Site
+
+# From within one commit to beyond the removal of a silent member.
+SPANS = ((0.001, 0.05), (0.05, SUSPECTED), (0.3, 0.8), (SUSPECTED, REMOVED),
+         (REMOVED, REMOVED + 1.5))
+
+
+def names(members: Sequence[Service]) -> str:
+    return "+".join(one.name for one in members)
+
+
+class Stage:
+    """For one round."""
+
+    def __init__(self, site: Site, load: Load, dice: random.Random,
+                 patience: float) -> None:
+        self.site, self.load, self.dice = site, load, dice
+        self.patience = patience
+        self.story: list[str] = []
+        self.findings: list[Finding] = []
+        self.holds = contextlib.ExitStack()
+
+    def tell(self, text: str) -> None:
+        self.story.append(text)
+        self.site.note(text)
+
+    def some(self, count: int) -> list[Service]:
+        return self.dice.sample(self.site.members, count)
+
+    def nap(self, least: float, most: float) -> None:
+        time.sleep(self.dice.uniform(least, most))
+
+    def span(self) -> float:
+        return self.dice.uniform(*self.dice.choice(SPANS))
+
+    def lead_in(self, seconds: float = 0.2) -> None:
+        """Waits; the clients hurry at the end of it, and a little longer."""
+        calm = max(0, seconds - 0.2)
+        time.sleep(calm)
+        self.load.burst(0.4)
+        time.sleep(seconds - calm)
+
+    def strike(self, members: Sequence[Service], is_power_cut: bool) -> None:
+        """The instant of a crash; `clear_away` has to follow."""
+        for one in members:
+            one.halt(signal.SIGSTOP if is_power_cut else signal.SIGKILL)
+        self.tell(f"{'power' if is_power_cut else 'kill'} {names(members)}")
+        if is_power_cut:
+            for one in members:
+                one.freeze()
+                one.disk.cut_power()
+            for one in members:  # a dead machine closes no connection
+                self.site.network.unplug(one.name)
+                one.halt(signal.SIGKILL)
+
+    def crash(self, members: Sequence[Service], is_power_cut: bool) -> None:
+        """At once, or one after the other."""
+        self.lead_in()
+        if self.dice.random() < 0.3:
+            self.strike(members, is_power_cut)
+        else:
+            for index, one in enumerate(members):
+                if index:
+                    self.gap(is_short=index > 2)
+                self.strike([one], is_power_cut)
+        for one in members:
+            one.clear_away()
+
+    def gap(self, is_short: bool = False) -> None:
+        seconds = self.span() / (10 if is_short else 1)
+        self.story.append(f"{seconds:.3f} s")
+        self.lead_in(seconds)
+
+    def stop(self, member: Service) -> None:
+        self.tell(f"stop {member.name}")
+        member.halt(signal.SIGTERM)
+        if not member.has_ended(self.patience):
+            self.findings.append(Finding(
+                "person", f"{member.name} does not end on SIGTERM"))
+        member.clear_away()
+
+    def take_down(self, member: Service) -> None:
+        if self.dice.random() < 0.5:
+            self.stop(member)
+        else:
+            self.crash([member], is_power_cut=False)
+
+    def cut(self, what: str, these: Sequence[Service],
+            those: Sequence[Service], is_one_way: bool = False) -> None:
+        ways = [(one.name, other.name)
+                for one, other in itertools.product(these, those)]
+        if not is_one_way:
+            ways += [way[::-1] for way in ways]
+        self.site.network.cut(ways)
+        self.tell(f"{what} {names(these)}{'>' * is_one_way}|{names(those)}")
+
+    def hold_appliers(self, server: Database) -> None:
+        """Until `mend`: it receives transactions, and commits none."""
+        with contextlib.suppress(Lost, SqlError):  # it is down
+            client = self.holds.enter_context(server.connect(timeout=5))
+            client.query("FLUSH TABLES WITH READ LOCK")
+            self.tell(f"lag {server.name}")
+
+    def mend(self) -> None:
+        """Ends all faults. Members start in any order, some a while apart."""
+        self.tell("mend")
+        self.site.network.heal()
+        for one in self.site.members:
+            one.thaw()
+        self.holds.close()
+        is_slow = self.dice.random() < 0.3
+        for one in self.some(len(self.site.members)):
+            delay = self.dice.uniform(0, 1.5) * is_slow
+            if not one.is_up():
+                time.sleep(delay)
+                one.bring_up()

@@ -1,0 +1,142 @@
+"""One cluster under load, round after round: faults, recovery, judgement."""
+import argparse
+import collections
+import random
+import time
+
+from client import Lost, SqlError
+
+from . import schema
+from .checker import Finding, check, check_turns
+from .compare import State, differences, position_of, state_of
+from .faults import play
+from .history import Lists, Outcome
+from .load import Load
+from .logs import Logs
+from .recovery import comes_back, describe, recover
+from .site import Site
+from .stage import Stage
+from .system import Broken
+from .work import Work
+
+
+class Trial:
+    def __init__(self, site: Site, seed: str,
+                 given: argparse.Namespace) -> None:
+        self.site, self.seed, self.given = site, seed, given
+        self.load = Load(site.servers, Work(given.without), given.rate, seed)
+        self.dropped: Lists = {}  # of tables that were checked, and are gone
+        self.ring = 0
+        self.judged = 0  # so much of the history was in earlier rounds
+        self.reported: set[Finding] = set()
+
+    def begin(self) -> None:
+        site = self.site
+        site.found()
+        if comes_back(site, 120):
+            with site.servers[0].connect() as client:
+                schema.create(client)
+            for one in site.members:
+                one.bring_up()
+            if comes_back(site, 120):
+                return
+        raise Broken(f"the cluster does not start: {describe(site)}")
+
+    def play_round(self, number: int) -> tuple[list[str], list[Finding],
+                                               collections.Counter]:
+        """What was done, what is wrong, and how often what happened."""
+        site, patience = self.site, self.given.patience
+        site.note(f"--- round {number}")
+        logs = Logs(site.members)
+        stage = Stage(site, self.load, random.Random(f"{self.seed} {number}"),
+                      patience)
+        self.load.run()
+        stage.nap(0.5, 1)
+        play(stage, self.given.faults)
+        is_back, found = recover(site, patience)
+        if is_back:
+            site.note("all are synced")
+            time.sleep(0.4)  # those that came last get some writes, too
+            found += self.judge()
+        found += stage.findings + logs.findings()
+        found = [one for one in found if one not in self.reported]
+        self.reported.update(found)
+        counts = self.counts()
+        counts["copies"] = len(logs.donors())
+        return stage.story, found, counts
+
+    def counts(self) -> collections.Counter:
+        """Since the last call."""
+        news = self.load.history[self.judged:]
+        self.judged += len(news)
+        counts = collections.Counter(one.outcome.value for one in news
+                                     if one.appends())
+        for one in self.site.members:
+            counts["self-exits"] += one.own_exits
+            one.own_exits = 0
+        for one in self.site.servers:
+            counts["blind-starts"] += one.blind_starts
+            one.blind_starts = 0
+        return counts
+
+    def judge(self) -> list[Finding]:
+        if hanging := self.load.pause(self.given.patience):
+            for one in self.site.servers:
+                self.site.note(f"{one.name}: {one.threads()}")
+            return [Finding("hanging", f"{hanging}; {describe(self.site)}")]
+        end = time.monotonic() + self.given.patience
+        while True:
+            try:
+                states = self.states()
+                break
+            except (Lost, SqlError) as error:  # a member was suspected
+                if time.monotonic() > end:
+                    return [Finding("unusable",
+                                    f"{error}; {describe(self.site)}")]
+                time.sleep(0.25)
+        first, history = states[self.site.servers[0].name], self.load.history
+        found = differences(states, self.site.shape.has_log_bin)
+        found += check(history, self.dropped | first.lists)
+        found += check_turns(
+            first.ring - self.ring, len(schema.RING),
+            [one.outcome for one in history[self.judged:]
+             if one.kind == "turn"])
+        if not any(one.outcome is Outcome.ACKNOWLEDGED and one.appends()
+                   for one in history):
+            raise Broken("no client has written anything")
+        self.ring = first.ring
+        if not found:
+            self.drop_bulk_tables(first.lists)
+        return found
+
+    def states(self) -> dict[str, State]:
+        """Of all servers at one position, after each has taken a write."""
+        servers = self.site.servers
+        for one in servers:
+            one.query("UPDATE chaos.marks SET count = count + 1", sync=True)
+        for one in servers:
+            one.query("DO 0", sync=True)
+        before = [position_of(one) for one in servers]
+        states = {one.name: state_of(one) for one in servers}
+        after = [position_of(one) for one in servers]
+        if len({*before, *after}) > 1:
+            raise Lost(f"no common position: {before}, then {after}")
+        return states
+
+    def drop_bulk_tables(self, lists: Lists) -> None:
+        self.dropped |= {key: elements for key, elements in lists.items()
+                         if key.startswith("bulk")}
+        try:
+            with self.site.servers[0].connect(database="chaos") as client:
+                if tables := schema.bulk_tables(client):
+                    client.query(f"DROP TABLE {', '.join(tables)}")
+        except (Lost, SqlError) as error:
+            self.site.note(f"the bulk tables stay for a round: {error}")
+
+    def write_history(self) -> None:
+        offset = time.time() - time.monotonic()
+        with open(self.site.folder / "history", "w") as file:
+            for one in list(self.load.history):
+                moment = one.ended + offset
+                print(time.strftime("%T", time.localtime(moment))
+                      + f".{int(moment % 1 * 1000):03}", one, file=file)
