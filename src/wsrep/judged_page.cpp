@@ -1,14 +1,7 @@
 #include "wsrep/judged_page.hpp"
 
-#include <fcntl.h>
-#include <linux/magic.h>
-#include <sys/mman.h>
-#include <sys/statfs.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <atomic>
-#include <cerrno>
 #include <cstring>
 #include <type_traits>
 
@@ -69,30 +62,6 @@ std::optional<bool> judgements::is_refused(position_t at) const {
 }
 
 // ---- the page ----
-
-judged_page::~judged_page() {
-  if (words_ != nullptr) ::munmap(words_, bytes);
-}
-
-// With all of its room taken at once: a full disk is no signal later.
-bool judged_page::open(const std::string& path) {
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0660);
-  if (file < 0) return false;
-  // There each write takes new room, which may be lacking then.
-  struct statfs volume {};
-  const bool copies = ::fstatfs(file, &volume) == 0 && volume.f_type == BTRFS_SUPER_MAGIC;
-  int why = copies ? ENOTSUP : ::posix_fallocate(file, 0, bytes);
-  if (why == 0) {
-    void* const at = ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-    if (at == MAP_FAILED)
-      why = errno;
-    else
-      words_ = static_cast<std::uint64_t*>(at);
-  }
-  ::close(file);
-  errno = why;
-  return why == 0;
-}
 
 std::optional<judgements> judged_page::load() const {
   if (words_ == nullptr) return std::nullopt;

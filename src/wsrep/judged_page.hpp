@@ -1,6 +1,6 @@
-// What this server has judged last, where the end of its process cannot take it: one page of a file, mapped
-// into memory, so that no transaction costs a system call. Whatever moment of it the disk has, it says what
-// is true, or nothing.
+// What this server has judged last, where the end of its process cannot take it: one page of a file that is
+// mapped into memory (mapped_file.hpp), so that no transaction costs a system call. Whatever moment of it the
+// disk has, it says what is true, or nothing.
 #pragma once
 
 #include <array>
@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
-#include <string>
 
 #include "hauberk/types.hpp"
 
@@ -38,13 +37,10 @@ struct judgements {
 
 class judged_page {
  public:
-  judged_page() = default;
-  judged_page(const judged_page&) = delete;
-  judged_page& operator=(const judged_page&) = delete;
-  ~judged_page();
+  static constexpr std::size_t bytes = 4096;
 
-  /// False where the disk refuses: errno says why, and nothing is kept.
-  bool open(const std::string& path);
+  /// The page is these `bytes`. Without any, nothing is kept.
+  void use(void* memory) noexcept { words_ = static_cast<std::uint64_t*>(memory); }
   /// Nothing where it is empty, torn, or of something else.
   [[nodiscard]] std::optional<judgements> load() const;
   /// From here on it has these, the newest ones if there are too many.
@@ -62,7 +58,7 @@ class judged_page {
     std::array<recovered_position, 3> older{};
     std::uint64_t check = 0;
   };
-  static constexpr std::size_t bytes = 4096, words = bytes / 8, head_words = sizeof(head) / 8,
+  static constexpr std::size_t words = bytes / 8, head_words = sizeof(head) / 8,
                                places = words - 2 * head_words;
 
  public:

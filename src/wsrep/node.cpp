@@ -1,6 +1,10 @@
 #include "wsrep/node.hpp"
 
+#include <sys/prctl.h>
+
 #include <algorithm>
+#include <csignal>
+#include <cstdlib>
 
 namespace hauberk::wsrep {
 namespace {
@@ -23,15 +27,6 @@ void node::queue_synced() {
       host.log(log_level::warning, "the server did not accept the report that it is synced");
   };
   queue.push(std::move(one), false);  // whoever reads the stream may be the only applier
-}
-
-void node::set_shown(const std::vector<server_card>& now) {
-  std::vector<uuid> servers;
-  for (const server_card& one : now)
-    if (!one.server.is_nil()) servers.push_back(one.server);
-  if (servers == shown()) return;
-  set_shown(std::move(servers));
-  if (has_moved) has_moved();
 }
 
 // Its word may get lost with the quorum: it is said again until it has come back in the stream.
@@ -78,17 +73,32 @@ bool node::end_rollback(std::uint64_t transaction) {
   return !found.empty() && found.mapped().is_known;
 }
 
-task node::farewell_task() {
+bool node::write_position(const recovered_position& at, void* applier, bool& is_last) const {
+  if (at.history.is_nil() || at.position == 0) return true;
+  const abi::meta about{
+      to_abi(at), {to_abi(host.card.server), 0, 0}, static_cast<abi::seqno>(at.position - 1)};
+  return host.apply(applier, {0, nullptr}, abi::begins | abi::rolls_back, {nullptr, 0}, about, is_last) == 0;
+}
+
+task node::farewell_task(bool is_failure) {
   task one;
   one.is_alone = true;
   one.after = has_failed ? 0 : last.load();
-  one.run = [this](void* applier, bool&) {
+  one.run = [this, is_failure](void* applier, bool& is_last) {
     state = local_state::undefined;
     has_quorum = false;
+    const recovered_position at{folder.with(&folder_state::history), applied.passed()};
+    const bool is_known = !has_failed && at.position == last && write_position(at, applier, is_last);
+    folder.with([&](folder_state& data) {
+      if (!is_known) return data.lose_track();
+      static_cast<void>(
+          data.stop(at.position, last_message, members().size() == 1));  // else it looks like a crash
+    });
+    if (must_restart && !is_leaving) end_for_restart();
+    if (is_failure) has_failed = true;
     view_image last;
     last.status = abi::disconnected;
     if (!host.show(last, applier)) host.log(log_level::warning, "the server did not accept its last view");
-    if ((!has_failed || is_unlike) && has_left) has_left();
   };
   return one;
 }
@@ -106,8 +116,18 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (words == nullptr || words->size == 0) return true;
   const std::string_view said(static_cast<const char*>(words->bytes), words->size);
   const std::uint32_t code = error_code_of(said);
-  if (errors.is_shared(at, code)) return true;
-  fail_alone(at, code);
+  if (!begin_change()) return false;  // the tables have its position already
+  const votes::tally end = errors.ask(at, code);
+  if (end == votes::tally::failed) return end_change();
+  if (end == votes::tally::succeeded) {
+    fail_alone(at, code);
+    return false;
+  }
+  must_restart = !has_failed;
+  fail("the change at position " + std::to_string(at) + " failed here with error " + std::to_string(code) +
+       ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy of "
+       "the "
+       "state, unless no other has newer data");
   return false;
 }
 
@@ -148,7 +168,7 @@ void node::begin_waits(const metrics& from) {
 }
 
 void node::fail_for_good(const std::string& why) {
-  is_unlike = true;
+  folder.with(&folder_state::spoil);
   fail(why + ". This server has left the group: start it again, and it takes a new copy of the state");
 }
 
@@ -158,6 +178,12 @@ void node::fail(const std::string& why) {
   if (const position_t dropped = queue.close_with(farewell_task()); dropped != 0) lose(dropped);
   errors.stop();
   out.leave();
+}
+
+void end_for_restart() {
+  ::prctl(PR_SET_DUMPABLE, 0);
+  static_cast<void>(std::signal(SIGABRT, SIG_DFL));  // the server would report a bug
+  std::abort();
 }
 
 }  // namespace hauberk::wsrep

@@ -15,6 +15,7 @@
 #include "wsrep/apply_queue.hpp"
 #include "wsrep/baton.hpp"
 #include "wsrep/counters.hpp"
+#include "wsrep/data_folder.hpp"
 #include "wsrep/gate.hpp"
 #include "wsrep/sender.hpp"
 #include "wsrep/server.hpp"
@@ -36,6 +37,7 @@ struct node {
   explicit node(const abi::start& from) : host(from) {}
 
   server host;
+  data_folder folder{host};
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
@@ -58,14 +60,13 @@ struct node {
   std::atomic<int> givers{0}, desyncs{0};
   std::atomic<bool> has_failed{false};
   std::atomic<bool> is_leaving{false};  ///< the server wants it, and is told of no other state any more
-  std::atomic<bool> is_unlike{false};   ///< its data cannot go on with the others': it has failed for that
-  std::atomic<bool> has_quorum{false};  ///< as the server was shown it
-  std::atomic<position_t> last{0};      ///< of the group's events that was handled
+  /// It needs a copy, which a running server cannot take: its process ends once it is out of the group.
+  std::atomic<bool> must_restart{false};
+  std::atomic<bool> has_quorum{false};      ///< as the server was shown it
+  std::atomic<position_t> last{0};          ///< of the group's events that was handled
   std::atomic<position_t> last_message{0};  ///< only changes of membership and the like came after it
   std::atomic<std::size_t> index_size{0};   ///< paths that certification remembers
   std::atomic<unsigned> weight{0};          ///< of all members of the view
-  std::function<void()> has_left;   ///< called when all is applied and the server was shown its last view
-  std::function<void()> has_moved;  ///< called when the group's history or its servers are others
 
   [[nodiscard]] int holders() const noexcept { return givers + desyncs; }
 
@@ -98,17 +99,6 @@ struct node {
     const std::lock_guard hold(mutex_);
     members_ = std::move(now);
   }
-  /// The servers of the last primary view that this one was shown: the parts of transactions that it has are
-  /// of these.
-  [[nodiscard]] std::vector<uuid> shown() const {
-    const std::shared_lock hold(mutex_);
-    return shown_;
-  }
-  void set_shown(const std::vector<server_card>& now);
-  void set_shown(std::vector<uuid> now) {
-    const std::lock_guard hold(mutex_);
-    shown_ = std::move(now);
-  }
   [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
 
   /// Tells all that the parts are void which they have of an own transaction. `is_known`: this server has
@@ -124,12 +114,26 @@ struct node {
   /// This server's data can no longer be trusted, or it is out for good: it says why, shows the server a last
   /// view, and has its appliers end. The server goes on without the group, and takes no clients.
   void fail(const std::string& why);
-  /// The same, and its data are of no use any more: it takes a copy when it is started again.
+  /// The same, and most servers have other data: it takes a copy when it is started again.
   void fail_for_good(const std::string& why);
   /// An error while applying: false, after `fail`, where the others had none, or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
-  /// The last view, after which appliers end.
-  [[nodiscard]] task farewell_task();
+  /// The last view, after which appliers end. `is_failure`: they tell the server so.
+  [[nodiscard]] task farewell_task(bool is_failure = false);
+
+  /// Changes what grastate.dat says. False, after `fail`, where the disk refuses.
+  template <typename Change>
+  bool keep(Change change) {
+    if (folder.with(change)) return true;
+    fail("this server leaves the group, since it could not tell after a crash where its data are");
+    return false;
+  }
+  /// Around a change of the schema, which runs alone. False: it must not run, or not be acknowledged.
+  [[nodiscard]] bool begin_change() { return keep(&folder_state::begin_change); }
+  [[nodiscard]] bool end_change() { return keep(&folder_state::end_change); }
+  /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
+  /// system, whatever `innodb_flush_log_at_trx_commit` says.
+  [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
 
  private:
   bool send_ballot(position_t at, std::uint32_t code);
@@ -141,12 +145,14 @@ struct node {
   std::vector<server_card> members_;
   waits waits_before_;
   gate::clock::time_point waits_since_ = gate::clock::now();
-  std::vector<uuid> shown_;
   struct rollback {
     bool is_known = false;
     bool is_sent = false;
   };
   std::map<std::uint64_t, rollback> rollbacks_;
 };
+
+/// Ends the process by a signal, after which service managers start it again, and without a core dump.
+[[noreturn]] void end_for_restart();
 
 }  // namespace hauberk::wsrep

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <fstream>
 #include <string_view>
@@ -21,7 +22,16 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(blank) + 1 - begin);
 }
 
-constexpr std::string_view servers_key = "# servers:";
+constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:";
+constexpr std::string_view doubt_mark =
+    "# in doubt: these data are replaced by a copy, unless they are the newest";
+
+std::optional<position_t> position_of(std::string_view text) {
+  position_t position = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), position);
+  if (read.ec != std::errc() || read.ptr != text.data() + text.size()) return std::nullopt;
+  return position;
+}
 
 std::string text_of(const saved_position& from) {
   std::string servers;
@@ -30,7 +40,8 @@ std::string text_of(const saved_position& from) {
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
-         servers;
+         (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") +
+         (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") + servers;
 }
 
 std::vector<uuid> servers_of(std::string_view text) {
@@ -52,7 +63,10 @@ std::optional<saved_position> position_file::load() const {
   made.is_own = false;
   bool has_history = false;
   for (std::string line; std::getline(from, line);) {
-    if (line == own_mark) made.is_own = true;
+    if (trimmed(line) == own_mark) made.is_own = true;
+    if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
+    if (line.starts_with(tables_key))
+      made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));
     const std::size_t colon = line.find(':');
     if (line.starts_with('#') || colon == line.npos) continue;
@@ -63,14 +77,18 @@ std::optional<saved_position> position_file::load() const {
       has_history = history.has_value();
       if (has_history) made.history = *history;
     } else if (key == "seqno") {
-      position_t position = 0;
-      const auto read = std::from_chars(value.data(), value.data() + value.size(), position);
-      if (read.ec == std::errc() && read.ptr == value.data() + value.size()) made.position = position;
+      made.position = position_of(value);
     } else if (key == "safe_to_bootstrap") {
       made.may_found = value == "1";
     }
   }
   return has_history ? std::optional(made) : std::nullopt;
+}
+
+bool position_file::is_usable() const {
+  const int file = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
+  if (file >= 0) return ::close(file) == 0;
+  return errno == ENOENT && ::faccessat(AT_FDCWD, folder_.c_str(), W_OK, AT_EACCESS) == 0;
 }
 
 // In place: whoever watches the file keeps it, and what Galera writes fits one sector.

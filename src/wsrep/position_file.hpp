@@ -5,32 +5,25 @@
 
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "hauberk/types.hpp"
+#include "wsrep/folder_state.hpp"
 
 namespace hauberk::wsrep {
 
-struct saved_position {
-  uuid history;                        ///< nil: the data here are of no use
-  std::optional<position_t> position;  ///< nothing: it runs, or has crashed
-  bool may_found = false;              ///< it was the last one to leave: `safe_to_bootstrap`
-  bool is_own = true;                  ///< written by this provider, not by Galera
-  std::vector<uuid> servers{};         ///< the members when the server last saw them; a comment to others
-};
-
 class position_file {
  public:
-  explicit position_file(const std::string& folder) : path_(folder + "/grastate.dat") {}
+  explicit position_file(const std::string& folder) : folder_(folder), path_(folder + "/grastate.dat") {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
   /// False where the disk refuses: errno says why.
   [[nodiscard]] bool save(const saved_position& now) const;
+  /// Changes nothing. False where `load` or `save` would be refused: errno says why.
+  [[nodiscard]] bool is_usable() const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
  private:
-  std::string path_;
+  std::string folder_, path_;
 };
 
 }  // namespace hauberk::wsrep

@@ -28,22 +28,16 @@ std::string own_state(const config& how) {
 provider::provider(const abi::start& from)
     : node_(from),
       options_(node_.host.options),
-      file_(node_.host.folder),
       cache_(node_.host.folder, split_options(node_.host.options)) {
-  here_ = node_.host.recovered;
-  if (const auto saved = file_.load()) {
-    // After a stop in order it knows more than the tables, which take no note of a refused transaction.
-    if (saved->position) here_ = recovered_position{saved->history, *saved->position};
-    if (saved->history.is_nil()) here_.reset();  // of no use, whatever the tables say
-    comes_from_galera_ = !saved->is_own && cache_.exists();
-    node_.set_shown(saved->servers);
-  }
-  if (const std::string page = node_.host.folder + "/hauberk.judged.gvwstate.dat";
-      !node_.out.refusals.keep_in(page))
-    node_.host.log(log_level::warning, page + " cannot be written: " + std::strerror(errno) +
+  if (const auto saved = node_.folder.file.load()) comes_from_galera_ = !saved->is_own && cache_.exists();
+  if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
+    node_.host.log(log_level::warning, remark);
+  const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
+  void* const page = page_.open(path, judged_page::bytes);
+  if (page == nullptr)
+    node_.host.log(log_level::warning, path + " cannot be written: " + std::strerror(errno) +
                                            ". After a crash of all servers some may need a full copy");
-  node_.has_left = [this] { save(false); };
-  node_.has_moved = [this] { save(true); };
+  node_.out.refusals.keep_in(page);
 }
 
 provider::~provider() {
@@ -69,31 +63,31 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
     node_.host.log(log_level::error, how.error().text);
     return abi::node_failed;
   }
+  if (!node_.folder.is_usable()) return abi::node_failed;
   // Tools write back what they read, and nobody is to found a group by that.
   if (const auto shown = config::parse(settings + "pc.bootstrap=no\n")) options_.expect(shown->text());
   at_start_ = *how;
   stop_ = std::stop_source();
   state.resume();
   node_.queue.open();
-  node_.errors.resume();
   node_.queue.set_endless(false);
   node_.has_failed = false;
-  node_.is_leaving = false;
-  const auto begun = std::make_shared<std::promise<abi::status>>();
-  auto answer = begun->get_future();
-  reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors), begun] {
-    bool is_told = false;
-    run(settings, founds, donors, [&](abi::status one) {
-      if (!std::exchange(is_told, true)) begun->set_value(one);
-    });
+  node_.is_leaving = node_.must_restart = false;
+  auto answer = connected_.emplace().get_future();
+  reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors)] {
+    bool needs_copy = run(settings, founds, node_.folder.with(&folder_state::here), donors);
+    while (needs_copy) needs_copy = run(settings + "pc.bootstrap=no\n", false, std::nullopt, donors);
   });
   return answer.get();
 }
 
-void provider::run(const std::string& settings, bool founds, const std::vector<std::string>& donors,
-                   const std::function<void(abi::status)>& begun) {
+void provider::end_connect(abi::status how) {
+  if (auto waiting = std::exchange(connected_, std::nullopt)) waiting->set_value(how);
+}
+
+bool provider::run(const std::string& settings, bool founds, std::optional<recovered_position> here,
+                   const std::vector<std::string>& donors) {
   bool is_copied = false;
-  std::optional<recovered_position> copied_to;
   std::string broken;
   host hooks;
   hooks.write = [this](log_line line) {
@@ -108,15 +102,14 @@ void provider::run(const std::string& settings, bool founds, const std::vector<s
   hooks.admit = ask_allow_list;
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
-    begun(abi::ok);
+    end_connect(abi::ok);
     is_copied = true;
-    node_.set_shown(std::vector<uuid>{});
-    is_half_copied_ = true;
-    if (!file_.save({}))
-      return error(errc::bad_file, file_.path() + " cannot be written: " + std::strerror(errno));
+    if (!node_.folder.with(&folder_state::begin_copy))
+      return error(errc::bad_file, "no copy of the state is taken: the reason is above");
     auto taken = state.take(from, at);
     if (taken) {
-      copied_to = *taken;
+      here = *taken;
+      node_.folder.with([&](folder_state& data) { data.end_copy(*taken); });
     } else {  // the server's script does not begin again with another donor
       broken = taken.error().text;
       stop_.request_stop();
@@ -127,51 +120,58 @@ void provider::run(const std::string& settings, bool founds, const std::vector<s
   hooks.may_found = founds && is_chosen();
   if (const auto taken = take_over(how, founds, hooks); !taken) {
     node_.host.log(log_level::error, taken.error().text);
-    return begun(abi::node_failed);
+    end_connect(abi::node_failed);
+    return false;
   }
-  auto joined = group::join(how, here_, hooks);
+  auto joined = group::join(how, std::optional(here), hooks);
   if (!joined) {
     if (!broken.empty() && state.is_taking()) {
       // No table is open yet, and the server would wait for its script, which waits for a donor for ever.
       node_.host.log(log_level::error,
                      "Will never receive state. Need to abort. The copy of the state broke off: " + broken +
-                         ". Start this server again");
-      std::_Exit(EXIT_FAILURE);
+                         ". This server ends, and tries again at its next start");
+      end_for_restart();
     }
-    if (is_copied) return node_.fail(broken.empty() ? joined.error().text : broken);
-    const bool is_unsafe = founds && joined.error().code == errc::refused;
-    node_.host.log(
-        log_level::error,
-        is_unsafe ? "It may not be safe to bootstrap the cluster from this node: " + joined.error().text +
-                        ". If no other server has newer data, write safe_to_bootstrap: 1 to " + file_.path() +
-                        " and start this one again"
-                  : joined.error().text);
-    return begun(abi::node_failed);
+    give_up(broken.empty() ? joined.error() : error(errc::closed, broken), founds && !is_copied);
+    return false;
   }
-  const auto in = std::make_shared<group>(std::move(*joined));
+  auto in = std::make_shared<group>(std::move(*joined));
   for_signals_ = in.get();
   advise_on_security(node_.host, *in);
   node_.out.use(in);
   node_.begin_waits({});
+  comes_from_galera_ = false;
 
   stream_reader events(node_, [this](state_request asked) { state.give(std::move(asked)); });
-  if (is_copied) here_ = copied_to;
-  const position_t begins_at = here_ ? here_->position : 0;
+  const position_t begins_at = here ? here->position : 0;
   if (is_copied || node_.last_message == 0 || node_.last_message > begins_at) node_.last_message = begins_at;
-  events.start(founds && !here_ ? std::nullopt : here_);
-  if (here_ && !is_copied) introduce(*here_);
-  begun(abi::ok);
-  save(true);
-  events.run(*in);
+  events.start(here, is_copied);
+  end_connect(abi::ok);
+  const bool needs_copy = events.run(*in);
   for_signals_ = nullptr;
+  while (needs_copy && in.use_count() > 1) std::this_thread::sleep_for(1ms);  // its port is needed again
+  return needs_copy;
+}
+
+void provider::give_up(const error& why, bool founds) {
+  const std::string text = founds && why.code == errc::refused
+                               ? "It may not be safe to bootstrap the cluster from this node: " + why.text +
+                                     ". If no other server has newer data, write safe_to_bootstrap: 1 to " +
+                                     node_.folder.file.path() + " and start this one again"
+                               : why.text;
+  if (!connected_) return node_.fail(text);
+  node_.host.log(log_level::error, text);
+  end_connect(abi::node_failed);
 }
 
 // Operators and their tools decide that nobody has more: they write the 1 into grastate.dat, or delete it.
-bool provider::is_chosen() const {
-  if (const auto saved = file_.load()) return saved->may_found && !saved->history.is_nil();
-  if (::access(file_.path().c_str(), F_OK) == 0 || errno != ENOENT) return false;
-  if (here_)
-    node_.host.log(log_level::warning, "Could not open state file for reading: " + file_.path() +
+// Galera leaves the 1 in a file that it marks as useless.
+bool provider::is_chosen() {
+  const position_file& file = node_.folder.file;
+  if (const auto saved = file.load()) return saved->may_found && (saved->is_own || !saved->history.is_nil());
+  if (::access(file.path().c_str(), F_OK) == 0 || errno != ENOENT) return false;
+  if (node_.folder.with(&folder_state::here))
+    node_.host.log(log_level::warning, "Could not open state file for reading: " + file.path() +
                                            ": this server may begin a new cluster now, and then data that "
                                            "only others have is lost");
   return true;
@@ -184,39 +184,18 @@ result<void> provider::take_over(const config& how, bool founds, host& hooks) {
         errc::refused,
         "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its Galera "
         "cluster, or all were killed, and others may have newer data. Start the server whose " +
-            file_.path() +
+            node_.folder.file.path() +
             " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
             "server with the highest position (mariadbd --wsrep-recover shows it)");
   for (const std::string& older : {own_state(how), node_.host.folder + "/gvwstate.dat"})
     if (::unlink(older.c_str()) != 0 && errno != ENOENT)
       return error(errc::bad_file, older + " cannot be removed: " + std::strerror(errno));
-  if (!here_) return {};
-  if (founds) hooks.last_message = cache_.last_transaction(*here_);
-  node_.host.log(log_level::info, "takes over from Galera at position " + std::to_string(here_->position) +
-                                      " of " + to_string(here_->history));
+  const std::optional<recovered_position> here = node_.folder.with(&folder_state::here);
+  if (!here) return {};
+  if (founds) hooks.last_message = cache_.last_transaction(*here);
+  node_.host.log(log_level::info, "takes over from Galera at position " + std::to_string(here->position) +
+                                      " of " + to_string(here->history));
   return {};
-}
-
-void provider::introduce(const recovered_position& here) {
-  task one;
-  one.is_alone = true;
-  one.run = [this, here](void* applier, bool&) {
-    view_image image;
-    image.at = here;
-    image.members = {node_.host.card};
-    node_.state = local_state::joined;
-    const bool is_connected = node_.host.connected(image);
-    // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
-    // takes the members that it was shown before for a group that had died.
-    if (const auto servers = node_.shown(); !servers.empty()) {
-      image.members.clear();
-      for (const uuid& one : servers) image.members.emplace_back().server = one;
-      image.members.emplace_back();
-    }
-    if (!is_connected || !node_.host.show(image, applier))
-      node_.fail("the server did not accept the position that it was recovered to");
-  };
-  node_.queue.push(std::move(one));
 }
 
 abi::status provider::disconnect() {
@@ -261,30 +240,6 @@ abi::status provider::serve(void* applier) {
     if (is_last) return abi::ok;
   }
   return node_.has_failed ? abi::node_failed : abi::ok;
-}
-
-void provider::save(bool is_running) {
-  const std::lock_guard one_at_a_time(saving_);
-  comes_from_galera_ = false;
-  // Without a view the parts of transactions that came with the copy would not be known as such.
-  if (is_half_copied_ && node_.shown().empty()) {
-    if (!is_running) here_.reset();
-    return;
-  }
-  is_half_copied_ = false;
-  saved_position now;
-  now.history = node_.history();
-  now.servers = node_.shown();
-  if (node_.is_unlike) {
-    now.history = {};
-    here_.reset();
-  } else if (!is_running) {
-    here_ = node_.position();
-    now.position = std::min(here_->position, node_.last_message.load());
-    now.may_found = node_.members().size() == 1;
-  }
-  if (!file_.save(now))
-    node_.host.log(log_level::warning, file_.path() + " cannot be written: " + std::strerror(errno));
 }
 
 abi::status provider::set_options(std::string_view assignments) {

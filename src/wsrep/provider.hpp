@@ -3,7 +3,7 @@
 
 #include <atomic>
 #include <chrono>
-#include <functional>
+#include <future>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -17,8 +17,8 @@
 #include "wsrep/copies.hpp"
 #include "wsrep/galera_cache.hpp"
 #include "wsrep/live_options.hpp"
+#include "wsrep/mapped_file.hpp"
 #include "wsrep/node.hpp"
-#include "wsrep/position_file.hpp"
 #include "wsrep/settings.hpp"
 
 namespace hauberk::wsrep {
@@ -62,27 +62,26 @@ class provider {
   void reset_counters();
 
  private:
-  void run(const std::string& settings, bool founds, const std::vector<std::string>& donors,
-           const std::function<void(abi::status)>& begun);
-  /// Shows the server where it is before the group's events go on from there.
-  void introduce(const recovered_position& here);
-  void save(bool is_running);
+  /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
+  bool run(const std::string& settings, bool founds, std::optional<recovered_position> here,
+           const std::vector<std::string>& donors);
+  /// Has `connect` return, if it has not.
+  void end_connect(abi::status how);
+  void give_up(const error& why, bool founds);
   /// Somebody says that it may begin a new cluster.
-  [[nodiscard]] bool is_chosen() const;
+  [[nodiscard]] bool is_chosen();
   /// The server ran with Galera until now: its group goes on, and what this provider knew of one is over.
   result<void> take_over(const config& how, bool founds, host& hooks);
 
+  mapped_file page_;
   node node_;
   live_options options_;
-  std::mutex saving_;
-  position_file file_;
   galera_cache cache_;
   bool comes_from_galera_ = false;
-  bool is_half_copied_ = false;             // and was shown no view since
-  std::optional<recovered_position> here_;  // what the server's data are of
 
   mutable std::mutex coming_and_going_;
-  std::optional<config> at_start_;  // what it connected with
+  std::optional<config> at_start_;                      // what it connected with
+  std::optional<std::promise<abi::status>> connected_;  // while `connect` waits for the reader
   std::stop_source stop_;
   std::thread reader_;
   std::atomic<group*> for_signals_{nullptr};

@@ -28,11 +28,21 @@ void refusals_to_tell::begin(const recovered_position& at) {
   if (!at.history.is_nil()) page_.begin(known_);
 }
 
-void refusals_to_tell::follow(const uuid& history, position_t start) {
+void refusals_to_tell::forget(const recovered_position& here) {
   const std::lock_guard hold(mutex_);
-  if (history == known_.history) return;
-  if (known_.history.is_nil()) return begin({history, start - 1});
-  known_.fork(history, start - 1);
+  begin(here);
+}
+
+// A founder that was restored from a backup keeps the history's name, and uses its positions again.
+void refusals_to_tell::follow(const view& now) {
+  const std::lock_guard hold(mutex_);
+  if (known_.history.is_nil()) return begin({now.history, now.start - 1});
+  if (now.history != known_.history)
+    known_.fork(now.history, now.start - 1);
+  else if (now.joined.size() == now.members.size())
+    known_.cut(now.start - 1);
+  else
+    return;
   told_ = std::min(told_, known_.upto);
   page_.begin(known_);
 }
@@ -50,17 +60,20 @@ std::optional<bool> refusals_to_tell::is_refused(position_t at) const {
   return known_.is_refused(at);
 }
 
-void refusals_to_tell::answer(std::uint64_t view) {
+void refusals_to_tell::answer(std::uint64_t view, wire::Stand stand) {
   const std::lock_guard hold(mutex_);
   asked_ = view;
-  answered_ = 0;
+  stand_ = stand;
+  owes_answer_ = true;
 }
 
 void refusals_to_tell::tell(wire::Message& into) const {
   const std::lock_guard hold(mutex_);
-  const bool is_answer = answered_ != asked_;
-  position_t before = is_answer ? known_.after : std::max(known_.after, told_);
-  if (is_answer) into.set_answers(asked_);
+  position_t before = owes_answer_ ? known_.after : std::max(known_.after, told_);
+  if (owes_answer_) {
+    into.set_answers(asked_);
+    into.set_stand(stand_);
+  }
   if (before == known_.upto) return;
   into.set_told_after(before);
   into.set_told_upto(known_.upto);
@@ -71,27 +84,12 @@ void refusals_to_tell::tell(wire::Message& into) const {
 void refusals_to_tell::told(const wire::Message& sent) {
   const std::lock_guard hold(mutex_);
   told_ = std::max(told_, sent.told_upto());
-  if (sent.answers() != 0) answered_ = sent.answers();
+  if (sent.answers() == asked_ && sent.stand() == stand_) owes_answer_ = false;
 }
 
 // ---- heard ----
 
-void refusals_heard::start() { *this = {}; }
-
-void refusals_heard::begin(const view& now) {
-  if (!now.joined.empty()) asked_ = now.number;
-  std::map<std::string, std::uint64_t, std::less<>> members;
-  for (const member& one : now.members) {
-    if (one.arbitrator) continue;
-    const auto known = members_.find(one.name);
-    members[one.name] = known == members_.end() ? 0 : known->second;
-  }
-  members_ = std::move(members);
-}
-
-void refusals_heard::hear(std::string_view member, const wire::Message& said) {
-  if (const auto one = members_.find(member); one != members_.end() && said.answers() != 0)
-    one->second = said.answers();
+void refusals_heard::hear(const wire::Message& said) {
   position_t at = said.told_after(), after = at, upto = said.told_upto();
   if (upto <= after) return;
   for (const std::uint64_t distance : said.refused()) refused_.insert(at += distance);
@@ -111,11 +109,6 @@ std::optional<bool> refusals_heard::is_refused(position_t at) const {
   const auto next = known_.lower_bound(at);
   if (next == known_.begin() || std::prev(next)->second < at) return std::nullopt;
   return refused_.contains(at);
-}
-
-bool refusals_heard::has_heard_all() const {
-  const auto has_to_answer = [&](const auto& one) { return one.second < asked_; };
-  return !members_.empty() && std::ranges::none_of(members_, has_to_answer);
 }
 
 }  // namespace hauberk::wsrep

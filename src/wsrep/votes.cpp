@@ -29,7 +29,7 @@ std::uint32_t error_code_of(std::string_view words) {
   return code == 0 ? 1 : code;
 }
 
-bool votes::is_shared(position_t at, std::uint32_t code) {
+votes::tally votes::ask(position_t at, std::uint32_t code) {
   with_.waits(true);
   {
     const std::lock_guard hold(mutex_);
@@ -41,12 +41,12 @@ bool votes::is_shared(position_t at, std::uint32_t code) {
   pay(0);
   std::unique_lock hold(mutex_);
   poll& one = polls_[at];
-  decided_.wait(hold, [&] { return one.has_failed || is_stopping_; });
+  decided_.wait(hold, [&] { return one.end || is_stopping_; });
   const bool is_last = --waiting_ == 0;
-  const bool is_so = one.has_failed == true;
+  const tally end = one.end.value_or(tally::unknown);
   hold.unlock();
   if (is_last) with_.waits(false);
-  return is_so;
+  return end;
 }
 
 bool votes::is_waited_for() const {
@@ -54,8 +54,19 @@ bool votes::is_waited_for() const {
   return waiting_ != 0;
 }
 
-void votes::begin(const view& now) {
+void votes::start(position_t upto) {
   const std::lock_guard hold(mutex_);
+  started_at_ = upto;
+  is_member_ = is_stopping_ = false;
+  polls_.clear();
+  voters_.clear();
+  own_.clear();
+  owed_.clear();
+}
+
+void votes::begin(const view& now, bool is_own) {
+  const std::lock_guard hold(mutex_);
+  is_member_ = is_member_ || is_own;
   std::map<std::string, position_t, std::less<>> voters;
   for (const member& one : now.members) {
     if (one.arbitrator) continue;
@@ -70,13 +81,18 @@ void votes::begin(const view& now) {
 void votes::count(std::string_view voter, position_t at, std::uint32_t code, position_t applied) {
   {
     const std::lock_guard hold(mutex_);
+    if (at <= started_at_) return;
     poll& one = polls_[at];
     is_quiet_ = false;
     if (one.ballots.empty()) owed_.emplace(at, 0);  // an error of its own was told before
     const bool is_news = one.ballots.emplace(voter, code).second;
-    if (!one.has_failed)
+    if (const auto since = voters_.find(voter); is_news && (since == voters_.end() || since->second < at)) {
+      ++one.first_ballots;
+      if (code != 0) ++one.first_errors;
+    }
+    if (!one.end)
       decide(at, one);
-    else if (is_news && (code != 0) != *one.has_failed)
+    else if (is_news && one.is_by_voters && (code != 0) != (one.end == tally::failed))
       unlike_.emplace(std::pair(at, std::string(voter)), code);
     if (polls_.size() > remembered_max && waiting_ == 0) forget_oldest(polls_);
   }
@@ -85,9 +101,10 @@ void votes::count(std::string_view voter, position_t at, std::uint32_t code, pos
 
 // Who has failed has changed nothing, whatever the error was: it may be another one in another language, or
 // with fewer warnings. More than half of those who apply that position decide; where the halves are equal,
-// who could apply it.
+// who could apply it. If all of them are gone, the ballots that they have left can excuse a failure, but
+// they prove nobody's data wrong.
 void votes::decide(position_t at, poll& one) {
-  if (one.has_failed) return;
+  if (one.end) return;
   std::size_t voters = 0, told = 0, failed = 0;
   for (const auto& [name, since] : voters_) {
     if (since >= at) continue;
@@ -97,10 +114,15 @@ void votes::decide(position_t at, poll& one) {
     ++told;
     if (ballot->second != 0) ++failed;
   }
+  if (voters == 0 && is_member_) {
+    one.end = one.first_errors != 0 && one.first_errors == one.first_ballots ? tally::failed : tally::unknown;
+    return decided_.notify_all();
+  }
   if (told == 0 || (2 * failed <= voters && 2 * (told - failed) < voters)) return;
-  one.has_failed = 2 * failed > voters;
+  one.end = 2 * failed > voters ? tally::failed : tally::succeeded;
+  one.is_by_voters = true;
   for (const auto& [name, code] : one.ballots)
-    if ((code != 0) != *one.has_failed) unlike_.emplace(std::pair(at, name), code);
+    if ((code != 0) != (one.end == tally::failed)) unlike_.emplace(std::pair(at, name), code);
   decided_.notify_all();
 }
 
@@ -113,13 +135,14 @@ void votes::pay(position_t applied) {
     const std::lock_guard hold(mutex_);
     unlike.swap(unlike_);
     is_quiet_ = owed_.empty() && std::ranges::all_of(polls_, [&](const auto& each) {
-                  const std::optional<bool>& end = each.second.has_failed;
-                  return end && (!*end || each.first <= applied);
+                  const std::optional<tally>& end = each.second.end;
+                  return end && (end != tally::failed || each.first <= applied);
                 });
     for (const auto& [at, code] : owed_)
       if (code != 0 || at <= applied) ready.emplace(at, code);
     for (const auto& [at, one] : polls_)
-      if (at <= applied && one.has_failed == true && !own_.contains(at)) lost.insert(at);
+      if (at <= applied && one.end == tally::failed && one.is_by_voters && !own_.contains(at))
+        lost.insert(at);
   }
   for (const auto& [at, code] : ready) {
     const bool is_told = (code == 0 && has_failed_at(at)) || with_.send(at, code);
@@ -139,11 +162,6 @@ void votes::stop() {
   const std::lock_guard hold(mutex_);
   is_stopping_ = true;
   decided_.notify_all();
-}
-
-void votes::resume() {
-  const std::lock_guard hold(mutex_);
-  is_stopping_ = false;
 }
 
 }  // namespace hauberk::wsrep

@@ -32,24 +32,33 @@ class votes {
   };
   explicit votes(voice with) : with_(std::move(with)) {}
 
-  /// This server has failed there: waits for the others. True if most of them have, too.
-  [[nodiscard]] bool is_shared(position_t at, std::uint32_t code);
+  enum class tally {
+    failed,     ///< at most servers
+    succeeded,  ///< the same
+    unknown,    ///< those who applied it first are gone, or this server stops
+  };
+  /// This server has failed there: waits for the others.
+  [[nodiscard]] tally ask(position_t at, std::uint32_t code);
   [[nodiscard]] bool is_waited_for() const;
 
   // By the reader, in the order of the stream.
-  void begin(const view& now);
+  /// What came up to here is in this server's data already, or in its copy.
+  void start(position_t upto);
+  /// `is_own`: this server is in it.
+  void begin(const view& now, bool is_own);
   /// `applied`: everything up to here was applied at this server, but for what it has told of.
   void count(std::string_view voter, position_t at, std::uint32_t code, position_t applied);
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
-  /// Nobody waits any more, until `resume`.
+  /// Nobody waits any more, until `start`.
   void stop();
-  void resume();
 
  private:
   struct poll {
     std::map<std::string, std::uint32_t, std::less<>> ballots;
-    std::optional<bool> has_failed;
+    std::size_t first_ballots = 0, first_errors = 0;  // of those who were members there
+    std::optional<tally> end;
+    bool is_by_voters = false;
   };
   void decide(position_t at, poll& one);
   [[nodiscard]] bool has_failed_at(position_t at) const;
@@ -63,7 +72,9 @@ class votes {
   std::map<position_t, std::uint32_t> owed_;                            // ballots that are to be sent
   std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of
   std::atomic<bool> is_quiet_{true};  // nothing is open: `pay` is called after each transaction
+  position_t started_at_ = 0;
   int waiting_ = 0;
+  bool is_member_ = false;
   bool is_stopping_ = false;
 };
 

@@ -2,6 +2,7 @@
 // know from their pages how it was judged.
 #include <gmock/gmock.h>
 
+#include <latch>
 #include <thread>
 
 #include "cluster.hpp"
@@ -122,6 +123,44 @@ TEST_F(ProviderCrash, what_is_in_no_table_is_given_up_alike) {
   expect_equal();
   EXPECT_EQ(at(0).row(1), 10);
   EXPECT_EQ(copies(), before);
+  add_everywhere(1);
+}
+
+// It was made at two servers, and no position says so. Adding to all rows twice would show.
+TEST_F(ProviderCrash, in_a_change_of_the_schema_all_go_on_from_one_of_them) {
+  begin(3);
+  add_everywhere(2);
+  std::vector<contents> tables{at(0).state(), at(1).state(), at(2).state()};
+  std::latch begun(3), kept(1);
+  const auto wait = [&] {
+    begun.count_down();
+    kept.wait();
+  };
+  for (const std::size_t one : {1U, 2U})
+    at(one).before_apply = [&, is_first = true](abi::seqno) mutable {
+      if (std::exchange(is_first, false)) wait();
+    };
+  abi::provider& first = at(0).provider;
+  std::thread client([&] {
+    const abi::buffer statement{"add 100", 7};
+    abi::meta about{};
+    EXPECT_EQ(first.to_execute_start(&first, 1, nullptr, 0, &statement, 1, abi::begins | abi::ends, &about),
+              abi::ok);
+    wait();
+    first.to_execute_end(&first, 1, nullptr);
+  });
+  begun.wait();
+  keep_files();
+  kept.count_down();
+  client.join();
+  for (const std::size_t one : {0U, 2U})
+    for (auto& [row, value] : tables[one].rows) value += 100;
+  const int before = copies();
+  crash(tables);
+  ASSERT_TRUE(start_again());
+  expect_equal();
+  EXPECT_THAT(at(0).row(1), testing::AnyOf(6, 106));
+  EXPECT_EQ(copies(), before + 2);
   add_everywhere(1);
 }
 

@@ -135,7 +135,7 @@ TEST_F(ProviderLife, all_stop_in_order_and_the_last_one_founds_the_group_again) 
 }
 
 // Without what it had judged last, the founder cannot tell the other one of it.
-TEST_F(ProviderLife, who_nobody_can_tell_what_was_refused_takes_a_copy_with_its_next_start) {
+TEST_F(ProviderLife, who_nobody_can_tell_what_was_refused_takes_a_copy) {
   start(2);
   EXPECT_GE(add_surely(at(0), 1, 1), 0);
   at(0).stop();
@@ -145,15 +145,10 @@ TEST_F(ProviderLife, who_nobody_can_tell_what_was_refused_takes_a_copy_with_its_
     EXPECT_TRUE(std::filesystem::remove(folder(one) + "/hauberk.judged.gvwstate.dat"));
   ASSERT_TRUE(at(1).start(address(), true));
   take_complaints();
-  const auto begun = std::chrono::steady_clock::now();
-  EXPECT_FALSE(at(0).start(address(), false));
-  EXPECT_LT(std::chrono::steady_clock::now() - begun, std::chrono::seconds(10));
-  EXPECT_THAT(take_complaints(), Contains(StartsWith("nobody remembers any more whether the transaction")));
-  at(0).stop();
-  EXPECT_NE(saved(0).find("uuid:    00000000-"), std::string::npos) << saved(0);
   const int copies = at(0).copies_taken;
   ASSERT_TRUE(at(0).start(address(), false));
   EXPECT_EQ(at(0).copies_taken, copies + 1);
+  EXPECT_THAT(take_complaints(), IsEmpty());
   expect_equal();
   EXPECT_EQ(at(0).row(1), 2);
 }
@@ -245,6 +240,47 @@ TEST_F(ProviderLife, a_member_goes_on_from_its_tables_after_a_crash) {
   ASSERT_TRUE(at(1).start(address(), false, &here)) << as_it_runs;
   EXPECT_EQ(at(1).copies_taken, 1);
   expect_equal();
+}
+
+TEST_F(ProviderLife, a_stale_position_in_the_file_applies_nothing_twice) {
+  start(2);
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
+  expect_equal();
+  at(1).stop();
+  const std::string stale = saved(1);
+  ASSERT_TRUE(at(1).start(address(), false));
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
+  expect_equal();
+  at(1).stop();
+  save(1, stale);
+  const abi::gtid here = position(at(1));
+  ASSERT_TRUE(at(1).start(address(), false, &here));
+  expect_equal();
+  EXPECT_EQ(at(1).row(1), 2);
+  EXPECT_EQ(at(1).copies_taken, 1);
+}
+
+TEST_F(ProviderLife, does_not_join_if_its_position_cannot_be_kept) {
+  std::filesystem::create_directory(folder(0) + "/grastate.dat");  // root may write any file
+  take_complaints();
+  EXPECT_FALSE(make(0)->start(address(), true));
+  EXPECT_THAT(take_complaints(), Contains(StartsWith(folder(0) + "/grastate.dat cannot be written")));
+}
+
+TEST_F(ProviderLife, an_evicted_server_comes_back_from_where_it_was) {
+  start(3);
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
+  expect_equal();
+  abi::provider& first = at(0).provider;
+  ASSERT_EQ(first.options_set(&first, "evs.evict=n3"), abi::ok);
+  ASSERT_TRUE(at(2).wait_view(abi::disconnected, 0));
+  at(2).disconnect();
+  ASSERT_EQ(first.options_set(&first, "evs.evict="), abi::ok);
+  ASSERT_EQ(at(2).connect(address(), false), abi::ok);
+  at(2).start_appliers(1);
+  ASSERT_TRUE(at(2).wait_synced());
+  expect_equal();
+  EXPECT_EQ(at(2).row(1), 1);
 }
 
 TEST_F(ProviderLife, a_server_that_leaves_comes_back_without_being_loaded_again) {

@@ -1,11 +1,13 @@
 // Which transactions were refused: as servers tell one another, and what a crash leaves of it on their disks.
 #include <gtest/gtest.h>
 
+#include <deque>
 #include <fstream>
 #include <sstream>
 #include <string>
 
 #include "support/certificates.hpp"
+#include "wsrep/mapped_file.hpp"
 #include "wsrep/refusals.hpp"
 
 namespace hauberk::wsrep {
@@ -16,24 +18,37 @@ const uuid history = *parse_uuid("5e4a500e-8129-44fa-be7f-46bd86e5d2ab"),
 
 bool is_third(position_t at) { return at % 3 == 0; }
 
+view founding(const uuid& of, position_t start) {
+  view made;
+  made.history = of;
+  made.start = start;
+  made.members.emplace_back().name = "a";
+  made.joined = {"a"};
+  return made;
+}
+
 class JudgedPage : public testing::Test {
  protected:
   std::string file() const { return folder_ / "page"; }
+  void* map(const std::string& path) {
+    void* const memory = mapped_.emplace_back().open(path, judged_page::bytes);
+    EXPECT_NE(memory, nullptr);
+    return memory;
+  }
   std::string content() const {
     std::ostringstream all;
     all << std::ifstream(file()).rdbuf();
     return all.str();
   }
   std::optional<judgements> load(const std::string& content) {
-    if (!is_copy_open_) is_copy_open_ = copy_.open(folder_ / "copy");
-    EXPECT_TRUE(is_copy_open_);
+    if (!std::exchange(is_copy_open_, true)) copy_.use(map(folder_ / "copy"));
     std::fstream(folder_ / "copy", std::ios::in | std::ios::out) << content;
     return copy_.load();
   }
   /// What a server says first that starts from there, after its process was killed.
-  wire::Message first_word(const recovered_position& here) const {
+  wire::Message first_word(const recovered_position& here) {
     refusals_to_tell next;
-    EXPECT_TRUE(next.keep_in(file()));
+    next.keep_in(map(file()));
     next.start(here);
     wire::Message word;
     next.tell(word);
@@ -41,26 +56,27 @@ class JudgedPage : public testing::Test {
   }
 
   test::temp_dir folder_;
+  std::deque<mapped_file> mapped_;
   judged_page copy_;
   bool is_copy_open_ = false;
 };
 
 TEST_F(JudgedPage, has_what_was_judged_when_the_process_is_gone) {
   refusals_to_tell one;
-  ASSERT_TRUE(one.keep_in(file()));
+  one.keep_in(map(file()));
   one.start({history, 10});
   for (position_t at = 11; at <= 50; ++at) one.note(at, is_third(at));
   const wire::Message word = first_word({history, 45});
   EXPECT_EQ(word.told_after(), 10U);
   EXPECT_EQ(word.told_upto(), 50U);
   refusals_heard to;
-  to.hear("n1", word);
+  to.hear(word);
   for (position_t at = 11; at <= 50; ++at) EXPECT_EQ(to.is_refused(at), is_third(at)) << at;
 }
 
 TEST_F(JudgedPage, says_nothing_that_is_not_of_the_servers_data) {
   refusals_to_tell one;
-  ASSERT_TRUE(one.keep_in(file()));
+  one.keep_in(map(file()));
   one.start({history, 10});
   one.note(11, true);
   EXPECT_EQ(first_word({history, 12}).told_upto(), 0U) << "what was judged in between is unknown";
@@ -71,10 +87,10 @@ TEST_F(JudgedPage, says_nothing_that_is_not_of_the_servers_data) {
 
 TEST_F(JudgedPage, shares_what_was_before_a_fork) {
   refusals_to_tell one;
-  ASSERT_TRUE(one.keep_in(file()));
+  one.keep_in(map(file()));
   one.start({history, 10});
   for (position_t at = 11; at <= 20; ++at) one.note(at, is_third(at));
-  one.follow(fresh, 17);
+  one.follow(founding(fresh, 17));
   EXPECT_EQ(one.is_refused(15), true);
   EXPECT_EQ(one.is_refused(18), std::nullopt) << "there is another one now";
   one.note(17, false);
@@ -83,9 +99,27 @@ TEST_F(JudgedPage, shares_what_was_before_a_fork) {
   EXPECT_EQ(first_word({history, 12}).told_upto(), 16U) << "the tables were not shown the fork yet";
 }
 
+TEST_F(JudgedPage, ends_where_a_restored_founder_uses_positions_again) {
+  refusals_to_tell one;
+  one.keep_in(map(file()));
+  one.start({history, 10});
+  for (position_t at = 11; at <= 20; ++at) one.note(at, is_third(at));
+  one.follow(founding(history, 17));
+  EXPECT_EQ(first_word({history, 12}).told_upto(), 16U);
+}
+
+TEST_F(JudgedPage, says_nothing_of_a_copy) {
+  refusals_to_tell one;
+  one.keep_in(map(file()));
+  one.start({history, 10});
+  for (position_t at = 11; at <= 20; ++at) one.note(at, is_third(at));
+  one.forget({history, 15});
+  EXPECT_EQ(first_word({history, 15}).told_upto(), 0U);
+}
+
 TEST_F(JudgedPage, keeps_the_newest_refusals) {
   judged_page page;
-  ASSERT_TRUE(page.open(file()));
+  page.use(map(file()));
   page.begin({history, {}, 0, 0, {}});
   constexpr position_t last = 3 * judged_page::refusals_max;
   for (position_t at = 1; at <= last; ++at) {
@@ -103,7 +137,7 @@ TEST_F(JudgedPage, keeps_the_newest_refusals) {
 // A crash of the machine leaves a part of it as it was before.
 TEST_F(JudgedPage, torn_at_any_byte_it_says_what_is_true_or_nothing) {
   judged_page page;
-  ASSERT_TRUE(page.open(file()));
+  page.use(map(file()));
   page.begin({history, {}, 0, 0, {}});
   position_t at = 0;
   const auto go_on = [&](position_t count) {
@@ -138,7 +172,7 @@ TEST_F(JudgedPage, of_something_else_says_nothing) {
 
 TEST_F(JudgedPage, is_not_needed) {
   refusals_to_tell one;
-  EXPECT_FALSE(one.keep_in(folder_ / "nowhere/page"));
+  EXPECT_EQ(mapped_file().open(folder_ / "nowhere/page", judged_page::bytes), nullptr);
   one.start({history, 10});
   one.note(11, true);
   EXPECT_EQ(one.is_refused(11), true);
@@ -153,7 +187,7 @@ TEST(Refusals, are_heard_as_they_were_told) {
   wire::Message word;
   from.tell(word);
   from.told(word);
-  to.hear("a", word);
+  to.hear(word);
   EXPECT_EQ(to.is_refused(10), std::nullopt);
   for (position_t at = 11; at <= 20; ++at) EXPECT_EQ(to.is_refused(at), is_third(at)) << at;
   EXPECT_EQ(to.is_refused(21), std::nullopt);
@@ -161,7 +195,7 @@ TEST(Refusals, are_heard_as_they_were_told) {
     wire::Message more;
     more.set_told_after(after);
     more.set_told_upto(upto);
-    to.hear("b", more);
+    to.hear(more);
   };
   hear(25, 30);  // of somebody who has told more than was heard here
   EXPECT_EQ(to.is_refused(25), std::nullopt);
@@ -182,31 +216,11 @@ TEST(Refusals, are_told_once_and_all_again_to_who_comes_in) {
   from.told(second);
   EXPECT_EQ(second.told_after(), 11U);
   EXPECT_EQ(second.answers(), 0U);
-  from.answer(7);
+  from.answer(7, wire::SOUND);
   from.tell(third);
   EXPECT_EQ(third.told_after(), 10U);
   EXPECT_EQ(third.answers(), 7U);
-}
-
-TEST(Refusals, that_nobody_can_tell_of_are_waited_for_until_all_have_answered) {
-  refusals_heard to;
-  EXPECT_FALSE(to.has_heard_all());
-  view now;
-  now.number = 5;
-  now.joined = {"b"};
-  for (const char* name : {"a", "b", "c"}) now.members.emplace_back().name = name;
-  now.members.back().arbitrator = true;
-  to.begin(now);
-  const auto answer = [&](const char* name, std::uint64_t view) {
-    wire::Message said;
-    said.set_answers(view);
-    to.hear(name, said);
-  };
-  answer("a", 4);
-  answer("b", 5);
-  EXPECT_FALSE(to.has_heard_all()) << "that was to somebody else";
-  answer("a", 5);
-  EXPECT_TRUE(to.has_heard_all());
+  EXPECT_EQ(third.stand(), wire::SOUND);
 }
 
 }  // namespace

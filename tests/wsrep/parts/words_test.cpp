@@ -95,7 +95,7 @@ TEST(Votes, most_of_those_who_apply_a_change_decide) {
              [&](const std::string& member, position_t at, std::uint32_t code) {
                alone.push_back(member + " at " + std::to_string(at) + " with " + std::to_string(code));
              }});
-  one.begin(three());
+  one.begin(three(), true);
   one.count("a", 5, 1050, 5);
   EXPECT_TRUE(lost.empty());
   one.count("b", 5, 1051, 5);
@@ -108,6 +108,30 @@ TEST(Votes, most_of_those_who_apply_a_change_decide) {
   one.count("c", 5, 0, 6);
   EXPECT_EQ(alone.back(), "c at 5 with 0") << "it has told of it after the others had decided";
   EXPECT_EQ(alone.size(), 2U);
+}
+
+TEST(Votes, on_what_a_server_had_when_it_started_prove_nothing_against_it) {
+  std::set<position_t> lost;
+  votes one({[](position_t, std::uint32_t) { return true; }, [&](position_t at) { lost.insert(at); },
+             [](bool) {}, [](const std::string&, position_t, std::uint32_t) {}});
+  one.start(5);
+  one.begin(three(), true);
+  for (const position_t at : {5U, 6U})
+    for (const char* voter : {"a", "b"}) one.count(voter, at, 1050, 6);
+  EXPECT_EQ(lost, std::set<position_t>{6});
+}
+
+TEST(Votes, of_servers_that_are_gone_excuse_a_failure_and_without_any_nobody_knows) {
+  votes one({[](position_t, std::uint32_t) { return true; }, [](position_t) { ADD_FAILURE(); }, [](bool) {},
+             [](const std::string&, position_t, std::uint32_t) { ADD_FAILURE(); }});
+  one.count("a", 5, 1050, 4);
+  view back = three();
+  back.start = 9;
+  back.joined = {"a", "b", "c"};
+  one.begin(back, true);
+  one.count("c", 6, 1050, 4);
+  EXPECT_EQ(one.ask(5, 1050), votes::tally::failed);
+  EXPECT_EQ(one.ask(6, 1050), votes::tally::unknown);
 }
 
 TEST(Votes, the_last_error_code_counts) {

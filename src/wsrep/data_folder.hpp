@@ -1,0 +1,39 @@
+// The real disk under `folder_state`, and the lock around it.
+#pragma once
+
+#include <functional>
+#include <mutex>
+#include <string>
+
+#include "wsrep/folder_state.hpp"
+#include "wsrep/position_file.hpp"
+#include "wsrep/server.hpp"
+
+namespace hauberk::wsrep {
+
+/// Safe from any thread. What the disk refuses is an error in the server's log.
+class data_folder final : private folder_disk {
+ public:
+  explicit data_folder(const server& host);
+
+  /// Calls `then` with the state.
+  template <typename Call>
+  auto with(Call then) {
+    const std::lock_guard hold(mutex_);
+    return std::invoke(then, state_);
+  }
+  /// False, and says why, if the server must not join: its position could not be kept.
+  [[nodiscard]] bool is_usable() const;
+
+  const position_file file;
+
+ private:
+  bool write(const saved_position& now) override;
+  bool sync() override;
+
+  const server& host_;
+  std::mutex mutex_;
+  folder_state state_;
+};
+
+}  // namespace hauberk::wsrep

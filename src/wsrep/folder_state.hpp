@@ -1,0 +1,104 @@
+// Which position the data in a server's folder have, and what grastate.dat has to say at each moment for that
+// to be known after a crash. No thread, file or clock: the simulator runs it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "hauberk/types.hpp"
+
+namespace hauberk::wsrep {
+
+/// What grastate.dat says.
+struct saved_position {
+  uuid history;                        ///< nil: the data here are of no use
+  std::optional<position_t> position;  ///< nothing: it runs, or has crashed
+  bool may_found = false;              ///< it was the last one to leave: `safe_to_bootstrap`
+  bool is_own = true;                  ///< written by this provider, not by Galera
+  // Comments to others:
+  std::vector<uuid> servers{};  ///< the members when the server last saw them
+  /// What the tables on the disk say themselves; only views lie between `position` and this.
+  std::optional<position_t> tables{};
+  bool is_in_doubt = false;  ///< the data may not be what their position says
+
+  bool operator==(const saved_position&) const = default;
+};
+
+/// Each call is false where the disk refuses.
+class folder_disk {
+ public:
+  folder_disk() = default;
+  folder_disk(const folder_disk&) = delete;
+  folder_disk& operator=(const folder_disk&) = delete;
+  virtual ~folder_disk() = default;
+
+  /// Returns once it is on the disk.
+  virtual bool write(const saved_position& now) = 0;
+  /// The same for all that the server has written to its files.
+  virtual bool sync() = 0;
+};
+
+/// A call that returns false has found that the disk refuses: what it stands before must not happen.
+class folder_state {
+ public:
+  /// `recovered`: what the server has read out of its tables, if it was asked to.
+  folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
+               const std::optional<recovered_position>& recovered);
+
+  /// What the server joins with. Nothing: it needs a copy, or begins a group.
+  [[nodiscard]] const std::optional<recovered_position>& here() const noexcept { return here_; }
+  /// The stream cannot continue these data. They may still be the newest: see roll_call.hpp.
+  [[nodiscard]] bool is_apart() const noexcept { return is_apart_; }
+  /// There are data of a group, and nobody has said how far they go.
+  [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
+  /// What was odd at the start, for people; mostly empty.
+  [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
+  /// Of the last view that the server was shown: the parts of transactions that it has are of these.
+  [[nodiscard]] const std::vector<uuid>& servers() const noexcept { return now_.servers; }
+  /// That of the tables; nil while there is none.
+  [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
+
+  /// Before the first byte of a copy.
+  [[nodiscard]] bool begin_copy();
+  void end_copy(const recovered_position& at);
+
+  /// Before the server opens its tables at `here`.
+  [[nodiscard]] bool open();
+  /// Before the first transaction is applied.
+  [[nodiscard]] bool run();
+  /// The server has written this position to its tables, and no transaction runs. Before a view of another
+  /// history: for that it erases its position before it writes the new one.
+  [[nodiscard]] bool rest(position_t at);
+  /// After a view, and before any transaction behind it.
+  [[nodiscard]] bool show(const uuid& history, std::vector<uuid> servers);
+
+  /// Around a change that is not written together with its position: of the schema, or one that has failed.
+  [[nodiscard]] bool begin_change();
+  [[nodiscard]] bool end_change();
+  [[nodiscard]] bool set_apart(bool is_so);
+  /// Most servers have other data at the same position.
+  [[nodiscard]] bool spoil();
+
+  /// As `rest`, and the server is out of the group. `is_last`: no other was in it.
+  [[nodiscard]] bool stop(position_t at, position_t last_message, bool is_last);
+  /// It is out of the group, and only the tables know where.
+  void lose_track();
+
+ private:
+  void compare(const recovered_position& recovered);
+  bool save();
+
+  folder_disk& disk_;
+  std::optional<saved_position> written_;
+  saved_position now_;
+  std::optional<recovered_position> here_;
+  std::string remark_;
+  bool is_apart_ = false;
+  bool is_changing_ = false;
+  bool is_unplaced_ = false;
+  bool is_copy_ = false;  // and was shown no view since: whose parts of transactions it has is not known
+  bool is_spoiled_ = false;
+};
+
+}  // namespace hauberk::wsrep

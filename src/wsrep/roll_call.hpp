@@ -1,0 +1,65 @@
+// What a server does that cannot go on: nobody has told it the verdict on the next transaction, or its data
+// are apart. All servers answer each view that admits one with how far their data go. The one with the newest
+// data never takes a copy, and nothing is given up while a server is away that may have it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "hauberk/events.hpp"
+#include "proto/wsrep.pb.h"
+
+namespace hauberk::wsrep {
+
+struct way_out {
+  enum class kind {
+    wait,       ///< for answers, or for what another member does
+    wait_away,  ///< for `whom`, who are no members now
+    copy,       ///< from `whom`, who has more
+    skip,       ///< nobody has more: the group goes on from this server's data
+  };
+  kind what = kind::wait;
+  std::string whom{};
+};
+
+class roll_call {
+ public:
+  /// Each view, as it is received. `is_own`: this server is in it, and has a quorum.
+  void begin(const view& now, bool is_own);
+  /// Each message that answers a view.
+  void hear(position_t at, std::string_view sender, bool is_mine, const wire::Message& said);
+  /// That server asks for a copy, so it will not answer, and has nothing that the group lacks.
+  void hear_empty(position_t at, const std::string& name);
+
+  /// The number of the newest view that admitted somebody; 0: none was seen.
+  [[nodiscard]] std::uint64_t asked() const noexcept { return asked_; }
+  /// `next`: the first position that this server lacks.
+  [[nodiscard]] way_out decide(position_t next, bool is_apart) const;
+
+ private:
+  struct answer {
+    position_t at = 0;
+    std::uint64_t view = 0;
+    position_t has = 0;
+    wire::Stand stand = wire::UNTOLD;
+  };
+  struct known_server {
+    position_t named_at = 0;  // by a view, last
+    bool is_member = false;
+    answer said{};
+  };
+  [[nodiscard]] static bool has_more(const answer& other, position_t next);
+  [[nodiscard]] bool is_before_me(const std::string& name, const answer& other) const;
+  [[nodiscard]] std::string away(position_t next) const;
+
+  std::map<std::string, known_server, std::less<>> servers_;
+  std::set<std::string, std::less<>> arbitrators_;
+  std::string me_;
+  std::uint64_t asked_ = 0;
+  bool is_in_view_ = false;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,114 @@
+// Which position a server starts with, by grastate.dat and by its tables.
+#include "wsrep/folder_state.hpp"
+
+#include <gmock/gmock.h>
+
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include "support/certificates.hpp"
+#include "wsrep/position_file.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+class FolderState : public testing::Test, protected folder_disk {
+ protected:
+  bool write(const saved_position& now) override {
+    calls.emplace_back("write");
+    return !refuses && file.save(now);
+  }
+  bool sync() override {
+    calls.emplace_back("sync");
+    return !refuses;
+  }
+  folder_state start(std::optional<position_t> tables) {
+    return {*this, file.load(), tables ? std::optional(at(*tables)) : std::nullopt};
+  }
+  folder_state run() {
+    folder_state state = start(5);
+    EXPECT_TRUE(state.open() && state.show(line, {}));
+    calls.clear();
+    return state;
+  }
+  [[nodiscard]] recovered_position at(position_t position) const { return {line, position}; }
+
+  const uuid line = parse_uuid("5e4a500e-8129-44fa-be7f-46bd86e5d2ab").value_or(uuid());
+  test::temp_dir folder;
+  position_file file{folder.path()};
+  std::vector<std::string> calls;
+  bool refuses = false;
+};
+
+TEST_F(FolderState, a_stop_names_its_position_only_once_the_tables_are_on_the_disk) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_EQ(start({}).here(), at(20));
+  EXPECT_EQ(start(22).here(), at(20)) << "only views came after it";
+}
+
+TEST_F(FolderState, tables_that_have_gone_on_count_more_than_the_file) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  EXPECT_EQ(start(23).here(), at(23));
+  EXPECT_FALSE(start(23).is_apart());
+}
+
+TEST_F(FolderState, tables_that_have_less_than_at_the_stop_are_in_doubt) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  EXPECT_TRUE(start(19).is_apart());
+  EXPECT_THAT(start(19).remark(), testing::HasSubstr(":19"));
+}
+
+TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_doubt) {
+  folder_state state = run();
+  ASSERT_TRUE(state.begin_change());
+  EXPECT_EQ(start(9).here(), at(9));
+  EXPECT_TRUE(start(9).is_apart());
+  calls.clear();
+  ASSERT_TRUE(state.end_change());
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_FALSE(start(10).is_apart());
+}
+
+TEST_F(FolderState, a_copy_counts_once_it_is_on_the_disk_and_was_shown_a_view) {
+  folder_state state = run();
+  ASSERT_TRUE(state.begin_copy());
+  state.end_copy(at(40));
+  ASSERT_TRUE(state.run());
+  EXPECT_EQ(start(40).here(), std::nullopt);
+  EXPECT_FALSE(start(40).is_unplaced());
+  calls.clear();
+  ASSERT_TRUE(state.show(line, {}));
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_EQ(start(41).here(), at(41));
+  EXPECT_TRUE(start({}).is_unplaced());
+}
+
+TEST_F(FolderState, nothing_may_be_applied_while_the_file_names_a_position) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  folder_state state = start({});
+  refuses = true;
+  EXPECT_FALSE(state.run());
+  EXPECT_FALSE(state.run());
+}
+
+// As the first release wrote them. Its tables took no note of refused transactions, so they may have less.
+TEST_F(FolderState, files_of_the_first_release_open) {
+  const auto put = [&](const std::string& seqno) {
+    std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
+                               << "\nseqno:   " << seqno
+                               << "\nsafe_to_bootstrap: 0\n# written by Hauberk\n# servers: "
+                               << to_string(line) << "\n";
+  };
+  put("20");
+  EXPECT_EQ(start(18).here(), at(20));
+  EXPECT_FALSE(start(18).is_apart());
+  EXPECT_EQ(start(25).here(), at(25));
+  EXPECT_THAT(start({}).servers(), testing::ElementsAre(line));
+  put("-1");
+  EXPECT_EQ(start(18).here(), at(18));
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
