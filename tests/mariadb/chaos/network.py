@@ -18,6 +18,7 @@ class Network:
         pathlib.Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
 
     def add(self, name: str, number: int) -> None:
+        """No default route: rsync would wait for a name server."""
         router = f"198.18.{number}.1"
         call("ip", "netns", "add", name)
         self.names.append(name)
@@ -29,7 +30,7 @@ class Network:
             link set lo up
             address add {address_of(number)}/24 dev wire
             link set wire up
-            route add default via {router}\n""")
+            route add 198.18.0.0/16 via {router}\n""")
 
     def cut(self, ways: Iterable[tuple[str, str]]) -> None:
         """Also drops, in silence, what goes from each first to its second."""

@@ -16,7 +16,7 @@ from .system import call
 SERVERS = {"three": 3, "five": 5, "arbitrator": 2}
 SUSPECTED, REMOVED = 1, 3  # seconds of silence, for both providers
 OPTIONS = (f"evs.suspect_timeout=PT{SUSPECTED}S;"
-           f"evs.inactive_timeout=PT{REMOVED}S;gcache.size=16M")
+           f"evs.inactive_timeout=PT{REMOVED}S")
 GALERA_OPTIONS = ("evs.keepalive_period=PT0.3S;evs.install_timeout=PT3S;"
                   "evs.join_retrans_period=PT0.3S;pc.wait_prim_timeout=PT900S")
 CONFIG = """
@@ -83,6 +83,7 @@ class Site(Cluster):
             self.members.append(one)
         for one in self.servers:
             one.config = f"gtid_domain_id={one.number}\n"
+            one.options = "gcache.size=16M"
             if self.is_galera:  # ours takes its copies on loopback
                 one.config += ("wsrep_sst_receive_address="
                                f"{one.host}:{one.ports.copy}\n")
