@@ -83,6 +83,10 @@ std::string server_card::text() const {
   made.set_incoming(incoming.substr(0, 255));
   made.set_protocol(protocol);
   made.set_started(started);
+  if (founds_with) {
+    made.set_gtid_domain(founds_with->domain);
+    made.set_gtid_server(founds_with->server);
+  }
   return made.SerializeAsString();
 }
 
@@ -95,6 +99,7 @@ server_card server_card::of(const member& one) {
     made.incoming = said.incoming();
     made.protocol = said.protocol();
     made.started = said.started();
+    if (said.has_gtid_domain()) made.founds_with = gtid_origin{said.gtid_domain(), said.gtid_server()};
   } else {
     made.server = parse_uuid(one.id).value_or(uuid{});
     made.name = one.name;
@@ -112,7 +117,11 @@ server::server(const abi::start& from)
       folder(given(from.folder)),
       options(given(from.options)),
       recovered(from.recovered == nullptr ? std::nullopt : from_abi(*from.recovered)),
-      call_(from) {}
+      call_(from),
+      gtids_(folder, gtid_counter::find_in_process,
+             [this](log_level level, const std::string& text) { log(level, text); }) {
+  card.founds_with = gtids_.founds_with();
+}
 
 void server::log(log_level level, std::string_view text) const {
   const auto native = level == log_level::error     ? abi::log_error
@@ -134,7 +143,10 @@ bool server::connected(const view_image& to) const {
 }
 
 bool server::show(const view_image& now, void* applier) const {
-  return call_.view(call_.server, applier, native_view(now, card.server).get(), nullptr, 0) == 0;
+  gtids_.before(now);
+  if (call_.view(call_.server, applier, native_view(now, card.server).get(), nullptr, 0) != 0) return false;
+  gtids_.after(now);
+  return true;
 }
 
 std::optional<std::string> server::request_copy() const {
@@ -143,6 +155,7 @@ std::optional<std::string> server::request_copy() const {
   if (call_.request_copy(call_.server, &request, &size) != 0) return std::nullopt;
   std::string made(static_cast<const char*>(request), request == nullptr ? 0 : size);
   std::free(request);  // NOLINT(cppcoreguidelines-no-malloc): the server's malloc
+  if (!made.empty()) gtids_.expect_copy();
   return made;
 }
 

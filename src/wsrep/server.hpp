@@ -12,6 +12,7 @@
 #include "hauberk/events.hpp"
 #include "hauberk/log.hpp"
 #include "wsrep/abi.hpp"
+#include "wsrep/gtids.hpp"
 
 namespace hauberk::wsrep {
 
@@ -29,6 +30,7 @@ struct server_card {
   std::string incoming;
   std::uint32_t protocol = 0;
   std::uint64_t started = 0;  ///< ms since 1970
+  std::optional<gtid_origin> founds_with{};
 
   /// Servers number their rows by their place in a view, and tools write to the first: the one that runs
   /// longest.
@@ -76,6 +78,7 @@ class server {
 
  private:
   abi::start call_;  // its texts are not ours to keep: they are above
+  mutable gtids gtids_;
 };
 
 }  // namespace hauberk::wsrep
