@@ -41,7 +41,15 @@ class Disk:
                 time.sleep(0.1)
 
     def cut_power(self) -> None:
-        """What has not been synced by now never reaches the device."""
+        """What has not been synced by now never reaches the device.
+
+        But for the names of tables' files. MariaDB renames them without a
+        sync, so even a single server can come back with half a RENAME.
+        """
+        with contextlib.suppress(FileNotFoundError):  # it has no tables yet
+            handle = os.open(self.folder / "chaos", os.O_RDONLY)
+            os.fsync(handle)
+            os.close(handle)
         handle = os.open(self.folder, os.O_RDONLY)
         try:
             fcntl.ioctl(handle, SHUT_DOWN, struct.pack("I", WITHOUT_FLUSH))

@@ -21,23 +21,33 @@ class Database(Service, Server):
         Service.__init__(self, self.name, number, self.folder, site.note)
         self.position = ""  # what the last start recovered
         self.blind_starts = 0
+        self.damage: list[str] = []  # why a whole folder did not open
 
     def launch(self, *arguments: str) -> subprocess.Popen:
         """As systemd's unit does: with the position that it recovers.
 
-        Where a copy broke off, the folder may be one that no engine opens.
-        The server then starts without a position, which is counted.
+        Without one it starts all the same. Only a copy that broke off
+        excuses a folder that no engine opens.
         """
         known = self.log_size()
         self.begin(lambda: self.spawn("--wsrep-recover")).wait()
-        found = re.findall(r"Recovered position: (\S+)", self.log_from(known))
+        said = self.log_from(known)
+        found = re.findall(r"Recovered position: (\S+)", said)
         self.position = found[-1] if found else ""
         if found:
             arguments += (f"--wsrep_start_position={self.position}",)
+        is_damaged = not found and not self.is_half_copied()
         process = self.begin(lambda: self.spawn(*arguments))
         self.blind_starts += not found
+        if is_damaged:
+            errors = re.findall(r".*ERROR.*", said)[:2]
+            self.damage.append(f"{self.name}: {errors}")
         self.note(f"{self.name} starts: {' '.join(arguments)}")
         return process
+
+    def is_half_copied(self) -> bool:
+        log = self.log()
+        return log.rfind("--role 'joiner'") > log.rfind("SST succeeded")
 
     def threads(self) -> str:
         """What its threads are doing, for the journal."""

@@ -59,6 +59,8 @@ class Trial:
             time.sleep(0.4)  # those that came last get some writes, too
             found += self.judge()
         found += stage.findings + logs.findings()
+        found += [Finding("damaged-folder", why)
+                  for one in site.servers for why in one.damage]
         found = [one for one in found if one not in self.reported]
         self.reported.update(found)
         counts = self.counts()
