@@ -48,7 +48,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 7
+#define HAUBERK_ABI 8
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.1.0". Do not free it. */
@@ -184,6 +184,10 @@ typedef struct hauberk_host {
      joins after it. Both are valid during the call. The view has no members if the copy comes from an older
      version. Since HAUBERK_ABI 7. */
   void (*before_copy)(void* context, const hauberk_view* group, const char* own_id);
+  /** With `needs_copy`, for a join without `recovered`: set it to 1 if the application has data all the same,
+     and only their position is not known. A group that died then waits until this node is started with its
+     position, unless it was the only member with data. Since HAUBERK_ABI 8. */
+  int64_t has_unplaced_state;
 } hauberk_host;
 
 /** For every `timeout`, which is in milliseconds: no limit. A `timeout` of 0 means not to wait. */

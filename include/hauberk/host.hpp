@@ -61,7 +61,8 @@ struct host {
   /// Set it if the application's state did not begin empty, such as a database that had data before it joined
   /// its first group. The group's messages alone cannot rebuild such a state. So a `join` without a recovered
   /// position always takes a copy first, with `take_state`. The node that begins the group (`pc.bootstrap`)
-  /// takes none.
+  /// takes none. A group of such programs that died is not re-formed while a former member is away that may
+  /// have newer data.
   bool needs_copy = false;
   /// Set it if an operator has made sure that no other node has newer data. `pc.bootstrap=yes` then begins a
   /// group here even if the state file names other members. It still joins a running group instead, and it is
@@ -102,6 +103,12 @@ struct host {
   /// without `start`, `epoch`, `leader` and certificates. It has no members if the copy comes from an older
   /// version. `own_id` is the `member::id` with which this node joins after that copy: that view lacks it.
   std::function<void(const view& group, const std::string& own_id)> before_copy{};
+  /// With `needs_copy`, for a `join` without a recovered position: set it if the application has data all the
+  /// same, and only their position is not known. A group that died then waits until this node is started with
+  /// its position, since it may have the newest data; unless it was the only member with data. Leave it unset
+  /// for data that are missing, half copied or known to be wrong. A running group gives a copy in either
+  /// case.
+  bool has_unplaced_state = false;
 };
 
 }  // namespace hauberk

@@ -39,6 +39,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.recovered = recovered;
   made.last_message = hooks.last_message;
   made.needs_copy = hooks.needs_copy;
+  made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
   made.may_found = hooks.may_found;
   made.card = hooks.card;
   made.state_dir = from.state_dir;

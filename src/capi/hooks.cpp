@@ -142,6 +142,7 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
         from->functions_.before_copy(from->functions_.context, told.face(), own_id.c_str());
     };
   made.needs_copy = has.needs_copy != 0;
+  made.has_unplaced_state = has.has_unplaced_state != 0;
   const hauberk_bytes& card = has.card;
   if (card.size > PTRDIFF_MAX || (card.data == nullptr && card.size != 0))
     throw misuse{"card is NULL, or its size cannot be: " + std::to_string(card.size)};

@@ -11,11 +11,17 @@ namespace {
 
 constexpr base::duration hint_after = std::chrono::seconds(5);
 
+std::string comma_separated(const auto& names) {
+  std::string text;
+  for (const std::string& one : names) text += (text.empty() ? "" : ", ") + one;
+  return text;
+}
+
 }  // namespace
 
 void founding::begin(const uuid& self, base::duration suspect_timeout) {
   const saved_state& saved = kept_.saved();
-  may_found_ = settings_.may_found && !saved.is_safe && !kept_.others_known().empty();
+  may_found_ = settings_.may_found && !obstacle().empty();
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   if (!settings_.bootstrap) {
     if (saved.known.is_empty() && recovered.history.is_nil()) hint_at_ = strand_.now + hint_after;
@@ -26,7 +32,8 @@ void founding::begin(const uuid& self, base::duration suspect_timeout) {
   base::duration patience = std::max<base::duration>(std::chrono::seconds(2), suspect_timeout * 2);
   if (may_found_) patience = std::max<base::duration>(patience, std::chrono::seconds(15));
   probe_.emplace(strand_.now + patience, settings_.meshing.seeds, self, saved.known,
-                 settings_.recovered && !kept_.has_all(recovered) ? recovered : saved.left_at);
+                 settings_.recovered && !kept_.has_all(recovered) ? recovered : saved.left_at,
+                 settings_.needs_copy && may_found_);
 }
 
 void founding::note_refused(std::uint64_t dial, const error& why) {
@@ -59,8 +66,7 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
 void founding::tell_waiting() {
   hint_at_ = base::never;
   if (strand_.replica->newest_view()) return;
-  std::string peers;
-  for (const std::string& one : settings_.meshing.seeds) peers += (peers.empty() ? "" : ", ") + one;
+  const std::string peers = comma_separated(settings_.meshing.seeds);
   settings_.log(base::level::warning,
                 "this node has found no running member of group " + settings_.group + " and waits for one" +
                     (peers.empty() ? "; no gmcast.peers are configured" : ", at one of " + peers) +
@@ -108,6 +114,36 @@ recovered_position founding::departure_in(const uuid& history) const {
              : settings_.recovered.value_or(recovered_position{});
 }
 
+// Why other nodes may have more than this one, by its state file, for people; empty if none can. To have left
+// last is not enough: only now it shows what the application has kept.
+std::string founding::obstacle() const {
+  const saved_state& saved = kept_.saved();
+  if (saved.known.is_empty()) return {};
+  const recovered_position from = settings_.recovered.value_or(recovered_position{});
+  const replica::view& last = *saved.known.newest();
+  if (const std::set<std::string> others = kept_.others_known(); !saved.is_safe && !others.empty()) {
+    return "this node was not the last to leave its group. Its state file " + kept_.path() + " has view " +
+           std::to_string(last.number) + " of history " + to_string(last.history) + " with " +
+           comma_separated(others) +
+           ", and their state may be newer. After a crash start all nodes without pc.bootstrap: the group "
+           "re-forms by itself. After an orderly stop set pc.bootstrap=yes at the node that left last.";
+  }
+  const std::vector<std::string> ahead = saved.known.ahead_of(from);
+  if (settings_.needs_copy && !settings_.has_unplaced_state && !ahead.empty()) {
+    return "this node's application has recovered " +
+           (from.history.is_nil() ? "no position" : "only position " + std::to_string(from.position)) +
+           ", and nodes that left before may have more: " + comma_separated(ahead) +
+           ". Start all nodes without pc.bootstrap: the one with the newest data then re-forms the group.";
+  }
+  if (saved.is_safe && from.history == saved.left_at.history && from.position < saved.last_message) {
+    return "when this node left its group, the last message was at position " +
+           std::to_string(saved.last_message) + " of history " + to_string(saved.left_at.history) +
+           ", but its application has recovered only position " + std::to_string(from.position) +
+           ", and nodes that left before may have more. Copy the full state of such a node to this one.";
+  }
+  return {};
+}
+
 // Where a group may be started anew is for the state file to say (PROTOCOL 8, 17): not where somebody else
 // may have more. After a clean stop of all, the last one to leave goes on with the same history.
 void founding::start_history() {
@@ -122,33 +158,15 @@ void founding::start_history() {
     last_message = settings_.last_message;
   }
   if (!known.is_empty() && !is_forced) {
-    const replica::view& last = *known.newest();
-    const std::set<std::string> others = kept_.others_known();
-    if (!saved.is_safe && !others.empty()) {
-      std::string names;
-      for (const std::string& one : others) names += (names.empty() ? "" : ", ") + one;
-      return give_up_(
-          errc::refused,
-          "pc.bootstrap=yes is refused: this node was not the last to leave its group. Its state file " +
-              kept_.path() + " has view " + std::to_string(last.number) + " of history " +
-              to_string(last.history) + " with " + names +
-              ", and their state may be newer. After a crash start all nodes without pc.bootstrap: the group "
-              "re-forms by itself. After an orderly stop set pc.bootstrap=yes at the node that left last. "
-              "pc.bootstrap=force begins with this node's state anyway, and loses what only the others have");
-    }
-    if (saved.is_safe && from.history == saved.left_at.history && from.position < saved.last_message) {
-      return give_up_(
-          errc::refused,
-          "pc.bootstrap=yes is refused: when this node left its group, the last message was at "
-          "position " +
-              std::to_string(saved.last_message) + " of history " + to_string(from.history) +
-              ", but its application has recovered only position " + std::to_string(from.position) +
-              ", and nodes that left before may have more. Copy the full state of such a node to this one. "
-              "pc.bootstrap=force begins with this node's state anyway, and loses what only the others have");
+    if (const std::string why = obstacle(); !why.empty()) {
+      return give_up_(errc::refused,
+                      "pc.bootstrap=yes is refused: " + why +
+                          " pc.bootstrap=force begins with this node's state anyway, and loses what only the "
+                          "others have");
     }
     if (saved.is_safe && (from.history.is_nil() || kept_.has_all(from))) {
       from = saved.left_at;
-      history = last.history;
+      history = known.newest()->history;
       if (saved.last_message != 0) last_message = saved.last_message;
     }
   }

@@ -52,6 +52,7 @@ class founding {
  private:
   void start_history();
   void tell_waiting();
+  [[nodiscard]] std::string obstacle() const;
   [[nodiscard]] recovered_position departure_in(const uuid& history) const;
 
   const settings& settings_;

@@ -24,13 +24,15 @@ class probe {
  public:
   enum class verdict { wait, bootstrap, join, refuse };
 
-  /// `known` is what this node's state file says, `recovered` what its application has.
+  /// `known` is what this node's state file says, `recovered` what its application has. `goes_by_data`: a
+  /// newer file alone is no reason to refuse, if the data beside it are known to be no newer.
   probe(base::time_point until, const std::vector<std::string>& addresses, const uuid& self = {},
-        const replica::record& known = {}, recovered_position recovered = {})
+        const replica::record& known = {}, recovered_position recovered = {}, bool goes_by_data = false)
       : until_(until),
         self_(self),
         number_(known.is_empty() ? 0 : known.newest()->number),
-        recovered_(recovered) {
+        recovered_(recovered),
+        goes_by_data_(goes_by_data) {
     for (const std::string& address : addresses) unknown_.insert(address);
   }
 
@@ -52,10 +54,11 @@ class probe {
     if (!what.is_open || what.known.is_empty()) return;
     linked_[process].is_known = true;
     const replica::view& last = *what.known.newest();
-    const bool has_more = last.number == number_ && last.continues(recovered_) &&
-                          what.recovered.history == recovered_.history &&
-                          what.recovered.position > recovered_.position;
-    if (last.number > number_ || has_more)
+    const bool is_comparable = last.continues(recovered_) && what.recovered.history == recovered_.history;
+    const bool by_data = goes_by_data_ && is_comparable && !recovered_.history.is_nil();
+    const bool has_more =
+        (last.number == number_ || by_data) && is_comparable && what.recovered.position > recovered_.position;
+    if ((last.number > number_ && !by_data) || has_more)
       better_ = linked_[process].name + ", which runs and has view " + std::to_string(last.number) +
                 " of history " + to_string(last.history) +
                 (has_more ? " and position " + std::to_string(what.recovered.position) : "");
@@ -115,6 +118,7 @@ class probe {
   uuid self_;
   std::uint64_t number_;
   recovered_position recovered_;
+  bool goes_by_data_;
   std::string better_;
   std::set<std::string> unknown_;  // addresses
   std::map<std::uint64_t, std::string> dials_;

@@ -37,6 +37,7 @@ struct settings {
   std::optional<recovered_position> recovered;
   std::optional<position_t> last_message;  ///< see `host::last_message`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
+  bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
   std::string state_dir;                   ///< empty = memory only
   std::string state_file{default_state_file};  ///< in that folder
   std::string history_file;                    ///< empty = history is kept in memory alone

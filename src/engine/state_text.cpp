@@ -165,6 +165,13 @@ bool read_anchor(fields& from, std::vector<base::anchor_id>& into) {
   return from.read(made.fingerprint, digits) && from.read(made.identity, digits);
 }
 
+bool read_departure(fields& from, std::vector<replica::departure>& into) {
+  if (into.size() >= base::limits::departures_max) return false;
+  replica::departure& made = into.emplace_back();
+  return from.read(made.upto) && from.read(made.view_number) &&
+         from.read(made.name, base::limits::name_bytes_max);
+}
+
 struct draft {
   state_slot made;
   std::shared_ptr<replica::view> decided, pending;
@@ -184,6 +191,7 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "pending_epoch") return from.read(known.pending_epoch);
   if (key == "pending_at") return from.read(known.pending_at);
   if (key == "messages_upto") return from.read(known.messages_upto);
+  if (key == "departure") return read_departure(from, known.departures);
   if (key == "safe_to_bootstrap") return from.read(what.is_safe);
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
@@ -213,6 +221,10 @@ std::string state_text(const state_slot& from) {
   to.line("pending_epoch", known.pending_epoch);
   to.line("pending_at", known.pending_at);
   to.line("messages_upto", known.messages_upto);
+  for (const replica::departure& one : known.departures) {
+    to.line("departure", to_string(one.upto.history) + " " + std::to_string(one.upto.position) + " " +
+                             std::to_string(one.view_number) + " " + escaped(one.name));
+  }
   to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
   to.line("left_at", from.what.left_at);
   to.line("last_message", from.what.last_message);

@@ -16,8 +16,6 @@ bool is_newer(const view_ptr& a, const view_ptr& b) {
   return !b || std::pair(a->number, a->history) > std::pair(b->number, b->history);
 }
 
-bool is_bereft(const claim& c) { return c.known.is_empty() && !c.is_alive; }
-
 /// Both are of one group, however often that went on anew.
 bool is_kin(const view& a, const view& b) {
   return a.root == b.root || a.goes_on_from(b.history) || b.goes_on_from(a.history);
@@ -89,12 +87,15 @@ bool assembly::find_base() {
     if (2 * weight > decided->total_weight()) {
       base_ = v;
       needed_.clear();
+      weightless_.clear();
       need(*v);
       break;
     }
     need(*v);
   }
   need_data();
+  founder_ = choose_founder(present(), *base_);
+  find_newest_data();
   candidates_ = {base_};
   for (const one& c : all_) {
     const view_ptr& v = c.said->known.pending;
@@ -163,6 +164,7 @@ bool assembly::is_of(const one& c, const seat_id& seat) {
 }
 
 bool assembly::is_needed(const one& c) const {
+  if (std::ranges::find(outsiders_, c.process) != outsiders_.end()) return true;
   return std::any_of(needed_.begin(), needed_.end(),
                      [&](const needed& each) { return is_of(c, each.who.seat) || c.process == each.bereft; });
 }
@@ -197,6 +199,7 @@ const assembly::one* assembly::find_stray(const std::string& name) const {
 void assembly::need(const view& v) {
   const bool is_known_to_most = outweighs_dead(v);
   for (const member& m : v.members) {
+    if (m.weight == 0 && !m.arbitrator) weightless_.push_back(m.name);
     if (m.weight == 0) continue;
     const bool is_unheard = is_known_to_most && find(m.seat) == nullptr;
     const one* bereft = is_unheard ? find_bereft(m, v) : nullptr;
@@ -345,7 +348,8 @@ reform_plan plan_of(const assembly& those) {
   const auto present = those.present();
   plan.base = those.base();
   plan.policies = those.candidates();
-  plan.leader = choose_founder(present, *plan.base);
+  plan.leader = those.founder();
+  plan.is_outsider = those.is_founder_outsider();
   for (const auto& [process, name, said] : present) {
     plan.upon.push_back({process, said->version});
     plan.number = std::max(plan.number, said->number_max);

@@ -33,6 +33,12 @@ class assembly {
   bool find_base();
   /// What keeps members of the views that count from being there, for people; empty when all are.
   [[nodiscard]] std::string missing() const;
+  /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
+  [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
+  /// The node that founds, once nothing is missing.
+  [[nodiscard]] const uuid& founder() const { return founder_; }
+  /// It is not needed for the view, and founds because it has the newest data.
+  [[nodiscard]] bool is_founder_outsider() const { return is_founder_outsider_; }
   /// Whose claim has the base; empty when `mine` is as new.
   [[nodiscard]] std::string_view told_by() const;
   /// The claims of those who are needed, sorted by process.
@@ -65,12 +71,27 @@ class assembly {
   [[nodiscard]] bool is_barred_by_the_living(const view& v) const;
   [[nodiscard]] bool lives(const member& m) const;
 
+  // newest_data.cpp
+  void find_newest_data();
+  position_t choose_by_data(const std::vector<one>& insiders, position_t from);
+  [[nodiscard]] std::string find_missing_data(const std::vector<one>& insiders, position_t from) const;
+  [[nodiscard]] const one* find_named(std::string_view name) const;
+  [[nodiscard]] position_t has(const one& c) const;
+
   std::vector<one> all_, strays_;  ///< of this group, and of others
   view_ptr mine_, base_;
   std::vector<view_ptr> candidates_;
   std::vector<needed> needed_;
+  std::vector<std::string> weightless_;  ///< members with data that the views have beside those
+  std::vector<uuid> outsiders_;          ///< needed although no view gives them weight
+  uuid founder_;
+  bool is_founder_outsider_ = false;
+  std::string missing_data_;
   bool dead_ = false;
 };
+
+/// It is in no group and has no state file.
+[[nodiscard]] inline bool is_bereft(const claim& c) { return c.known.is_empty() && !c.is_alive; }
 
 /// The plan for the nodes that are present. Each of them computes the same; the founder adds what only it
 /// needs.

@@ -12,12 +12,20 @@ namespace hauberk::replica {
 class flow;
 class joining;
 class ordering;
+class recorder;
 class seats;
 
 class catch_up {
  public:
-  catch_up(member_state& my, output& out, joining& joining, seats& seats, ordering& ordering, flow& flow)
-      : my_(my), out_(out), joining_(joining), seats_(seats), ordering_(ordering), flow_(flow) {}
+  catch_up(member_state& my, output& out, joining& joining, seats& seats, ordering& ordering, flow& flow,
+           recorder& recorder)
+      : my_(my),
+        out_(out),
+        joining_(joining),
+        seats_(seats),
+        ordering_(ordering),
+        flow_(flow),
+        recorder_(recorder) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
   void begin_here();
@@ -45,6 +53,7 @@ class catch_up {
   seats& seats_;
   ordering& ordering_;
   flow& flow_;
+  recorder& recorder_;
 
   bool is_under_way_ = false;
   view_ptr known_;    ///< the newest committed view before that

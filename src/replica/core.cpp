@@ -44,7 +44,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       fetching_(my_, out_, catch_up_, flow_),
       delivery_(my_, out_, tickets_, reforming_, flow_, batching_),
       history_feed_(my_, ordering_),
-      catch_up_(my_, out_, joining_, seats_, ordering_, flow_),
+      catch_up_(my_, out_, joining_, seats_, ordering_, flow_, recorder_),
       flow_(my_, out_, heartbeats_),
       membership_(my_, out_, admission_, leaving_, changes_, rollout_, placement_, flow_, trimming_,
                   ordering_, recorder_, matching_, heartbeats_, primacy_, reforming_),
@@ -57,7 +57,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       seats_(my_, out_, tickets_, joining_, admission_, leaving_, election_, matching_, heartbeats_, primacy_,
              spread_, reforming_, flow_),
       reforming_(my_, out_, recorder_, joining_, catch_up_, election_, matching_, ordering_, commits_,
-                 fetching_, rollout_, heartbeats_) {}
+                 fetching_, rollout_, heartbeats_, seats_) {}
 
 // Continues the history in the state file if `from` lies on it: the same one if it is named, else a new one
 // that follows it.

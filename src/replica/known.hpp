@@ -132,6 +132,7 @@ struct tried_policy {
 /// The plan for re-forming a group. All nodes compute the same from the same claims.
 struct reform_plan {
   uuid leader;
+  bool is_outsider = false;  ///< the leader: it takes part only because it has the newest data
   view_ptr base;
   std::vector<view_ptr> policies;  ///< views that may have the newest policy
   std::vector<claim_id> upon;

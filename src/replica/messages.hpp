@@ -223,6 +223,10 @@ struct claim {
   epoch_t held_epoch = 0;        ///< of its last held entry
   position_t held = 0;
   position_t committed = 0;
+  bool knows_departures =
+      false;                ///< it follows a founder that has no weight in the view; older versions do not
+  bool needs_copy = false;  ///< see `identity`, for this and the next
+  bool has_unplaced_state = false;
 
   bool operator==(const claim&) const = default;
 };

@@ -67,6 +67,13 @@ void output::say_late(const std::string& line) {
   if (my_.now >= late_.since + my_.settings.inactive_timeout) say_once(line);
 }
 
+void output::say_often(const std::string& line) {
+  const duration rest = std::chrono::seconds(line == often_.text ? 10 : 1);
+  if (!often_.text.empty() && my_.now < often_.since + rest) return;
+  often_ = {line, my_.now};
+  say(base::level::warning, line);
+}
+
 std::optional<effect> output::next_effect() {
   if (effects_.empty()) return std::nullopt;
   effect out = std::move(effects_.front());

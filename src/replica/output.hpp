@@ -34,7 +34,8 @@ class output {
   // To people.
   void say(base::level at, const std::string& line) const { log_(at, my_.identity.name + ": " + line); }
   void say_once(const std::string& line);
-  void say_late(const std::string& line);  ///< once, if it is still so after `inactive_timeout`
+  void say_late(const std::string& line);   ///< once, if it is still so after `inactive_timeout`
+  void say_often(const std::string& line);  ///< as a warning, and again every ten seconds while it is so
 
   // The owner takes it from here.
   std::optional<effect> next_effect();
@@ -53,7 +54,7 @@ class output {
   struct {
     std::string text;
     time_point since{};
-  } late_;  ///< for `say_late`
+  } late_, often_;  ///< for `say_late` and `say_often`
   std::uint64_t refused_ = 0;
 };
 

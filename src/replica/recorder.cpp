@@ -13,9 +13,9 @@ namespace hauberk::replica {
 // a joiner gets while it catches up, are not recorded.
 void recorder::hold_view(position_t at) {
   const view_ptr v = my_.log.view_at(at);
+  note_departures(at);
   if (v->find(my_.self) == nullptr && !my_.seat.is_admitted) return;
-  const auto next = my_.log.views().find(at);
-  const view_ptr before = next == my_.log.views().begin() ? my_.views.committed : std::prev(next)->second;
+  const view_ptr before = view_before(at);
   const bool is_founding = at == my_.founded_at;  // decided by whoever makes it: nobody else is asked
   known_.decided = is_founding ? outline_of(*v) : before ? outline_of(*before) : nullptr;
   known_.pending = is_founding ? nullptr : outline_of(*v);
@@ -24,6 +24,57 @@ void recorder::hold_view(position_t at) {
   if (const position_t last = my_.log.message_before(at); last != 0) known_.messages_upto = last;
   newest_at_ = at;
   save({.held = at}, is_founding);
+}
+
+view_ptr recorder::view_before(position_t at) const {
+  const auto next = my_.log.views().find(at);
+  return next == my_.log.views().begin() ? my_.views.committed : std::prev(next)->second;
+}
+
+// The last message before `at`. What lies before the window may have been one.
+position_t recorder::messages_before(position_t at) const {
+  return std::max(my_.log.message_before(at), my_.log.start() - 1);
+}
+
+// A member sees every view behind what its application brought. So its record has all departures that its own
+// data do not cover, whichever version the leader had.
+void recorder::note_departures(position_t at) {
+  if (!my_.identity.needs_copy) return;
+  const view_ptr v = my_.log.view_at(at), before = view_before(at);
+  for (const auto* gone : {&v->left, &v->lost, &v->evicted}) {
+    for (const member& m : *gone) {
+      if (m.arbitrator || m.name == my_.identity.name) continue;
+      keep({m.name, before ? before->number : v->number - 1, {v->history, messages_before(at)}});
+    }
+  }
+}
+
+void recorder::note_departure(const std::string& name, std::uint64_t view_number, const uuid& history) {
+  keep({name, view_number, {history, messages_before(my_.log.end() + 1)}});
+}
+
+bool recorder::keep_founder(const std::string& name, const view& base) {
+  const departure mark{name, base.number + 1, {base.history, departure::unbounded}};
+  if (std::ranges::find(known_.departures, mark) == known_.departures.end()) {
+    std::erase_if(known_.departures, [&](const departure& one) { return one.name == name; });
+    keep(mark);
+    amend();
+  }
+  return !is_writing();
+}
+
+// A member that catches up sees old views again: they replace nothing newer.
+void recorder::keep(departure what) {
+  std::vector<departure>& all = known_.departures;
+  const auto old = std::ranges::find(all, what.name, &departure::name);
+  if (old != all.end()) {
+    const view_ptr& last = known_.newest();
+    const bool is_behind = last && last->goes_on_from(what.upto.history);
+    if (is_behind && old->view_number > what.view_number) return;
+    all.erase(old);
+  }
+  if (all.size() >= base::limits::departures_max) all.erase(all.begin());
+  all.push_back(std::move(what));
 }
 
 // A member that leaves may be gone for good once the others know that the view without it is committed. Their
@@ -85,6 +136,12 @@ void recorder::handle_recorded(std::uint64_t number) {
 void recorder::note_secrets(const secrets& more) {
   my_.recorded = std::min(my_.recorded, more.held - 1);
   my_.recorded_commits = std::min(my_.recorded_commits, more.committed - 1);
+}
+
+void recorder::amend() {
+  if (writes_.empty()) my_.recording_since = my_.now;
+  writes_.push_back({++newest_, {}, {}});
+  out_.emit(persist{known_, newest_});
 }
 
 // The first record in an epoch also records that epoch, whatever it is written for.

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <limits>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -23,6 +24,12 @@ class recorder {
 
   /// The view at `at` is about to be held.
   void hold_view(position_t at);
+  /// Notes whom the view at `at` removes, for the next record.
+  void note_departures(position_t at);
+  /// The same for a node that is no member of `history` so far, and may have all that the log has.
+  void note_departure(const std::string& name, std::uint64_t view_number, const uuid& history);
+  /// Puts on file that the group is not re-formed from `base` without that node. True once the disk has it.
+  [[nodiscard]] bool keep_founder(const std::string& name, const view& base);
   /// The record with this number is on the disk.
   void handle_recorded(std::uint64_t number);
   /// The disk has been busy with one write for longer than that.
@@ -47,6 +54,11 @@ class recorder {
   };
   static constexpr position_t never = std::numeric_limits<position_t>::max();
   void save(const secrets& until_then, bool is_awaited = false);
+  /// Writes the record with its seats and its epoch as they are.
+  void amend();
+  void keep(departure what);
+  [[nodiscard]] view_ptr view_before(position_t at) const;
+  [[nodiscard]] position_t messages_before(position_t at) const;
   void note_secrets(const secrets& more);
 
   member_state& my_;

@@ -24,12 +24,18 @@
 #include "replica/ordering.hpp"
 #include "replica/recorder.hpp"
 #include "replica/rollout.hpp"
+#include "replica/seats.hpp"
 
 namespace hauberk::replica {
 namespace {
 
 constexpr std::string_view keeps_nothing =
     "this is an arbitrator, which has no data: do it at a member with data";
+constexpr std::string_view how_to_force =
+    ". If what is missing is gone for good, start the node with the newest data once with pc.bootstrap=force "
+    "(MariaDB: --wsrep-new-cluster, with safe_to_bootstrap: 1 in its grastate.dat); what only the others "
+    "have "
+    "is lost then";
 
 }  // namespace
 
@@ -55,16 +61,10 @@ void reforming::consider() {
     my_.is_frozen = true;  // what the claims say must stay so: this history cannot go on anyway
     if (my_.role == role::candidate) my_.role = role::follower;
   }
-  if (plan->leader != my_.self.process) {
-    peer& leader = my_.peers.at(plan->leader);
-    for (auto& [process, p] : my_.peers) p.promised.clear();
-    if (leader.promise_told == plan->upon) return;
-    leader.promise_told = plan->upon;
-    has_promised_ = true;
-    followed_[leader.name] = leader.process;
-    out_.send_to(plan->leader, promise{plan->upon});
-    return;
-  }
+  if (plan->leader != my_.self.process) return follow(*plan);
+  // The group had removed this seat, and a seat never comes back.
+  if (plan->is_outsider && claimed_.is_alive && plan->base->find(my_.self) == nullptr)
+    return seats_.leave_old(0, false);
   for (const claim_id& one : plan->upon) {
     if (one.process == my_.self.process || my_.peers.at(one.process).promised == plan->upon) continue;
     return out_.say_late("waits to re-form view " + std::to_string(plan->base->number) + ": " +
@@ -95,6 +95,20 @@ void reforming::consider() {
                            " of it: it needs a full state transfer from " + donor);
   }
   reform(*plan);
+}
+
+// No view says that an outsider is needed. So the file says it, before that one can found the group: else the
+// successor of this process might found another one without it.
+void reforming::follow(const reform_plan& plan) {
+  peer& leader = my_.peers.at(plan.leader);
+  for (auto& [process, p] : my_.peers) p.promised.clear();
+  if (leader.promise_told == plan.upon) return;
+  const bool has_to_note = plan.is_outsider && !claimed_.known.is_empty();
+  if (has_to_note && !recorder_.keep_founder(leader.name, *plan.base)) return;
+  leader.promise_told = plan.upon;
+  has_promised_ = true;
+  followed_[leader.name] = leader.process;
+  out_.send_to(plan.leader, promise{plan.upon});
 }
 
 result<void> reforming::force() {
@@ -207,6 +221,10 @@ claim reforming::make_claim() const {
   c.version = claimed_.version;
   c.is_open = is_seeking();
   if (!c.is_open) return c;
+  c.knows_departures = true;
+  c.needs_copy = my_.identity.needs_copy;
+  c.has_unplaced_state =
+      my_.identity.has_unplaced_state && my_.role == role::joiner && reach().history.is_nil();
   c.weight = my_.is_leaving || my_.identity.arbitrator ? std::uint8_t{0}
                                                        : my_.identity.weight;  // that is: rather not me
   // If the file does not know the history of the application's state, that state came from a group that had
@@ -263,13 +281,18 @@ std::optional<reform_plan> reforming::make_plan() {
   };
   if (std::ranges::any_of(my_.peers, is_elsewhere)) return std::nullopt;
   if (const std::string why = those.missing(); !why.empty()) {
-    out_.say_once(waits + why);
+    my_.identity.needs_copy ? out_.say_often(waits + why + std::string(how_to_force))
+                            : out_.say_once(waits + why);
     return std::nullopt;
   }
   const auto present = those.present();
   const bool is_mine = std::any_of(present.begin(), present.end(),
                                    [&](const auto& c) { return c.process == my_.self.process; });
   if (!those.is_dead()) return std::nullopt;
+  if (!those.missing_data().empty()) {
+    out_.say_often(waits + those.missing_data() + std::string(how_to_force));
+    return std::nullopt;
+  }
   bring_own();
   if (!is_mine) return std::nullopt;
   for (const auto& a : present) {
@@ -292,7 +315,7 @@ std::optional<reform_plan> reforming::make_plan() {
   }
   reform_plan plan = plan_of(those);
   if (plan.leader != my_.self.process) return plan;
-  if (!claimed_.is_alive) {
+  if (!claimed_.is_alive || plan.is_outsider) {
     plan.fork = my_.committed();
   } else {
     plan.fork = my_.identity.arbitrator ? my_.progress.held : fork_of(present, claimed_);
@@ -370,6 +393,9 @@ void reforming::reform(const reform_plan& plan) {
   }
   my_.told_primary = false;  // the first view of the new history tells
   next.fork(fresh_history(), my_.log.end());
+  for (const auto& [process, p] : my_.peers) {  // until they are in, nothing else says what they may have
+    if (p.said && p.said->needs_copy) recorder_.note_departure(p.name, plan.number, next.history);
+  }
   out_.say(base::level::warning, "re-forms view " + std::to_string(plan.base->number) + " of history " +
                                      to_string(plan.base->history) + " as history " +
                                      to_string(next.history) + ", from position " +

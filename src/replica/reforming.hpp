@@ -21,6 +21,7 @@ class matching;
 class ordering;
 class recorder;
 class rollout;
+class seats;
 class catch_up;
 struct reform_plan;
 
@@ -28,7 +29,7 @@ class reforming {
  public:
   reforming(member_state& my, output& out, recorder& recorder, joining& joining, catch_up& catch_up,
             election& election, matching& matching, ordering& ordering, commits& commits, fetching& fetching,
-            rollout& rollout, heartbeats& heartbeats)
+            rollout& rollout, heartbeats& heartbeats, seats& seats)
       : my_(my),
         out_(out),
         recorder_(recorder),
@@ -40,7 +41,8 @@ class reforming {
         commits_(commits),
         fetching_(fetching),
         rollout_(rollout),
-        heartbeats_(heartbeats) {}
+        heartbeats_(heartbeats),
+        seats_(seats) {}
 
   void handle(peer& from, const claim& m);
   void handle(peer& from, const promise& m);
@@ -75,6 +77,7 @@ class reforming {
   [[nodiscard]] position_t recovered_of(const view& base) const;
   [[nodiscard]] const recovered_position& reach() const;
   void bring_own();
+  void follow(const reform_plan& plan);
   void reform(const reform_plan& plan);
   void lose_others(view& next);
   uuid fresh_history();
@@ -93,6 +96,7 @@ class reforming {
   fetching& fetching_;
   rollout& rollout_;
   heartbeats& heartbeats_;
+  seats& seats_;
 
   claim claimed_;              ///< what I said last
   bool has_promised_ = false;  ///< to another, and only that one can release me

@@ -92,7 +92,10 @@ struct identity {
   /// The end of the owner's history file, if that continues what its application recovered; nil = it has no
   /// more.
   recovered_position on_file;
-  bool needs_copy = false;  ///< with nothing recovered the log is no use to it, wherever that begins
+  /// With nothing recovered the log is no use to it, wherever that begins. Its application is a database, so
+  /// a group is not re-formed while a former member may have newer data (recovery.md).
+  bool needs_copy = false;
+  bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
 };
 
 // ---- effects: what the owner must do ----

@@ -71,6 +71,12 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
+position_t view::shares(const recovered_position& point) const {
+  if (point.history == history) return point.position;
+  const auto fork = std::ranges::find(forks, point.history, &recovered_position::history);
+  return fork == forks.end() ? 0 : std::min(fork->position, point.position);
+}
+
 void view::fork(const uuid& fresh, position_t position) {
   for (recovered_position& older : forks) older.position = std::min(older.position, position);
   if (!history.is_nil()) forks.push_back({history, position});
@@ -100,6 +106,20 @@ view_ptr outline_of(const view& of) {
   return std::make_shared<const view>(std::move(made));
 }
 
+position_t departure::may_have(const view& now) const {
+  const bool is_forced = now.number > view_number && now.number - view_number >= forced_step / 2;
+  return is_forced ? 0 : now.shares(upto);
+}
+
+std::vector<std::string> record::ahead_of(const recovered_position& has) const {
+  std::vector<std::string> names;
+  if (is_empty()) return names;
+  for (const departure& one : departures) {
+    if (one.may_have(*newest()) > newest()->shares(has)) names.push_back(one.name);
+  }
+  return names;
+}
+
 bool record::has(const seat_id& seat) const {
   return std::find(seats.begin(), seats.end(), seat) != seats.end();
 }
@@ -122,7 +142,8 @@ bool record::operator==(const record& other) const {
   const auto same = [](const view_ptr& a, const view_ptr& b) { return a == b || (a && b && *a == *b); };
   return seats == other.seats && epoch == other.epoch && same(decided, other.decided) &&
          same(pending, other.pending) && pending_epoch == other.pending_epoch &&
-         pending_at == other.pending_at && messages_upto == other.messages_upto;
+         pending_at == other.pending_at && messages_upto == other.messages_upto &&
+         departures == other.departures;
 }
 
 bool view::has_weighted_data() const {

@@ -116,6 +116,9 @@ struct view {
   [[nodiscard]] bool continues(const recovered_position& point) const;
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
+  /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
+  /// it.
+  [[nodiscard]] position_t shares(const recovered_position& point) const;
   /// Makes this the first view of `fresh`, which shares everything up to `position` with the history so far.
   void fork(const uuid& fresh, position_t position);
   /// Some member has weight and data. Arbitrators alone would have nothing to go on with.
@@ -133,6 +136,20 @@ inline void forget_words(member& gone) {
 /// `of` without what only its own log and links need: who joins, who is gone, addresses, cards.
 [[nodiscard]] view_ptr outline_of(const view& of);
 
+/// A node that was a member with data, and whose application may have more than those that stayed.
+struct departure {
+  /// As `upto`: it was promised to found the group, and may have done so.
+  static constexpr position_t unbounded = ~position_t{0};
+
+  std::string name;
+  std::uint64_t view_number = 0;  ///< of the last view that had it
+  recovered_position upto;        ///< no message that it can have acknowledged stands behind this
+
+  /// How much of the history of `now` it may have; 0 if an operator has forced that history since.
+  [[nodiscard]] position_t may_have(const view& now) const;
+  bool operator==(const departure&) const = default;
+};
+
 /// What a member keeps in the state file over a restart (PROTOCOL 8). Both views are outlines.
 struct record {
   std::vector<seat_id> seats;  ///< its own, newest first; older ones as long as a view below names them
@@ -142,7 +159,11 @@ struct record {
   epoch_t pending_epoch = 0;   ///< with the position, what tells one pending view from another
   position_t pending_at = 0;
   position_t messages_upto = 0;  ///< the last message before its newest view; 0 = not known
+  /// One for each name, the newest last, at most limits::departures_max. Kept with `identity::needs_copy`.
+  std::vector<departure> departures{};
 
+  /// The former members that may have more than an application that has recovered `has`.
+  [[nodiscard]] std::vector<std::string> ahead_of(const recovered_position& has) const;
   /// A process that has this record proves that this seat is dead.
   [[nodiscard]] bool has(const seat_id& seat) const;
   [[nodiscard]] seat_id seat() const { return seats.empty() ? seat_id{} : seats.front(); }

@@ -220,7 +220,12 @@ replica::record take(taker& with, const Record& from) {
           from.has_pending() ? take(with, from.pending()) : nullptr,
           from.pending_epoch(),
           from.pending_at(),
-          from.messages_upto()};
+          from.messages_upto(),
+          with.list("the number of departures", from.departures(), limits::departures_max,
+                    [&](const Departure& one) {
+                      return replica::departure{
+                          with.name(one.name()), one.view_number(), {with.id(one.history()), one.position()}};
+                    })};
 }
 
 replica::claim take(taker& with, const Claim& from) {
@@ -236,6 +241,9 @@ replica::claim take(taker& with, const Claim& from) {
   made.held_epoch = from.held_epoch();
   made.held = from.held();
   made.committed = from.committed();
+  made.knows_departures = from.knows_departures();
+  made.needs_copy = from.needs_copy();
+  made.has_unplaced_state = from.has_unplaced_state();
   return made;
 }
 

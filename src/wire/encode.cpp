@@ -221,6 +221,14 @@ void put(Record* into, const replica::record& what) {
   into->set_pending_epoch(what.pending_epoch);
   into->set_pending_at(what.pending_at);
   into->set_messages_upto(what.messages_upto);
+  HAUBERK_ASSERT(what.departures.size() <= limits::departures_max, "a state file remembers few departures");
+  for (const auto& one : what.departures) {
+    auto& made = *into->add_departures();
+    put_name(made.mutable_name(), one.name);
+    made.set_view_number(one.view_number);
+    put(made.mutable_history(), one.upto.history);
+    made.set_position(one.upto.position);
+  }
 }
 
 void put(Frame& frame, const replica::claim& what) {
@@ -236,6 +244,9 @@ void put(Frame& frame, const replica::claim& what) {
   into.set_is_alive(what.is_alive);
   into.set_held_epoch(what.held_epoch);
   into.set_held(what.held);
+  into.set_knows_departures(what.knows_departures);
+  into.set_needs_copy(what.needs_copy);
+  into.set_has_unplaced_state(what.has_unplaced_state);
   into.set_committed(what.committed);
 }
 

@@ -110,6 +110,13 @@
   M(few_files_do, "takes who lost its file for proof that its predecessor is dead")                \
   M(lost_file_silent, "who has lost its file keeps its group from re-forming")                     \
   M(founder_replaced, "re-forms without a founder that it promised to follow, and that may live")  \
+  M(departed_forgotten, "re-forms databases without a former member that may have more")           \
+  M(departed_always_awaited, "waits for a former member that cannot have more")                    \
+  M(weightless_forgotten, "re-forms databases without a member that has data and no weight")       \
+  M(outsider_never_founds, "lets only members with weight found, though another has more")         \
+  M(outsider_not_on_file, "promises to follow an outsider that its file does not name")            \
+  M(unplaced_is_nothing, "takes data without a position for no data")                              \
+  M(founds_without_position, "re-forms databases from position 0")                                 \
   M(strays_counted, "takes a view of another group for the newest of its own")                     \
   M(founder_in_haste, "founds without its state before the others can be heard of")                \
   M(barred_unheard, "half of a group waits for one that can vote for nobody")                      \

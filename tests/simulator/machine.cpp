@@ -65,12 +65,14 @@ void machine::start(const start_mode& how) {
   me.card = card_of(id);
   me.weight = how.weight;
   me.arbitrator = how.is_arbitrator;
+  me.needs_copy = needs_copy_ = how.needs_copy;
+  me.has_unplaced_state = how.has_unplaced_state;
   me.speaks.max = how.protocol_max;
   me.catches_up = around_.has_files;
   if (how.has_state_file) me.past = file_;
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);
-  if (around_.has_files && !how.is_arbitrator) me.on_file = beyond(how.recovered);
+  if (around_.has_files && !how.is_arbitrator && !how.needs_copy) me.on_file = beyond(how.recovered);
   protection_.start(me.past);
   me.policy = protection_.known();
   const seat_id before = me.past.seat();

@@ -49,8 +49,9 @@ struct start_mode {
   std::uint8_t weight = 1;
   bool is_arbitrator = false;
   std::uint32_t protocol_max = 1;
-  std::optional<replica::group_policy> policy = {};  ///< the operator has configured it
-  const machine* copy_of = nullptr;                  ///< with the name and the state file of that one
+  std::optional<replica::group_policy> policy = {};     ///< the operator has configured it
+  const machine* copy_of = nullptr;                     ///< with the name and the state file of that one
+  bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
 };
 
 class machine {
@@ -171,6 +172,7 @@ class machine {
   archive archive_;
   recovered_position filed_;                  // up to where it was brought history, as a file names that
   bool is_brought_ = false;                   // its replica gets history that it lacks
+  bool needs_copy_ = false;                   // of its process
   std::optional<recovered_position> sought_;  // behind which nobody had anything
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by
   std::uint32_t chunk_bytes_ = 0;             // 0 = as all began

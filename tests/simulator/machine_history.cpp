@@ -53,6 +53,7 @@ void machine::judge_copy(const replica::farewell_event& why) const {
       process_->who->is_leaving)
     return;
   const recovered_position had = state();
+  if (needs_copy_ && had.history.is_nil()) return;  // messages are of no use to it
   if (sought_ && sought_->position >= had.position) return;
   if (const auto donor = find_archive(had, had.position + 1))
     throw violation("copies", name_ + " takes a full copy, and n" + std::to_string(*donor + 1) +

@@ -46,6 +46,18 @@ void most_files_are_lost(stage& s);
 void forced_while_they_wait(stage& s);
 void living_founder_is_replaced(stage& s);
 
+// databases.cpp
+void departed_has_most(stage& s);
+void departed_has_no_more(stage& s);
+void departed_lives(stage& s);
+void last_one_had_least(stage& s);
+void weightless_has_most(stage& s);
+void outsider_founds_out_of_reach(stage& s);
+void living_founder_dies_with_less(stage& s);
+void position_is_not_known(stage& s);
+void only_member_has_no_position(stage& s);
+void departed_is_given_up(stage& s);
+
 // members.cpp
 void one_of_two_restarts_often(stage& s);
 void observer_counts_late_holdings(stage& s);

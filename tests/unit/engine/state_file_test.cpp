@@ -53,6 +53,8 @@ class StateFile : public testing::Test {
       made.known.pending_at = view * 100;
     }
     made.known.messages_upto = view * 100 - 1;
+    made.known.departures = {{"gone = 1", view - 1, {id(0xcd), view * 90}},
+                             {"b", view, {id(0xce), replica::departure::unbounded}}};
     made.is_safe = view % 3 == 0;
     made.left_at = {id(0xcd), view * 100 + 1};
     made.last_message = view * 100;
@@ -444,6 +446,9 @@ TEST_F(StateFile, TakesTheLargestViews) {
   saved_state most = state(1);
   most.known.decided = largest(8);
   most.known.pending = largest(9);
+  most.known.departures.assign(
+      base::limits::departures_max,
+      {std::string(base::limits::name_bytes_max, '\t'), 7, {id(1), replica::departure::unbounded}});
   most.anchors.assign(base::limits::anchors_max, most.anchors.front());
   most.dropped = most.anchors;
   {

@@ -120,7 +120,9 @@ class message_maker {
     return std::make_shared<const replica::view>(std::move(made));
   }
   replica::record record() {
-    return {record_seats(), number(), maybe_view(), maybe_view(), number(), number()};
+    const auto departure = [&] { return replica::departure{name(), number(), {id(), number()}}; };
+    return {record_seats(), number(), maybe_view(), maybe_view(),
+            number(),       number(), number(),     list(base::limits::departures_max, departure)};
   }
 
   template <typename Made>
@@ -221,8 +223,8 @@ class message_maker {
       case 16:
         return replica::fence_answer{number(), number(), number()};
       case 17:
-        return replica::claim{number(),         flag(), weight(), record(), number(), number(),
-                              {id(), number()}, flag(), number(), number(), number()};
+        return replica::claim{number(), flag(),   weight(), record(), number(), number(), {id(), number()},
+                              flag(),   number(), number(), number(), flag(),   flag(),   flag()};
       case 18:
         return replica::promise{list(base::limits::claims_max, [&] {
           return replica::claim_id{id(), number()};
