@@ -167,13 +167,13 @@ class HAUBERK_API group {
   /// changing the policy), closed.
   /// `pc.weight` is the same as `set_weight` for this member.
   ///
-  /// Options of this node, in force at once: `evs.auto_evict`, `evs.inactive_timeout`, `evs.send_window`,
-  /// `gcs.batch_delay`, `gcs.fc_limit`, `gcs.max_packet_size`, `gmcast.peers`, `gmcast.peer_timeout`,
-  /// `gmcast.time_wait` and `repl.max_ws_size` (only for broadcasts of this node, and at most the value that
-  /// it started with).
-  /// `gmcast.allowed`, `handshake.timeout` and `handshake.pending_max` apply to new connections; a peer that
-  /// is no longer allowed also loses its link. `gmcast.isolate=1` is `isolate`, and 0 is `reconnect`.
-  /// `pc.bootstrap=yes` is `force_primary`. `pc.ignore_sb` has no effect.
+  /// Options of this node, in force at once: `cert.optimistic_pa`, `evs.auto_evict`, `evs.inactive_timeout`,
+  /// `evs.send_window`, `gcs.batch_delay`, `gcs.fc_limit`, `gcs.max_packet_size`, `gmcast.peers`,
+  /// `gmcast.peer_timeout`, `gmcast.time_wait` and `repl.max_ws_size` (only for broadcasts of this node, and
+  /// at most the value that it started with). `gmcast.allowed`, `handshake.timeout` and
+  /// `handshake.pending_max` apply to new connections; a peer that is no longer allowed also loses its link.
+  /// `gmcast.isolate=1` is `isolate`, and 0 is `reconnect`. `pc.bootstrap=yes` is `force_primary`.
+  /// `pc.ignore_sb` has no effect.
   ///
   /// `socket.ssl_cert`, `socket.ssl_key`, `socket.ssl_ca` and `socket.ssl_crl` name files. The next `reload`
   /// or the next change of a group option reads them. `socket.ssl_reload=1` is `reload`. With

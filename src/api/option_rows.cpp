@@ -132,6 +132,11 @@ verdict set_ignore_sb(draft&, const std::string& text) {
   return *read ? no_effect("no effect: half of a group never goes on by itself") : good();
 }
 
+/// For an option that the provider for MariaDB reads.
+verdict check_boolean(draft&, const std::string& text) {
+  return grammar::parse_boolean(text) ? good() : not_allowed();
+}
+
 verdict refuse_split_brain(draft&, const std::string& text) {
   if (grammar::parse_boolean(text) == false) return good();
   return refused(
@@ -256,6 +261,8 @@ std::vector<row> timing_and_flow_rows() {
       {"gcs.batch_delay", "under load, how long messages may gather for members that only listen; 0: never",
        "PT0S", "a duration of 0 to 50ms, such as 5ms",
        duration_at(0ms, 50ms, [](draft& v) { return &v.replication.batch_delay; }), change_kind::node},
+      {"cert.optimistic_pa", "at a MariaDB server: no applies a transaction after all that its sender had",
+       "yes", yes_or_no, check_boolean, change_kind::node},
       {"gcache.size", "size of the history that is kept for members that were away", "128M",
        "a size from 256K on, such as 128M",
        size_at(256U << 10U, size_max, [](draft& v) { return &v.replication.window_bytes; })},

@@ -62,6 +62,7 @@ enum flag : std::uint32_t {
   isolated = 4,
   runs_alone = 8,  ///< not beside its neighbours (PA_UNSAFE)
   begins = 64,
+  follows_all_seen = 512,  ///< it depends on more than its keys say (IMPLICIT_DEPS)
 };
 enum view_status : int { primary, non_primary, disconnected };
 enum log_level : int { log_fatal, log_error, log_warning, log_info, log_debug };

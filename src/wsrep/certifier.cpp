@@ -44,6 +44,8 @@ judgement certifier::judge(position_t at, std::uint32_t sender, const wire::Mess
   if (is_tested && !is_whole_) made.what = *is_refused ? verdict::refused : verdict::passed;
   if (made.what != verdict::passed) return made;
 
+  if (!is_optimistic_ || is(abi::follows_all_seen))
+    made.after = std::max<position_t>(made.after, std::min<position_t>(said.seen(), at - 1));
   // A part of a transaction comes after the parts before it.
   if (is(abi::isolated) || is(abi::runs_alone) || !is(abi::begins)) made.after = at - 1;
   if (is(abi::isolated) || is(abi::runs_alone)) alone_ = at;

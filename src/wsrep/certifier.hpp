@@ -37,6 +37,10 @@ class certifier {
   judgement judge(position_t at, std::uint32_t sender, const wire::Message& said,
                   std::optional<bool> is_refused = std::nullopt);
 
+  /// False: each is applied after all that its server had seen (`cert.optimistic_pa=no`). It changes no
+  /// verdict.
+  void set_optimistic(bool is_so) noexcept { is_optimistic_ = is_so; }
+
   [[nodiscard]] position_t known_after() const noexcept { return known_after_; }
   /// False between `start` and `forget`.
   [[nodiscard]] bool is_whole() const noexcept { return is_whole_; }
@@ -69,6 +73,7 @@ class certifier {
   position_t known_after_ = 0;
   position_t alone_ = 0;  // the last one that runs alone: all after it wait for it
   bool is_whole_ = false;
+  bool is_optimistic_ = true;
 };
 
 }  // namespace hauberk::wsrep

@@ -2,10 +2,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
+#include <thread>
 #include <utility>
 
 namespace hauberk::wsrep {
 namespace {
+
+using namespace std::chrono_literals;
 
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
 
@@ -50,6 +54,27 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
   }
 }
 
+// A server that disconnects closes all connections right after its last view, and tells the provider nothing
+// of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
+// process may stand still.
+bool clients::await_closing() {
+  const bool is_leaving = of_.is_leaving;
+  if (is_leaving || of_.has_failed) {
+    of_.applied.wait(of_.last);
+    for (int step = 0; step < 100; ++step) std::this_thread::sleep_for(20ms);
+  }
+  if (is_leaving) return true;
+  of_.host.log(log_level::error,
+               "a client's change may be committed at the other servers, and this server cannot find out. It "
+               "ends, since it could only tell that client to run the change again. Start it again");
+  return false;
+}
+
+// While it leaves, the group gives up on all broadcasts.
+bool clients::is_in_doubt(fate end) const {
+  return end == fate::lost || (end == fate::never && of_.is_leaving);
+}
+
 abi::status clients::certify(std::uint64_t client, const abi::handle& handle, std::uint32_t flags,
                              abi::meta& about) {
   about.at = nowhere;
@@ -69,7 +94,10 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
       describe(*one, about);
       return one->is_aborted && is_whole ? abi::aborted : abi::ok;
     case fate::lost:
+      if (one->is_aborted && is_whole) return abi::aborted;  // any error would become a deadlock
       of_.out.note_lapse();
+      return abi::connection_failed;
+    case fate::never:
       return abi::connection_failed;
     case fate::open:  // aborted on its way: whether it passes is known when it is replayed
       if (is_whole) return abi::aborted;
@@ -99,13 +127,20 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   return (one->flags & abi::ends) != 0 ? abi::aborted : abi::transaction_failed;
 }
 
-abi::status clients::leave_commit(const abi::meta& about, const abi::buffer* error) {
+abi::status clients::leave_commit(const abi::handle& handle, const abi::meta& about,
+                                  const abi::buffer* error) {
   if (about.at.position <= 0) return abi::ok;
   const auto at = static_cast<position_t>(about.at.position);
   const bool is_well = of_.is_shared(at, error);
   if (!is_well) {
     of_.lose(at);
     return abi::node_failed;
+  }
+  // After a replay that failed the server may note this position once more: nothing may commit until then.
+  transaction* const one = error != nullptr && error->size != 0 ? own(handle) : nullptr;
+  if (one != nullptr && one->is_replayed) {
+    one->has_failed = true;
+    return abi::ok;
   }
   of_.committed.pass(at);
   return abi::ok;
@@ -116,19 +151,26 @@ void clients::release(abi::handle& handle) {
   handle.ours = nullptr;
   const auto one = of_.running.find(handle.transaction);
   if (!one) return;
-  of_.running.drop(handle.transaction);
+  const bool goes_on = (one->flags & abi::ends) == 0 && one->is_committing;
+  if (goes_on)
+    handle.ours = of_.running.renew(handle.transaction).get();
+  else
+    of_.running.drop(handle.transaction);
   const std::lock_guard hold(one->mutex);
   if (one->end == fate::open) one->is_given_up = true;
   if (one->end != fate::passed) return;
   of_.pass(one->at);
   of_.errors.pay(of_.applied.passed());
-  ++of_.counted.commits;
+  if (!one->has_failed) ++of_.counted.commits;
 }
 
 abi::status clients::replay(const abi::handle& handle, void* applier) {
   const auto one = of_.running.find(handle.transaction);
   if (!one) return abi::transaction_failed;
-  if (one->wait(false, of_.duty) != fate::passed) {  // of this the server tells nobody
+  const auto in_doubt = [&] { return await_closing() ? abi::transaction_failed : abi::node_failed; };
+  const fate end = one->wait(false, of_.duty);
+  if (is_in_doubt(end)) return in_doubt();
+  if (end != fate::passed) {  // of this the server tells nobody
     if (is_part(one->flags)) of_.roll_back(one->id, false);
     return abi::transaction_failed;
   }
@@ -139,10 +181,10 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   }
   abi::meta about{};
   describe(*one, about);
-  if (of_.applied.wait(one->at - 1) != gate::end::passed) return abi::transaction_failed;
+  if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
   bool is_last = false;
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
-  if (code == 0) return abi::ok;
+  if (code == 0) return one->has_failed ? abi::transaction_failed : abi::ok;
   of_.lose(one->at);
   of_.fail_for_good("the transaction at position " + std::to_string(one->at) +
                     " could not be applied again at its own server");
@@ -155,11 +197,13 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
   if (!one) return abi::ok;
   {
     const std::lock_guard hold(one->mutex);
+    // Its own thread writes the flags until it is sent.
+    const bool ends = one->end != fate::open && (one->flags & abi::ends) != 0;
     if (one->end == fate::passed) {
       victim_at = static_cast<abi::seqno>(one->at);
-      const bool ends = (one->flags & abi::ends) != 0;
       if (ends && (victim_at < by || one->is_committing || one->is_replayed)) return abi::not_allowed;
     }
+    if (one->end == fate::lost && ends) return abi::not_allowed;  // it is about to roll back, in doubt
     one->is_aborted = true;
   }
   one->look_again();
@@ -186,8 +230,11 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
-  if (one->end != fate::passed) return abi::connection_failed;
-  if (of_.applied.wait(one->at - 1) != gate::end::passed) return abi::connection_failed;
+  if (one->end != fate::passed && !is_in_doubt(one->end)) return abi::connection_failed;
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed) {
+    if (await_closing()) return abi::connection_failed;
+    std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end
+  }
   describe(*one, about);
   const std::lock_guard hold(mutex_);
   alone_[client] = one;

@@ -1,5 +1,6 @@
 // What this server's clients do with the group: transactions that are certified and committed in order,
-// changes that run alone, and reads that must not be stale.
+// changes that run alone, and reads that must not be stale. statuses.md says what a server makes of each
+// answer.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,7 @@ class clients {
   void add_data(abi::handle& handle, const abi::buffer& data);
   abi::status certify(std::uint64_t client, const abi::handle& handle, std::uint32_t flags, abi::meta& about);
   abi::status enter_commit(const abi::handle& handle, const abi::meta& about);
-  abi::status leave_commit(const abi::meta& about, const abi::buffer* error);
+  abi::status leave_commit(const abi::handle& handle, const abi::meta& about, const abi::buffer* error);
   void release(abi::handle& handle);
   /// Applies one whose locks were taken away after it was sent, as if it were another server's.
   abi::status replay(const abi::handle& handle, void* applier);
@@ -41,6 +42,10 @@ class clients {
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
+  [[nodiscard]] bool is_in_doubt(fate end) const;
+  /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
+  /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
+  [[nodiscard]] bool await_closing();
 
   node& of_;
   std::mutex mutex_;

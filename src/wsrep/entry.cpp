@@ -96,9 +96,10 @@ abi::status certify(abi::provider* self, std::uint64_t client, abi::handle* whic
 abi::status commit_order_enter(abi::provider* self, const abi::handle* which, const abi::meta* about) {
   return guarded(self, abi::node_failed, [&](provider& p) { return p.work.enter_commit(*which, *about); });
 }
-abi::status commit_order_leave(abi::provider* self, const abi::handle*, const abi::meta* about,
+abi::status commit_order_leave(abi::provider* self, const abi::handle* which, const abi::meta* about,
                                const abi::buffer* error) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.leave_commit(*about, error); });
+  return guarded(self, abi::node_failed,
+                 [&](provider& p) { return p.work.leave_commit(*which, *about, error); });
 }
 abi::status release(abi::provider* self, abi::handle* which) {
   return guarded(self, abi::node_failed, [&](provider& p) {

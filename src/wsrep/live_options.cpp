@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
 #include <cmath>
 #include <span>
@@ -102,6 +103,13 @@ std::optional<std::chrono::milliseconds> duration_of(std::string_view text) {
   } while (!text.empty());
   if (seconds > 24 * 3600) return std::nullopt;
   return std::chrono::milliseconds(std::llround(seconds * 1000));
+}
+
+bool is_true(std::string_view text) {
+  const auto is_it = [&](std::string_view yes) {
+    return std::ranges::equal(text, yes, [](unsigned char a, char b) { return std::tolower(a) == b; });
+  };
+  return is_it("yes") || is_it("true") || is_it("on") || is_it("1");
 }
 
 live_options::live_options(std::string_view at_start) : at_start_(at_start) {

@@ -22,6 +22,9 @@ namespace hauberk::wsrep {
 /// Such as PT1M30S, 500ms, or 30 for seconds; nothing where it is none.
 [[nodiscard]] std::optional<std::chrono::milliseconds> duration_of(std::string_view text);
 
+/// Yes, true, on or 1, in capitals or not.
+[[nodiscard]] bool is_true(std::string_view text);
+
 class live_options {
  public:
   /// `at_start`: the server's line, shown until more is known.

@@ -98,12 +98,6 @@ std::int64_t whole_of(std::string_view text) {
   return which == units.npos ? number : number << (10 * (which + 1));
 }
 
-bool is_true(std::string_view text) {
-  for (const char* yes : {"yes", "YES", "true", "on", "ON", "1"})
-    if (text == yes) return true;
-  return false;
-}
-
 }  // namespace
 
 const std::vector<parameter_row>& parameter_rows() {

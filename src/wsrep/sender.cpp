@@ -2,7 +2,6 @@
 
 #include <chrono>
 #include <utility>
-#include <vector>
 
 namespace hauberk::wsrep {
 namespace {
@@ -90,29 +89,24 @@ std::shared_ptr<transaction> sender::take(cookie_t number) {
   return std::move(found.mapped().one);
 }
 
-void sender::lose(cookie_t number) {
+void sender::lose(cookie_t number, outcome_kind how) {
   std::unique_lock hold(mutex_);
   const auto found = waiting_.extract(number);
   hold.unlock();
-  if (!found.empty()) found.mapped().one->settle(fate::lost, 0, 0);
+  if (!found.empty()) found.mapped().one->settle(how == outcome_kind::never ? fate::never : fate::lost, 0, 0);
 }
 
-template <typename Which>
-void sender::lose_those(Which is_one) {
-  std::vector<std::shared_ptr<transaction>> lost;
-  {
-    const std::lock_guard hold(mutex_);
-    std::erase_if(waiting_, [&](const auto& each) {
-      if (!is_one(*each.second.one)) return false;
-      lost.push_back(each.second.one);
-      return true;
-    });
-  }
-  for (const auto& one : lost) one->settle(fate::lost, 0, 0);
+template <typename Settle>
+void sender::settle_waiting(Settle has_settled) {
+  const std::lock_guard hold(mutex_);
+  std::erase_if(waiting_, [&](const auto& each) { return has_settled(*each.second.one); });
 }
 
 void sender::lose_all() {
-  lose_those([](const transaction&) { return true; });
+  settle_waiting([](transaction& one) {
+    one.settle(fate::lost, 0, 0);
+    return true;
+  });
 }
 
 void sender::refuse_parts() {
@@ -128,14 +122,21 @@ void sender::take_parts(std::uint64_t refusals) {
 
 void sender::lose_quorum() {
   refuse_parts();
-  lose_those([](const transaction& one) {
-    return (one.flags & abi::ends) == 0 || (!one.is_aborted && !is_part(one.flags));
+  settle_waiting([](transaction& one) {
+    if ((one.flags & abi::isolated) != 0) return false;
+    if ((one.flags & abi::ends) != 0) return !is_part(one.flags) && one.lose_unless_aborted();
+    one.settle(fate::lost, 0, 0);
+    return true;
   });
 }
 
 void sender::end_parts() {
   refuse_parts();
-  lose_those([](const transaction& one) { return is_part(one.flags); });
+  settle_waiting([](transaction& one) {
+    if (!is_part(one.flags)) return false;
+    one.settle(fate::never, 0, 0);
+    return true;
+  });
 }
 
 }  // namespace hauberk::wsrep

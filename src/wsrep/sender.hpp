@@ -42,12 +42,13 @@ class sender {
 
   /// Whose message this is, once; nobody's when it was given up.
   std::shared_ptr<transaction> take(cookie_t number);
-  /// The fate of these will not be known: one broadcast, or all.
-  void lose(cookie_t number);
+  /// This broadcast does not come back. If it was committed all the same, its verdict is not known here.
+  void lose(cookie_t number, outcome_kind how = outcome_kind::never);
+  /// None comes back, and how they end is not known.
   void lose_all();
-  /// There is no quorum: clients are told so, but for those whose transactions were aborted, or sent in parts
-  /// to the last one. Their server will tell them to run these again, or that they are in doubt, and that has
-  /// to be true. Until `take_parts` no part is sent: others may have ended that transaction.
+  /// There is no quorum: clients are told so where their server has an error that leaves the end open. It has
+  /// none for what was aborted or runs alone, and takes back the parts before a last one: those wait for
+  /// their fate. Until `take_parts` no part is sent: others may have ended that transaction.
   void lose_quorum();
   /// The others have ended this server's transactions that are sent in parts: what is on its way is void. The
   /// same until `take_parts`.
@@ -62,8 +63,8 @@ class sender {
     gate::clock::time_point since;
   };
   void refuse_parts();
-  template <typename Which>
-  void lose_those(Which is_one);
+  template <typename Settle>
+  void settle_waiting(Settle has_settled);
   result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
 
   const gate& committed_;

@@ -42,6 +42,14 @@ bool transaction::settle(fate how, position_t where, position_t behind) {
   return is_awaited;
 }
 
+bool transaction::lose_unless_aborted() {
+  const std::lock_guard hold(mutex);
+  if (is_aborted) return false;
+  end = fate::lost;
+  if (sleeper_ != nullptr) sleeper_->wake();
+  return true;
+}
+
 std::shared_ptr<transaction> transactions::obtain(std::uint64_t id) {
   const std::lock_guard hold(mutex_);
   auto& one = all_[id];
@@ -53,6 +61,12 @@ std::shared_ptr<transaction> transactions::find(std::uint64_t id) const {
   const std::lock_guard hold(mutex_);
   const auto at = all_.find(id);
   return at == all_.end() ? nullptr : at->second;
+}
+
+std::shared_ptr<transaction> transactions::renew(std::uint64_t id) {
+  auto next = std::make_shared<transaction>(id);
+  const std::lock_guard hold(mutex_);
+  return all_[id] = std::move(next);
 }
 
 void transactions::drop(std::uint64_t id) {

@@ -21,7 +21,8 @@ enum class fate {
   passed,
   refused,
   too_old,  ///< it may be sent again once `after` is committed here
-  lost,     ///< this server has no quorum, and does not know
+  never,    ///< it is not in the stream, and will not be
+  lost,     ///< this server will not hear of it: it may be committed at the others
 };
 
 /// By a message's flags: one of several of a transaction.
@@ -49,6 +50,7 @@ struct transaction {
   position_t after = 0;
   bool is_committing = false;  ///< too late to abort it
   bool is_replayed = false;    ///< the same
+  bool has_failed = false;     ///< its replay did, as applying it did at the other servers
   bool is_given_up = false;    ///< its position is passed by who reads the stream
 
   /// Waits until `end` is known, or it is aborted; reads the group's events meanwhile, if need be.
@@ -57,6 +59,8 @@ struct transaction {
   void look_again();
   /// False where nobody waits for that any more.
   bool settle(fate how, position_t where, position_t behind);
+  /// Settles it as lost. False, and nothing is done, where it was aborted first.
+  bool lose_unless_aborted();
 
  private:
   wake_word* sleeper_ = nullptr;
@@ -69,6 +73,8 @@ class transactions {
   std::shared_ptr<transaction> obtain(std::uint64_t id);
   [[nodiscard]] std::shared_ptr<transaction> find(std::uint64_t id) const;
   void drop(std::uint64_t id);
+  /// For its next part: an abort finds it at any time in between.
+  std::shared_ptr<transaction> renew(std::uint64_t id);
 
  private:
   mutable std::mutex mutex_;

@@ -145,6 +145,7 @@ std::vector<abi::status> played_server::disconnect() {
   appliers_.clear();
   const std::lock_guard hold(mutex_);
   is_synced_ = is_shown_ = false;
+  ++closings_;
   return ends;
 }
 
@@ -346,6 +347,7 @@ int played_server::apply(const applier& self, const abi::handle& which, std::uin
   const abi::seqno at = about.at.position;
   if (before_apply) before_apply(at);
   if ((flags & abi::isolated) != 0) return apply_alone(which, text, about);
+  if (refuses_rows) return skip(which, about, "Duplicate entry, Error_code: 1062;");
   const bool ends = (flags & abi::ends) != 0;
   const bool rolls_back = (flags & abi::rolls_back) != 0;
 

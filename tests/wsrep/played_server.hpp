@@ -80,6 +80,7 @@ class played_server {
   std::string name;
   abi::provider provider{};
   std::function<void(abi::seqno)> before_apply;  ///< called by appliers, without locks
+  std::atomic<bool> refuses_rows{false};         ///< a whole transaction cannot be applied: a duplicate key
   std::atomic<int> copies_taken{0};
   std::atomic<int> appliers_to_end{0};  ///< so many end after their next transaction
 
@@ -97,6 +98,8 @@ class played_server {
   int apply(const applier& by, const abi::handle& which, std::uint32_t flags, const std::string& text,
             const abi::meta& about);
   int apply_alone(const abi::handle& which, const std::string& statement, const abi::meta& about);
+  /// Takes its turn, and notes the position without changing a row.
+  abi::status skip(const abi::handle& which, const abi::meta& about, const std::string& error);
   int show(const abi::view& now);
   void drop_parts(const abi::view& now);
   void give_copy(const std::string& joiner, const abi::gtid& at);
@@ -123,6 +126,7 @@ class played_server {
   std::vector<std::thread> scripts_;
   int forced_ = 0;     // transactions that are being applied
   int replaying_ = 0;  // nobody sends anything while one has to be replayed: its locks are gone
+  int closings_ = 0;   // how often it has closed all connections of clients
   bool is_alone_ = false;
   bool is_synced_ = false;
   bool is_shown_ = false;  // a primary view, since it has connected
@@ -130,7 +134,7 @@ class played_server {
   std::uint64_t next_id_ = 1;
 };
 
-/// How a client's transaction ended.
+/// What a client is told. Unknown: an error that says so, or its connection ends.
 enum class ending { committed, deadlock, unknown };
 
 /// A client's transaction, as a whole or step by step.
@@ -160,6 +164,8 @@ class session {
  private:
   bool must_abort();
   void release();
+  /// A deadlock, if its connection is still there.
+  ending refusal();
 
   played_server& at_;
   holder me_;
@@ -167,6 +173,7 @@ class session {
   abi::meta about_{};
   std::vector<change> changes_;
   std::string parts_, sent_;
+  int closings_ = 0;
   bool is_over_ = false;
 };
 

@@ -5,8 +5,21 @@
 
 namespace hauberk::test {
 
+abi::status played_server::skip(const abi::handle& which, const abi::meta& about, const std::string& error) {
+  const abi::status entered = provider.commit_order_enter(&provider, &which, &about);
+  if (entered != abi::ok) return entered;
+  {
+    const std::lock_guard hold(mutex_);
+    EXPECT_GE(about.at.position, has_.last) << name << ": the position in its tables goes back";
+    has_.last = about.at.position;
+  }
+  const abi::buffer words{error.data(), error.size()};
+  return provider.commit_order_leave(&provider, &which, &about, &words);
+}
+
 session::session(played_server& at) : at_(at) {
   const std::lock_guard hold(at_.mutex_);
+  closings_ = at_.closings_;
   me_.id = handle_.transaction = at_.next_id_++;
   about_.at.position = abi::no_seqno;
 }
@@ -70,8 +83,10 @@ ending session::commit(std::uint32_t flags) {
   const abi::status certified = certify(flags);
   if (certified == abi::aborted || (certified == abi::ok && must_abort())) return replay();
   if (certified != abi::ok) {
+    // Whatever the provider says: the client of one that was aborted hears of a deadlock.
+    const bool is_refused = certified == abi::transaction_failed || must_abort();
     roll_back();
-    return certified == abi::connection_failed ? ending::unknown : ending::deadlock;
+    return is_refused ? refusal() : ending::unknown;
   }
   const abi::status entered = enter();
   if (entered == abi::aborted) return replay();
@@ -97,11 +112,20 @@ ending session::replay() {
     --at_.replaying_;
     at_.changed_.notify_all();
   }
+  if (end == abi::transaction_failed && about_.at.position > 0) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));  // who may commit meanwhile does so
+    static_cast<void>(at_.skip(handle_, about_, {}));
+  }
   release();
   if (end == abi::ok) return ending::committed;
   if (end == abi::node_failed) return ending::unknown;  // the server ends at once
   EXPECT_EQ(end, abi::transaction_failed) << at_.name;
-  return ending::deadlock;
+  return refusal();
+}
+
+ending session::refusal() {
+  const std::lock_guard hold(at_.mutex_);
+  return closings_ == at_.closings_ ? ending::deadlock : ending::unknown;
 }
 
 void session::roll_back() {

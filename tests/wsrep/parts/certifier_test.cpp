@@ -92,6 +92,18 @@ TEST_F(Certifier, one_servers_locks_keep_its_own_order) {
   EXPECT_EQ(next.after, 1U);
 }
 
+TEST_F(Certifier, without_optimism_each_is_applied_after_all_that_it_saw) {
+  EXPECT_EQ(one.judge(1, 1, changes(7, 0)).after, 0U);
+  EXPECT_EQ(one.judge(2, 1, changes(8, 1)).after, 0U);
+  EXPECT_EQ(one.judge(3, 1, changes(9, 1, abi::begins | abi::ends | abi::follows_all_seen)).after, 1U);
+  one.set_optimistic(false);
+  const judgement fourth = one.judge(4, 2, changes(10, 2));
+  EXPECT_EQ(fourth.what, verdict::passed);
+  EXPECT_EQ(fourth.after, 2U);
+  EXPECT_EQ(one.judge(5, 2, changes(10, 2)).after, 4U) << "its keys still count";
+  EXPECT_EQ(one.judge(6, 2, changes(11, 99)).after, 5U) << "none waits for itself";
+}
+
 TEST_F(Certifier, what_was_refused_leaves_no_trace) {
   EXPECT_EQ(one.judge(1, 1, changes(7, 0)).what, verdict::passed);
   wire::Message both = changes(7, 0);
