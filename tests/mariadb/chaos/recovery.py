@@ -90,6 +90,7 @@ def recover(site: Site, patience: float) -> tuple[bool, list[Finding]]:
         return True, []
     states, tried = describe(site), []
     site.note(f"a person is needed: {states}")
+    site.keep = True  # also if the run is interrupted meanwhile
     for one in site.members:
         one.disk.keep_small_files(one.folder / "stuck")
     is_back = False
