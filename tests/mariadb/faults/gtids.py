@@ -176,6 +176,7 @@ def gtids_founder(cluster, given):
 def gtids_copy(cluster, given):
     first, second, third = cluster.servers
     with alike(cluster, "n2 is killed and restarted"):
+        check(cluster)  # one that is killed within a change of the schema may need a copy
         second.kill()
         second.restart()
     with alike(cluster, "n3 takes a copy from n2", copies=1):
