@@ -1,9 +1,6 @@
 #include "wsrep/tunnel.hpp"
 
-#include <arpa/inet.h>
 #include <netdb.h>
-#include <netinet/in.h>
-#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -89,6 +86,12 @@ bool is_listened_on_all_addresses(std::uint16_t port) {
   return false;
 }
 
+/// Whether the programs of this request's method wait for an answer. rsync connects once for each database.
+bool is_dialogue(const std::string& request) {
+  const std::string method = request.substr(0, request.find('\0'));
+  return method == "rsync" || method == "rsync_wan" || method == "mysqldump";
+}
+
 }  // namespace
 
 // ---- the request ----
@@ -130,7 +133,7 @@ std::string with_port(const std::string& request, const script_address& old, std
 tunnel::~tunnel() {
   is_stopping_ = true;
   through_.close("the copy of the state has ended");
-  if (listener_ >= 0) ::shutdown(listener_, SHUT_RDWR);
+  if (listener_) listener_->stop();
   if (accepting_.joinable()) accepting_.join();
   if (reading_.joinable()) reading_.join();
   std::map<std::uint32_t, connection> all;
@@ -143,35 +146,26 @@ tunnel::~tunnel() {
     if (one.reader.joinable()) one.reader.join();
     ::close(one.socket);
   }
-  if (listener_ >= 0) ::close(listener_);
 }
 
-result<std::uint16_t> tunnel::listen() {
-  listener_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  sockaddr_in here{};
-  here.sin_family = AF_INET;
-  here.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof here;
-  if (listener_ < 0 || ::bind(listener_, reinterpret_cast<const sockaddr*>(&here), sizeof here) != 0 ||
-      ::listen(listener_, 64) != 0 ||
-      ::getsockname(listener_, reinterpret_cast<sockaddr*>(&here), &size) != 0)
-    return error(errc::internal, std::string("no port on loopback for the script: ") + std::strerror(errno));
-  return ntohs(here.sin_port);
+result<std::uint16_t> tunnel::listen(std::function<void(const std::string&)> warn) {
+  listener_.emplace(::geteuid(), [this, warn = std::move(warn)](const std::string& who) {
+    if (warn)
+      warn("a connection of " + who + " to the port for the copy to " + through_.peer() +
+           " is refused: only the server's own account, user id " + std::to_string(::geteuid()) +
+           ", may use it. Further ones are not told");
+  });
+  return listener_->listen();
 }
 
 void tunnel::run() {
   reading_ = std::thread([this] { read_frames(); });
-  if (listener_ >= 0) accepting_ = std::thread([this] { accept_all(); });
+  if (listener_) accepting_ = std::thread([this] { accept_all(); });
 }
 
 void tunnel::accept_all() {
-  for (std::uint32_t id = text_id + 1; !is_stopping_; ++id) {
-    const int socket = ::accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
-    if (socket >= 0)
-      open(id, socket);
-    else if (errno != EINTR && errno != ECONNABORTED)
-      std::this_thread::sleep_for(10ms);
-  }
+  std::uint32_t id = text_id;
+  while (const auto socket = listener_->accept()) open(++id, *socket);
 }
 
 void tunnel::open(std::uint32_t id, int socket) {
@@ -248,6 +242,7 @@ void tunnel::read_frames() {
     if (id == text_id) {
       const std::lock_guard hold(mutex_);
       text_.emplace(reinterpret_cast<const char*>(content.data()), content.size());
+      if (listener_ && is_dialogue(*text_)) listener_->expect_dialogues();
       continue;
     }
     pass_on(id, content);

@@ -15,6 +15,7 @@
 #include <thread>
 
 #include "hauberk/stream.hpp"
+#include "wsrep/own_port.hpp"
 
 namespace hauberk::wsrep {
 
@@ -41,8 +42,9 @@ class tunnel {
   tunnel& operator=(const tunnel&) = delete;
   ~tunnel();
 
-  /// The donor's end: a port on loopback for its script.
-  result<std::uint16_t> listen();
+  /// The donor's end: a port on loopback for its script, which takes connections of this process's account
+  /// alone. `warn` gets a line for the log when the first of another one is refused.
+  result<std::uint16_t> listen(std::function<void(const std::string&)> warn = {});
   /// The joiner's end: where its script listens. `is_open` is called if that listens on all addresses
   /// instead.
   void lead_to(script_address to, std::function<void()> is_open) {
@@ -79,7 +81,7 @@ class tunnel {
   stream& through_;
   std::optional<script_address> leads_to_;
   std::function<void()> is_open_;
-  int listener_ = -1;
+  std::optional<own_port> listener_;
   std::thread accepting_, reading_;
   std::mutex sending_;
   std::mutex mutex_;

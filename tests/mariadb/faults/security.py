@@ -1,7 +1,11 @@
 # Security that changes under load: from plaintext to TLS, to certificates with names, to another CA. Each test does
 # what the log or examples/galera.md says.
+import subprocess
+
 from client import SqlError
 from faults import AT_ONCE, fault, gap_below, load
+from faults.copying import donations
+from server import ACCOUNT
 from steps import demand, step, wait
 
 
@@ -120,3 +124,26 @@ def new_ca(cluster, _):
             for path, text in new_pair.items(): path.write_text(text)
             third.restart()
             cluster.wait_synced()
+
+
+@fault("other-account", "while a copy is made, the donor's port for it leads to the joiner for the server's own account, and for no"
+       " other")
+def other_account(cluster, _):
+    demand("the test runs as root, which can be other accounts", ACCOUNT)
+    third = cluster.servers[2]
+    third.stop()
+    third.wipe()
+    before = len(donations(cluster))
+    third.start()
+    _, port = wait("a donor sends a copy", lambda: donations(cluster)[before:], every=0.01)[0]
+
+    def answer_to(account):
+        talk = f"exec 3<>/dev/tcp/127.0.0.1/{port} && echo connected && echo '@RSYNCD: 31.0' >&3; head -c 7 <&3"
+        return subprocess.run(["bash", "-c", talk], user=account, capture_output=True, text=True, timeout=10).stdout
+    with step("another account is turned away"):
+        for _ in range(2): demand("it hears nothing of the joiner's rsync", answer_to("nobody") == "connected\n")
+    with step("the server's account is not"):
+        demand("it is greeted by the joiner's rsync", answer_to(ACCOUNT) == "connected\n@RSYNCD")
+    with step("the copy is made"):
+        cluster.wait_synced()
+        cluster.check_equal()
