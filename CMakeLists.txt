@@ -3,7 +3,7 @@
 # upward include does not compile.
 cmake_minimum_required(VERSION 3.25)
 get_property(HAUBERK_USER_LANGUAGES GLOBAL PROPERTY ENABLED_LANGUAGES)  # of a project that has us as a subfolder
-project(hauberk VERSION 0.1.0 LANGUAGES CXX C
+project(hauberk VERSION 0.2.0 LANGUAGES CXX C
         DESCRIPTION "TLS-encrypted group replication transport")
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)

@@ -5,7 +5,7 @@ set -euo pipefail
 packages=(g++ cmake ninja-build pkg-config ccache patch
   libboost-dev libssl-dev libprotobuf-dev protobuf-compiler liblz4-dev libzstd-dev
   libcli11-dev nlohmann-json3-dev libcpp-httplib-dev libgtest-dev libgmock-dev libbenchmark-dev openssl openssh-client
-  sslscan tcpdump iproute2 python3 gnuplot-nox)
+  sslscan tcpdump iproute2 python3 gnuplot-nox abigail-tools)
 
 missing=()
 for package in "${packages[@]}" "$@"; do

@@ -35,8 +35,9 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/hauberk DESTINATION ${CMAKE_INST
 
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/hauberkConfig.cmake.in
   ${PROJECT_BINARY_DIR}/package/hauberkConfig.cmake INSTALL_DESTINATION ${package_folder})
+# Who asks for an older 0.x compiles with this one: only what is already linked needs its own.
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/hauberkConfigVersion.cmake
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/package/hauberkConfig.cmake
   ${PROJECT_BINARY_DIR}/package/hauberkConfigVersion.cmake DESTINATION ${package_folder})
 

@@ -79,7 +79,7 @@ endfunction()
 # `hauberk_rooms` is it with every room's headers in reach, for our own tests and benches.
 #
 # The name libhauberk.so.1 stands for the C face, which only grows. The C++ face changes with every 0.x: its symbols
-# carry that number, so that the loader refuses a program that was built for another.
+# carry that number, so that the loader refuses a program that was built for another. tests/abi checks both.
 function(hauberk_library)
   set(objects $<TARGET_OBJECTS:hauberk_proto_hauberk>)
   set(paths "")

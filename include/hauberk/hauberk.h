@@ -51,7 +51,7 @@ extern "C" {
 #define HAUBERK_ABI 8
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
-/** Such as "0.1.0". Do not free it. */
+/** Such as "0.2.0". Do not free it. */
 HAUBERK_C_API const char* hauberk_version(void);
 
 /* ---- errors ---- */
@@ -127,7 +127,7 @@ typedef struct hauberk_peer {
 
 enum { HAUBERK_LOG_ERROR = 0, HAUBERK_LOG_WARNING = 1, HAUBERK_LOG_INFO = 2, HAUBERK_LOG_DEBUG = 3 };
 
-/** What a line of the log is about: `log.hpp` lists the keys. */
+/** What a line of the log is about: `log.hpp` lists the keys. This struct never grows. */
 typedef struct hauberk_log_field {
   const char* key;
   const char* value;
