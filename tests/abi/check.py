@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
-"""Fails if programs that were built before could not run with this library.
-
-  tests/abi/check.py LIBRARY                compares it with the baselines
-  tests/abi/check.py LIBRARY --renew        makes it the baseline
-  tests/abi/check.py LIBRARY --renew --unreleased
-
-Within a version the C++ face may gain functions, types and last enumerators.
-The C face may gain functions, constants, structs and last members of structs,
-and changes in no other way, whatever the version.
-"""
+# Fails if programs that were built before could not run with this library.
+#
+#   tests/abi/check.py LIBRARY                compares it with the baselines
+#   tests/abi/check.py LIBRARY --renew        makes it the baseline
+#   tests/abi/check.py LIBRARY --renew --unreleased
+#
+# Within a version the C++ face may gain functions, types and last enumerators.
+# The C face may gain functions, constants, structs and last members of
+# structs, and changes in no other way, whatever the version.
 import argparse
 import copy
 import pathlib
@@ -106,9 +105,10 @@ def skip_unless_comparable():
 
 def main():
     parser = argparse.ArgumentParser(
-        description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
+        description="Compares the binary interface with its baselines.")
     parser.add_argument("library", help="libhauberk.so of these headers")
-    parser.add_argument("--renew", action="store_true")
+    parser.add_argument("--renew", action="store_true",
+                        help="make it the baseline, if it is compatible")
     parser.add_argument("--unreleased", action="store_true",
                         help="nobody has built with this version's C++ face")
     given = parser.parse_args()

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""The check of the binary interface sees what breaks, and lets growth pass.
-
-  tests/abi/check_test.py LIBRARY
-"""
+# The check of the binary interface sees what breaks, and lets growth pass.
+#
+#   tests/abi/check_test.py LIBRARY
 import pathlib
 import re
 import shutil

@@ -1,10 +1,9 @@
-"""Describes the shared library's binary interface in the XML of libabigail.
-
-The library has no debug information, and with it most would be of its inside.
-Nor does abidiff find a struct that only std::function or std::variant names.
-So a small stand-in is compiled from the public headers: one function for each
-type, constant and exported symbol.
-"""
+# Describes the shared library's binary interface in the XML of libabigail.
+#
+# The library has no debug information, and most of it would be of the inside.
+# Nor does abidiff find a struct that only std::function or std::variant names.
+# So a small stand-in is compiled from the public headers: one function for
+# each type, constant and exported symbol.
 import dataclasses
 import pathlib
 import re
