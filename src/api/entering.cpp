@@ -64,8 +64,8 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
 }
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
-                                      const host& hooks, const joiner& who,
-                                      std::chrono::milliseconds timeout) {
+                                      const host& hooks, const joiner& who, std::chrono::milliseconds timeout,
+                                      replica::view_ptr& copied_in) {
   constexpr int tries_max = 8;
   engine::settings how = settings_of(from, std::nullopt, words, hooks);
   how.is_guest = true;
@@ -83,6 +83,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
+    const auto told = wire::view_from((*source)->view());
+    copied_in = told ? *told : nullptr;
     stream giver(std::make_unique<stream::impl>(*source));
     auto taken = hooks.take_state(giver, at);
     if (taken && (taken->history != at.history || taken->position < at.position))

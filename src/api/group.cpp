@@ -181,9 +181,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     const config::values& values = options.inside();
     values.tell(words);
     uuid own_id = engine::draw_uuid();  // of the next try to enter
+    std::optional<replica::view_ptr> copied_in;
     const auto enter = [&](const std::optional<recovered_position>& from) -> result<group> {
       engine::settings how = settings_of(values, from, words, hooks);
       how.meshing.self = std::exchange(own_id, engine::draw_uuid());
+      how.copied_in = copied_in;
       auto started = engine::engine::start(std::move(how));
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
@@ -202,10 +204,12 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     const bool is_told = recovered || values.bootstrap || values.arbitrator;
     const bool asks_first = hooks.needs_copy && hooks.take_state && !is_told;
     result<recovered_position> taken =
-        asks_first ? take_state(values, words, hooks, {own_id, recovered},
-                                values.wait_prim ? std::min(alive_within, patience) : patience)
-                   : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
+        asks_first
+            ? take_state(values, words, hooks, {own_id, recovered},
+                         values.wait_prim ? std::min(alive_within, patience) : patience, copied_in.emplace())
+            : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
     if (!taken && taken.error().code != errc::timed_out) return taken.error();
+    if (!taken) copied_in.reset();
     auto made = taken ? enter(*taken) : enter(recovered);
     for (int copies = taken ? 1 : 0;
          !made && made.error().code == errc::state_transfer_needed && hooks.take_state;) {
@@ -214,7 +218,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
                      "during the copy of the state the group has written more than its history holds: make "
                      "gcache.size larger at all members, or try again at a quieter time; " +
                          made.error().text);
-      taken = take_state(values, words, hooks, {own_id, taken ? *taken : recovered}, patience);
+      taken = take_state(values, words, hooks, {own_id, taken ? *taken : recovered}, patience,
+                         copied_in.emplace());
       if (!taken) return taken.error();
       made = enter(*taken);
     }

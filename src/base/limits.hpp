@@ -17,6 +17,7 @@ inline constexpr std::size_t record_seats_max = 4;     ///< seats that a state f
 inline constexpr std::size_t claims_max =
     3 * members_max;                                    ///< members of the views that a re-formation rests on
 inline constexpr std::size_t forks_max = 32;            ///< histories before its own that a view remembers
+inline constexpr std::size_t launches_max = 32;         ///< bootstraps that a view remembers
 inline constexpr std::size_t departures_max = 32;       ///< former members that a state file remembers
 inline constexpr std::size_t bans_max = 64;             ///< names that may not join
 inline constexpr std::size_t ban_text_bytes_max = 255;  ///< why

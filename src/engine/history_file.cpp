@@ -80,7 +80,7 @@ class history_file::own_source final : public past_source {
   const recovered_position upto_;
 };
 
-bool history_file::open(replica::view_ptr decided) {
+bool history_file::open(replica::view_ptr decided, std::optional<position_t> end) {
   if (settings_.history_file.empty() || settings_.arbitrator || settings_.is_guest) return false;
   auto disk = history_disk::open(settings_.history_file, settings_.history_bytes);
   if (!disk) {
@@ -89,6 +89,7 @@ bool history_file::open(replica::view_ptr decided) {
   }
   disk_ = std::move(*disk);
   ring_.emplace(*disk_, disk_->bytes());
+  if (end && !ring_->cut(*end)) ring_->clear({});
   fed_ = {ring_->history(), ring_->last()};
   last_written_ = ring_->last();
   opened_ = {std::move(decided), ring_->first(), ring_->last_message()};
@@ -126,6 +127,17 @@ base::duration history_file::rest() const {
 /// As the window counts them.
 std::uint64_t history_file::delivered_bytes() const {
   return numbers_.count.delivered_bytes + numbers_.count.delivered_messages * replica::log::entry_bytes;
+}
+
+void history_file::forget() {
+  if (!is_open_) return;
+  fed_ = {};
+  opened_ = {};
+  first_ = last_written_ = 0;
+  thread_->run([this] {
+    if (ring_) ring_->clear({});
+    first_ = last_written_ = 0;
+  });
 }
 
 void history_file::hurry() { hurries_until_ = strand_.now + 1s; }

@@ -47,8 +47,8 @@ class history_file {
       : settings_(settings), strand_(strand), numbers_(numbers) {}
 
   /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
-  /// committed, if any.
-  [[nodiscard]] bool open(replica::view_ptr decided);
+  /// committed, if any. What the file has behind `end` is dropped.
+  [[nodiscard]] bool open(replica::view_ptr decided, std::optional<position_t> end = {});
   /// Its thread ends, with a little time for what is still to be written. Whoever calls it has ended all
   /// streams.
   void stop();
@@ -56,6 +56,8 @@ class history_file {
   // The strand.
 
   void use(base::duration batch_delay) { batch_delay_ = batch_delay; }
+  /// All that it has is of a line that the group has not followed.
+  void forget();
   /// A peer is gone, and this node may be next: for a while entries are written at once.
   void hurry();
   /// Takes what was committed since the last time, once that is worth it.

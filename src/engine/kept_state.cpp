@@ -16,6 +16,10 @@ result<void> kept_state::open() {
     auto past = file.past_of(settings_.name, settings_.group, settings_.log);
     if (!past) return past.error();
     saved_ = std::move(past.value());
+    if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
+      forget_departure();
+      if (auto written = file.save(saved_); !written) return written;
+    }
     begun_with_ = saved_.known;
     writer_.emplace(std::move(file), strand_.worker, [this](std::uint64_t number, const result<void>& how) {
       strand_.post([this, number, how] { handle_saved(number, how); });
@@ -41,11 +45,20 @@ bool kept_state::has_all(const recovered_position& what) const {
          what.position <= saved_.left_at.position;
 }
 
-void kept_state::save_views(replica::persist what, const guard& by) {
-  saved_.known = std::move(what.what);
+std::optional<position_t> kept_state::history_end() const {
+  if (saved_.known.given_up) return 0;
+  return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
+}
+
+void kept_state::forget_departure() {
   saved_.is_safe = false;
   saved_.left_at = {};
   saved_.last_message = 0;
+}
+
+void kept_state::save_views(replica::persist what, const guard& by) {
+  saved_.known = std::move(what.what);
+  forget_departure();
   keep_anchors(by);
   newest_ = what.number;
   writes_.push_back({newest_, net::transport::now()});

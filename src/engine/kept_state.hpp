@@ -41,6 +41,10 @@ class kept_state {
   /// the history went on without this file, which may be an old copy.
   [[nodiscard]] bool has_all(const recovered_position& what) const;
 
+  /// What the history file has behind this position may be of another line than the state file, as when only
+  /// that was restored. Nothing: the state file does not tell.
+  [[nodiscard]] std::optional<position_t> history_end() const;
+
   /// The policy as the options have it takes the place of the one that this returns.
   std::string exchange_configured(std::string policy) {
     return std::exchange(saved_.configured, std::move(policy));
@@ -63,6 +67,7 @@ class kept_state {
   }
 
  private:
+  void forget_departure();
   void keep_anchors(const guard& by);
   void handle_saved(std::uint64_t number, const result<void>& how);
 

@@ -35,6 +35,8 @@ struct settings {
   bool bootstrap_forced = false;  ///< even where the state file says that others may be ahead
   bool may_found = false;         ///< the same, but not beside one that is up and ahead
   std::optional<recovered_position> recovered;
+  /// Set if that state was just copied: the view that came with it, or null if none did.
+  std::optional<replica::view_ptr> copied_in;
   std::optional<position_t> last_message;  ///< see `host::last_message`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`

@@ -172,6 +172,12 @@ bool read_departure(fields& from, std::vector<replica::departure>& into) {
          from.read(made.name, base::limits::name_bytes_max);
 }
 
+bool read_launch(fields& from, std::vector<replica::launch>& into) {
+  if (into.size() >= base::limits::launches_max) return false;
+  replica::launch& made = into.emplace_back();
+  return from.read(made.by) && from.read(made.behind);
+}
+
 struct draft {
   state_slot made;
   std::shared_ptr<replica::view> decided, pending;
@@ -192,6 +198,9 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "pending_at") return from.read(known.pending_at);
   if (key == "messages_upto") return from.read(known.messages_upto);
   if (key == "departure") return read_departure(from, known.departures);
+  if (key == "launch") return read_launch(from, known.line.launches);
+  if (key == "seen") return from.read(known.line.seen);
+  if (key == "given_up") return from.read(known.given_up.emplace());
   if (key == "safe_to_bootstrap") return from.read(what.is_safe);
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
@@ -225,6 +234,10 @@ std::string state_text(const state_slot& from) {
     to.line("departure", to_string(one.upto.history) + " " + std::to_string(one.upto.position) + " " +
                              std::to_string(one.view_number) + " " + escaped(one.name));
   }
+  for (const replica::launch& one : known.line.launches)
+    to.line("launch", to_string(one.by) + " " + std::to_string(one.behind));
+  if (known.line.seen != recovered_position{}) to.line("seen", known.line.seen);
+  if (known.given_up) to.line("given_up", *known.given_up);
   to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
   to.line("left_at", from.what.left_at);
   to.line("last_message", from.what.last_message);

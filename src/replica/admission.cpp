@@ -85,7 +85,7 @@ bool admission::admissible(candidate& c, view& next) {
   if (my_.now - p->direct_at >= my_.settings.inactive_timeout) return false;
   if (next.members.size() >= base::limits::members_max) return false;
   if (is_banned(c) || is_put_off(c)) return false;
-  if (!takes_its_name(c, next) || !has_state(c, next)) return false;
+  if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
   const member* missing = missing_link(asked.seat.process, next);
   c.missing = missing == nullptr ? uuid{} : missing->seat.process;
   if (missing != nullptr) {
@@ -128,6 +128,22 @@ bool admission::takes_its_name(candidate& c, view& next) {
   if (!is_proven && !(is_certain && gate <= my_.now)) return false;
   next.lost.push_back(*old);
   next.members.erase(old);
+  return true;
+}
+
+// History and position do not tell: a restored folder continues its history a second time.
+bool admission::is_of_other_line(candidate& c, const view& next) {
+  const std::optional<position_t> shared = my_.views.newest->parts_from(c.asked.line);
+  if (!shared) return false;
+  c.is_refused = true;
+  refuse_join(
+      c.asked.seat, errc::state_transfer_needed, true,
+      "by its state file it has followed history " + to_string(c.asked.line.seen.history) +
+          " in another way than the group from position " + std::to_string(*shared + 1) +
+          " on, as happens when a group is started from a restored folder: with a state from there it "
+          "needs a full state transfer from " +
+          donor_for(c.asked.seat, next) + ". Who replaces the state by hand has to empty node.state_dir, too",
+      shared);
   return true;
 }
 
@@ -322,11 +338,12 @@ void admission::name_missing_link(candidate& c, const member& m) {
                join_refused{c.asked.seat, static_cast<std::uint32_t>(errc::refused), false, text});
 }
 
-void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text) {
+void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
+                            std::optional<position_t> shared) {
   out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
   if (is_final) reforming_.await_no_more(my_.name_of(seat));
   out_.send_to(seat.process,
-               join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text)});
+               join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text), shared});
 }
 
 }  // namespace hauberk::replica

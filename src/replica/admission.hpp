@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "replica/output.hpp"
@@ -60,6 +61,7 @@ class admission {
   [[nodiscard]] bool admissible(candidate& c, view& next);
   bool takes_its_name(candidate& c, view& next);
   bool has_state(candidate& c, const view& next);
+  bool is_of_other_line(candidate& c, const view& next);
   bool is_banned(candidate& c);
   bool is_put_off(candidate& c);
   bool refuse_copy(candidate& c, const member& original);
@@ -71,7 +73,8 @@ class admission {
   [[nodiscard]] std::string donor_for(const seat_id& joiner, const view& from) const;
   [[nodiscard]] const member* missing_link(const uuid& joiner, const view& next);
   void name_missing_link(candidate& c, const member& m);
-  void refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text);
+  void refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
+                   std::optional<position_t> shared = {});
 
   member_state& my_;
   output& out_;

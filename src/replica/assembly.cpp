@@ -52,6 +52,54 @@ assembly::assembly(std::vector<one> all, view_ptr mine, std::string_view name)
   });
   strays_.assign(stray, all_.end());
   all_.erase(stray, all_.end());
+  set_rivals_aside(group);
+}
+
+// Their view numbers and positions mean something else.
+void assembly::set_rivals_aside(const view_ptr& group) {
+  const auto teller =
+      std::ranges::find_if(all_, [&](const one& c) { return c.said->known.newest() == group; });
+  if (teller == all_.end()) return;
+  const record& line = teller->said->known;
+  const auto rival = std::stable_partition(all_.begin(), all_.end(),
+                                           [&](const one& c) { return !line.is_rival_of(c.said->known); });
+  rivals_.assign(rival, all_.end());
+  all_.erase(rival, all_.end());
+}
+
+// A seat is in the file before it has weight. So an older file without it was restored, and proves as little
+// as none.
+void assembly::void_restored_files() {
+  for (one& c : all_) {
+    const member* m = base_->find_name(std::string(c.name));
+    const view_ptr& last = c.said->known.newest();
+    if (m == nullptr || m->weight == 0 || find(m->seat) != nullptr) continue;
+    if (c.said->is_alive || !last || last->number >= base_->number) continue;
+    claim& without = voided_.emplace_back(*c.said);
+    without.known = {};
+    c.said = &without;
+  }
+}
+
+std::string assembly::rivalry() const {
+  for (const one& c : rivals_) {
+    assembly theirs(rivals_, c.said->known.newest(), c.name);
+    if (theirs.find_base() && theirs.missing().empty() && theirs.is_dead()) {
+      return std::string(c.name) +
+             " has followed another line of this history, since a folder was restored, and either could go "
+             "on. "
+             "Stop the nodes of the wrong one, and start them again once the group runs";
+    }
+  }
+  return {};
+}
+
+std::vector<launch> assembly::launches() const {
+  for (const one& c : all_) {
+    const record& known = c.said->known;
+    if (known.decided == base_ || known.pending == base_) return known.line.launches;
+  }
+  return {};
 }
 
 std::vector<assembly::one> assembly::gather(const one& mine, const std::map<uuid, peer>& peers) {
@@ -68,6 +116,7 @@ bool assembly::find_base() {
     if (v && is_newer(v, base_)) base_ = v;
   }
   if (!base_) return false;
+  void_restored_files();
   const view_ptr decided = base_;
   dead_ = outweighs_dead(*decided) || is_unknown_to_the_living(*decided) || is_barred_by_the_living(*decided);
   need(*decided);
@@ -105,11 +154,13 @@ bool assembly::find_base() {
 }
 
 std::string assembly::missing() const {
-  std::vector<std::string_view> away, bereft, strays;
+  std::vector<std::string_view> away, bereft, strays, rivals;
   for (const needed& each : needed_) {
     if (find(each.who.seat) != nullptr || !each.bereft.is_nil()) continue;
     const bool is_here = find_bereft(each.who, *base_) != nullptr;
-    add(is_here ? bereft : find_stray(each.who.name) != nullptr ? strays : away, each.who.name);
+    const bool is_rival = std::ranges::find(rivals_, each.who.name, &one::name) != rivals_.end();
+    auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : away;
+    add(is_here ? bereft : other, each.who.name);
   }
   std::string text;
   const auto say = [&](const char* what, const std::vector<std::string_view>& names, const char* then) {
@@ -118,6 +169,7 @@ std::string assembly::missing() const {
   say("not back yet: ", away, "");
   say("back with the state of another group: ", strays,
       " (stop it, empty its node.state_dir and start it again)");
+  say("back from another line of this history, since a folder was restored: ", rivals, "");
   say("back without its state: ", bereft,
       away.empty()
           ? ", and the group may have gone on there. To go on from what is left, make the node with the "
@@ -347,6 +399,7 @@ reform_plan plan_of(const assembly& those) {
   reform_plan plan;
   const auto present = those.present();
   plan.base = those.base();
+  plan.launches = those.launches();
   plan.policies = those.candidates();
   plan.leader = those.founder();
   plan.is_outsider = those.is_founder_outsider();

@@ -3,6 +3,7 @@
 // nodes compute the same.
 #pragma once
 
+#include <list>
 #include <map>
 #include <string>
 #include <string_view>
@@ -35,6 +36,10 @@ class assembly {
   [[nodiscard]] std::string missing() const;
   /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
+  /// Nodes of another line of this history could re-form theirs as well, for people; empty if none can.
+  [[nodiscard]] std::string rivalry() const;
+  /// Of the base, as far as they are known.
+  [[nodiscard]] std::vector<launch> launches() const;
   /// The node that founds, once nothing is missing.
   [[nodiscard]] const uuid& founder() const { return founder_; }
   /// It is not needed for the view, and founds because it has the newest data.
@@ -64,6 +69,8 @@ class assembly {
   [[nodiscard]] const one* find(const seat_id& seat) const;
   [[nodiscard]] const one* find_bereft(const member& m, const view& v) const;
   [[nodiscard]] const one* find_stray(const std::string& name) const;
+  void set_rivals_aside(const view_ptr& group);
+  void void_restored_files();
   void need(const view& v);
   void need_data();
   [[nodiscard]] bool is_unknown_to_the_living(const view& v) const;
@@ -79,6 +86,8 @@ class assembly {
   [[nodiscard]] position_t has(const one& c) const;
 
   std::vector<one> all_, strays_;  ///< of this group, and of others
+  std::vector<one> rivals_;        ///< of this group, and of another line of its history
+  std::list<claim> voided_;        ///< claims without their files: `all_` points to these
   view_ptr mine_, base_;
   std::vector<view_ptr> candidates_;
   std::vector<needed> needed_;

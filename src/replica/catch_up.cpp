@@ -63,7 +63,7 @@ void catch_up::append(const past& what) {
     if (const auto* view = std::get_if<order_view>(&item)) {
       my_.history = view->what->history;
       ordering_.append_view(epoch, view->what);
-      recorder_.note_departures(my_.log.end());
+      recorder_.note_view(my_.log.end());
       my_.views.committed = view->what;
       my_.views.committed_at = my_.log.end();
     } else if (const auto* run = std::get_if<order_run>(&item)) {

@@ -26,7 +26,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       out_(my_, std::move(log)),
       tickets_(my_, out_),
       recorder_(my_, out_, my_.identity.past),
-      joining_(my_, out_, my_.identity.past.seats, seats_, catch_up_),
+      joining_(my_, out_, my_.identity.past.seats, seats_, catch_up_, recorder_),
       heartbeats_(my_, out_, primacy_, election_, seats_, flow_, fences_, pledges_),
       primacy_(my_, out_, election_),
       pledges_(my_, election_, heartbeats_),
@@ -83,6 +83,10 @@ void core::bootstrap(uuid history, recovered_position from, bool is_forced, posi
   first.number = (last == nullptr ? 0 : last->number) + 1 + (is_forced ? forced_step : 0);
   first.policy = rollout_.founding_policy({past.decided, past.pending});
   if (first.history != history) first.fork(history, from.position);
+  first.launches = past.line.launches;
+  if (past.given_up && from.position > *past.given_up)
+    first.launches.clear();  // its state is of another line
+  first.add_launch({my_.identity.process, from.position});
   reforming_.found(std::move(first), past.epoch + 1);
 }
 

@@ -5,6 +5,7 @@
 
 #include "replica/admission.hpp"
 #include "replica/catch_up.hpp"
+#include "replica/recorder.hpp"
 #include "replica/seats.hpp"
 
 namespace hauberk::replica {
@@ -17,9 +18,31 @@ void joining::handle(peer& from, const join_refused& m) {
   }
   if (my_.role != role::joiner) return;
   out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
+  if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
   if (m.final && static_cast<errc>(m.reason) == errc::state_transfer_needed)
     return catch_up_.begin(from.name + " refused: " + m.text);
   if (m.final) seats_.farewell(static_cast<errc>(m.reason), from.name + " refused: " + m.text);
+}
+
+// No history file can mend a state of another line. One from before the lines parted needs no mending.
+void joining::leave_line(position_t shared, std::string why) {
+  const bool is_shared = recovered_.position <= shared;
+  recorder_.give_up(is_shared ? 0 : recovered_.position);
+  my_.identity.on_file = {};
+  if (!is_shared) return seats_.farewell(errc::state_transfer_needed, std::move(why));
+  out_.say(base::level::info, "its application has nothing of that line: this node asks again");
+  seats_.take_new();
+}
+
+bool joining::is_given_up() const {
+  return recovered_.position != 0 && recovered_.position <= recorder_.known().given_up.value_or(0);
+}
+
+// The file of another group, or one from before a copy, says nothing about the application's state.
+bool joining::is_line_known() const {
+  const record& file = recorder_.known();
+  if (my_.identity.arbitrator) return false;
+  return file.is_empty() ? is_given_up() : file.newest()->goes_on_from(recovered_.history);
 }
 
 void joining::begin(recovered_position recovered) {
@@ -53,6 +76,7 @@ void joining::ask() {
     // A state that did not begin with the group's messages is reported as that of another history, which
     // members of any version understand.
     if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
+    if (is_line_known()) ask.line = recorder_.known().line;
     ask.succeeds = succeeds_;
     ask.arbitrator = my_.identity.arbitrator;
     ask.speaks = my_.identity.speaks;

@@ -1,6 +1,7 @@
 // Asking to join, until a committed view has this member.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "replica/output.hpp"
@@ -8,13 +9,20 @@
 namespace hauberk::replica {
 
 class catch_up;
+class recorder;
 class seats;
 
 class joining {
  public:
   /// `succeeds` are the seats of processes before this one, which its state file proves dead.
-  joining(member_state& my, output& out, std::vector<seat_id> succeeds, seats& seats, catch_up& catch_up)
-      : my_(my), out_(out), seats_(seats), catch_up_(catch_up), succeeds_(std::move(succeeds)) {}
+  joining(member_state& my, output& out, std::vector<seat_id> succeeds, seats& seats, catch_up& catch_up,
+          recorder& recorder)
+      : my_(my),
+        out_(out),
+        seats_(seats),
+        catch_up_(catch_up),
+        recorder_(recorder),
+        succeeds_(std::move(succeeds)) {}
 
   void handle(peer& from, const join_refused& m);
 
@@ -34,15 +42,20 @@ class joining {
 
   /// What the application has; while this member is not admitted.
   [[nodiscard]] const recovered_position& recovered() const { return recovered_; }
+  /// That is of a line which the group has not followed.
+  [[nodiscard]] bool is_given_up() const;
   [[nodiscard]] time_point began_at() const { return began_at_; }
 
  private:
   void ask();
+  [[nodiscard]] bool is_line_known() const;
+  void leave_line(position_t shared, std::string why);
 
   member_state& my_;
   output& out_;
   seats& seats_;
   catch_up& catch_up_;
+  recorder& recorder_;
 
   recovered_position recovered_;
   std::vector<seat_id> succeeds_;

@@ -135,6 +135,7 @@ struct reform_plan {
   bool is_outsider = false;  ///< the leader: it takes part only because it has the newest data
   view_ptr base;
   std::vector<view_ptr> policies;  ///< views that may have the newest policy
+  std::vector<launch> launches;    ///< of the base
   std::vector<claim_id> upon;
   std::uint64_t number = 0;
   epoch_t epoch = 0;

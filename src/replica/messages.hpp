@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -174,6 +175,8 @@ struct join {
   bool arbitrator = false;        ///< see `member`
   protocols speaks{};
   std::string card{};
+  lineage line{};  ///< by my state file; empty: I bring only a history and a position
+
   bool operator==(const join&) const = default;
 };
 /// Why a `join` cannot be granted now, for a person. `final` ends the attempt.
@@ -182,6 +185,7 @@ struct join_refused {
   std::uint32_t reason = 0;  ///< an `errc`
   bool final = false;
   std::string text;
+  std::optional<position_t> shared{};  ///< set: the joiner has followed another line, the same up to here
 
   bool operator==(const join_refused&) const = default;
 };

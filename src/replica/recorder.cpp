@@ -13,9 +13,11 @@ namespace hauberk::replica {
 // a joiner gets while it catches up, are not recorded.
 void recorder::hold_view(position_t at) {
   const view_ptr v = my_.log.view_at(at);
-  note_departures(at);
+  note_view(at);
   if (v->find(my_.self) == nullptr && !my_.seat.is_admitted) return;
   const view_ptr before = view_before(at);
+  known_.line = {v->launches, {v->history, at}};
+  known_.given_up.reset();
   const bool is_founding = at == my_.founded_at;  // decided by whoever makes it: nobody else is asked
   known_.decided = is_founding ? outline_of(*v) : before ? outline_of(*before) : nullptr;
   known_.pending = is_founding ? nullptr : outline_of(*v);
@@ -34,6 +36,24 @@ view_ptr recorder::view_before(position_t at) const {
 // The last message before `at`. What lies before the window may have been one.
 position_t recorder::messages_before(position_t at) const {
   return std::max(my_.log.message_before(at), my_.log.start() - 1);
+}
+
+// A joiner that catches up across a launch has state of that line, though it may never get a view of its own.
+void recorder::note_view(position_t at) {
+  note_departures(at);
+  const view& v = *my_.log.view_at(at);
+  const bool is_launch = !v.launches.empty() && v.launches.back().behind + 1 == at;
+  if (!is_launch || v.find(my_.self) != nullptr || known_.is_empty() || at <= v.shares(known_.line.seen))
+    return;
+  known_.line = {v.launches, {v.history, at}};
+  amend();
+}
+
+void recorder::give_up(position_t upto) {
+  known_.give_up(upto);
+  past_seats_.clear();
+  newest_at_ = 0;
+  amend(true);
 }
 
 // A member sees every view behind what its application brought. So its record has all departures that its own
@@ -138,10 +158,10 @@ void recorder::note_secrets(const secrets& more) {
   my_.recorded_commits = std::min(my_.recorded_commits, more.committed - 1);
 }
 
-void recorder::amend() {
+void recorder::amend(bool is_awaited) {
   if (writes_.empty()) my_.recording_since = my_.now;
   writes_.push_back({++newest_, {}, {}});
-  out_.emit(persist{known_, newest_});
+  out_.emit(persist{known_, newest_, is_awaited});
 }
 
 // The first record in an epoch also records that epoch, whatever it is written for.

@@ -24,9 +24,11 @@ class recorder {
 
   /// The view at `at` is about to be held.
   void hold_view(position_t at);
-  /// Notes whom the view at `at` removes, for the next record.
-  void note_departures(position_t at);
-  /// The same for a node that is no member of `history` so far, and may have all that the log has.
+  /// The view at `at` is in the log, with or without this member: notes whom it removes, and its line.
+  void note_view(position_t at);
+  /// See `record::given_up`.
+  void give_up(position_t upto);
+  /// For the next record: a node that is no member of `history` so far may have all that the log has.
   void note_departure(const std::string& name, std::uint64_t view_number, const uuid& history);
   /// Puts on file that the group is not re-formed from `base` without that node. True once the disk has it.
   [[nodiscard]] bool keep_founder(const std::string& name, const view& base);
@@ -55,7 +57,8 @@ class recorder {
   static constexpr position_t never = std::numeric_limits<position_t>::max();
   void save(const secrets& until_then, bool is_awaited = false);
   /// Writes the record with its seats and its epoch as they are.
-  void amend();
+  void amend(bool is_awaited = false);
+  void note_departures(position_t at);
   void keep(departure what);
   [[nodiscard]] view_ptr view_before(position_t at) const;
   [[nodiscard]] position_t messages_before(position_t at) const;

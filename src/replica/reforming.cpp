@@ -79,6 +79,9 @@ void reforming::consider() {
   const bool is_one_new = std::ranges::any_of(my_.peers, [](const auto& one) {
     return one.second.is_up && one.second.history.is_nil() && !one.second.said;
   });
+  // A node that needs no promise would not hear in time that the other is of another line.
+  const bool is_alone = my_.role == role::joiner && plan->upon.size() == 1;
+  if (is_alone && is_one_new && my_.now < joining_.began_at() + 3 * my_.settings.suspect_timeout) return;
   const duration patience =
       my_.settings.inactive_timeout + (is_one_new ? 2 * my_.settings.suspect_timeout : duration{});
   if (recovered < had && plan->donor.is_nil() && my_.now < joining_.began_at() + patience) {
@@ -122,6 +125,7 @@ result<void> reforming::force() {
   next.history = my_.views.newest->history;
   next.root = my_.views.newest->root;
   next.forks = my_.views.newest->forks;
+  next.launches = my_.views.newest->launches;
   next.bans = my_.views.newest->bans;
   next.policy = rollout_.founding_policy({my_.views.newest});
   next.number = my_.views.newest->number + 1 + forced_step;
@@ -232,12 +236,13 @@ claim reforming::make_claim() const {
   const bool is_over = my_.role == role::joiner && !recorder_.known().is_empty() &&
                        !recorder_.known().newest()->goes_on_from(joining_.recovered().history);
   if (!is_over) c.known = recorder_.known();
+  if (c.known.given_up) c.known = {};
   c.number_max = std::max(recorder_.known().is_empty() ? 0 : recorder_.known().newest()->number,
                           my_.views.newest ? my_.views.newest->number : 0);
   c.epoch_max = std::max(recorder_.known().epoch, my_.epoch);
   // What an arbitrator ordered in an earlier seat is no state from which others could continue.
   if (my_.role == role::joiner) {
-    if (!my_.identity.arbitrator) c.recovered = reach();
+    if (!my_.identity.arbitrator && !joining_.is_given_up()) c.recovered = reach();
   } else if (my_.seat.is_admitted && recorder_.known().seat() == my_.self) {
     c.is_alive = true;
     if (my_.identity.arbitrator) return c;  // it has nothing to found upon
@@ -289,8 +294,9 @@ std::optional<reform_plan> reforming::make_plan() {
   const bool is_mine = std::any_of(present.begin(), present.end(),
                                    [&](const auto& c) { return c.process == my_.self.process; });
   if (!those.is_dead()) return std::nullopt;
-  if (!those.missing_data().empty()) {
-    out_.say_often(waits + those.missing_data() + std::string(how_to_force));
+  if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
+      !why.empty()) {
+    out_.say_often(waits + why + std::string(how_to_force));
     return std::nullopt;
   }
   bring_own();
@@ -372,10 +378,12 @@ void reforming::reform(const reform_plan& plan) {
   next.history = plan.base->history;
   next.root = plan.base->root;
   next.forks = plan.base->forks;
+  next.launches = plan.launches;
   if (my_.role == role::joiner &&
       !plan.base->continues(joining_.recovered())) {  // what its application has is not of it
     next.history = joining_.recovered().history;
     next.forks.clear();
+    next.launches = recorder_.known().line.launches;
   }
   next.number = plan.number + 1;
   if (my_.role != role::joiner && my_.is_member()) {

@@ -117,7 +117,7 @@ struct forget_peer {
 };
 /// Keep this across a restart, and say so by `handle_recorded`: on the disk, in this order, or only the
 /// newest of several. Nothing has to wait for it; unless `is_awaited`, as when this process founds a group:
-/// then before anything later leaves this process.
+/// then before anything later leaves this process. With `what.given_up` the history file is void: empty it.
 struct persist {
   record what;
   std::uint64_t number = 0;  ///< rises

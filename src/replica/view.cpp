@@ -12,7 +12,28 @@ bool is_in(const std::vector<seat_id>& set, const seat_id& seat) {
   return std::find(set.begin(), set.end(), seat) != set.end();
 }
 
+/// The one that made the entry at `at`; null if that is not known.
+const launch* launch_of(const std::vector<launch>& all, position_t at) {
+  const auto one =
+      std::find_if(all.rbegin(), all.rend(), [&](const launch& each) { return each.behind < at; });
+  return one == all.rend() ? nullptr : &*one;
+}
+
+/// How far that line is to be compared with the one of `in`. What lies beyond a fork is void anyway.
+position_t reach(const lineage& of, const view& in) {
+  return in.goes_on_from(of.seen.history) ? in.shares(of.seen) : of.seen.position;
+}
+
 }  // namespace
+
+std::optional<position_t> parting(const std::vector<launch>& a, const std::vector<launch>& b, position_t at) {
+  std::optional<position_t> shared;
+  for (;;) {
+    const launch *one = launch_of(a, shared.value_or(at)), *other = launch_of(b, shared.value_or(at));
+    if (one == nullptr || other == nullptr || *one == *other) return shared;
+    shared = std::min(one->behind, other->behind);
+  }
+}
 
 const member* view::find(const seat_id& seat) const {
   const auto at =
@@ -77,7 +98,22 @@ position_t view::shares(const recovered_position& point) const {
   return fork == forks.end() ? 0 : std::min(fork->position, point.position);
 }
 
+std::optional<position_t> view::parts_from(const lineage& other) const {
+  const position_t at = reach(other, *this);
+  const bool is_forgotten =
+      launches.size() >= base::limits::launches_max && launch_of(launches, at) == nullptr;
+  if (is_forgotten && launch_of(other.launches, at) != nullptr) return 0;
+  return parting(launches, other.launches, at);
+}
+
+void view::add_launch(const launch& what) {
+  std::erase_if(launches, [&](const launch& one) { return one.behind >= what.behind; });
+  if (launches.size() >= base::limits::launches_max) launches.erase(launches.begin());
+  launches.push_back(what);
+}
+
 void view::fork(const uuid& fresh, position_t position) {
+  std::erase_if(launches, [&](const launch& one) { return one.behind >= position; });
   for (recovered_position& older : forks) older.position = std::min(older.position, position);
   if (!history.is_nil()) forks.push_back({history, position});
   if (forks.size() > base::limits::forks_max)
@@ -94,6 +130,7 @@ view_ptr outline_of(const view& of) {
   made.evicted.clear();
   made.removed.clear();
   made.dead.clear();
+  made.launches.clear();
   made.policy.step = policy_step::none;
   made.policy.culprit.clear();
   made.policy.words.clear();
@@ -120,6 +157,27 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   return names;
 }
 
+void record::give_up(position_t upto) {
+  record rest;
+  rest.line = std::move(line);
+  rest.given_up = upto;
+  *this = std::move(rest);
+}
+
+bool record::note_copy(const view* donor) {
+  const bool is_other =
+      donor != nullptr && !is_empty() && (donor->parts_from(line) || !donor->goes_on_from(newest()->history));
+  if (!is_other && given_up.value_or(0) == 0) return false;
+  give_up(0);
+  return true;
+}
+
+bool record::is_rival_of(const record& other) const {
+  if (is_empty() || other.is_empty()) return false;
+  const position_t at = std::min(reach(line, *other.newest()), reach(other.line, *newest()));
+  return parting(line.launches, other.line.launches, at).has_value();
+}
+
 bool record::has(const seat_id& seat) const {
   return std::find(seats.begin(), seats.end(), seat) != seats.end();
 }
@@ -143,7 +201,7 @@ bool record::operator==(const record& other) const {
   return seats == other.seats && epoch == other.epoch && same(decided, other.decided) &&
          same(pending, other.pending) && pending_epoch == other.pending_epoch &&
          pending_at == other.pending_at && messages_upto == other.messages_upto &&
-         departures == other.departures;
+         departures == other.departures && line == other.line && given_up == other.given_up;
 }
 
 bool view::has_weighted_data() const {

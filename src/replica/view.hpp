@@ -84,6 +84,28 @@ struct group_policy {
   bool operator==(const group_policy&) const = default;
 };
 
+/// A bootstrap. After a stop of all it continues the same history; from a restored folder it does so a second
+/// time, and then only this tells the two lines apart.
+struct launch {
+  uuid by;                ///< the founding process
+  position_t behind = 0;  ///< the last position before it
+
+  bool operator==(const launch&) const = default;
+};
+
+/// Which line of its history a node has followed.
+struct lineage {
+  std::vector<launch> launches;  ///< as the view has them …
+  recovered_position seen;       ///< … that stands here
+
+  bool operator==(const lineage&) const = default;
+};
+
+/// Nothing if both have the same launch for position `at`, or one knows none for it. Else they are different
+/// lines, and this is a position up to which they are the same.
+[[nodiscard]] std::optional<position_t> parting(const std::vector<launch>& a, const std::vector<launch>& b,
+                                                position_t at);
+
 struct view {
   uuid history;
   uuid root;                              ///< the first history of the chain: the group's identity for life
@@ -100,6 +122,7 @@ struct view {
   std::vector<ban> bans;         ///< oldest first, at most limits::bans_max
   std::vector<removal> removed;  ///< newest last, at most limits::removed_max
   group_policy policy;
+  std::vector<launch> launches{};  ///< newest last, at most limits::launches_max. An older leader drops them
 
   bool operator==(const view&) const = default;
 
@@ -119,6 +142,10 @@ struct view {
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.
   [[nodiscard]] position_t shares(const recovered_position& point) const;
+  /// See `parting`: whether a node has followed another line of this history, or of one before it.
+  [[nodiscard]] std::optional<position_t> parts_from(const lineage& other) const;
+  /// Makes this the first view since a bootstrap.
+  void add_launch(const launch& what);
   /// Makes this the first view of `fresh`, which shares everything up to `position` with the history so far.
   void fork(const uuid& fresh, position_t position);
   /// Some member has weight and data. Arbitrators alone would have nothing to go on with.
@@ -133,7 +160,8 @@ inline void forget_words(member& gone) {
   gone.card.clear();
 }
 
-/// `of` without what only its own log and links need: who joins, who is gone, addresses, cards.
+/// `of` without what only its own log and links need: who joins, who is gone, addresses, cards,
+/// launches.
 [[nodiscard]] view_ptr outline_of(const view& of);
 
 /// A node that was a member with data, and whose application may have more than those that stayed.
@@ -161,7 +189,18 @@ struct record {
   position_t messages_upto = 0;  ///< the last message before its newest view; 0 = not known
   /// One for each name, the newest last, at most limits::departures_max. Kept with `identity::needs_copy`.
   std::vector<departure> departures{};
+  lineage line{};
+  /// Set once the group has turned out to be on another line: the record then has only `line`, the history
+  /// file is void, and a state up to this position is still taken to be of that line. Never sent.
+  std::optional<position_t> given_up{};
 
+  /// Forgets the group, see `given_up`.
+  void give_up(position_t upto);
+  /// The application's state is a fresh copy from a member in the view `donor`, which is null if that was not
+  /// told. True if the record has changed: it was of another line.
+  bool note_copy(const view* donor);
+  /// Both have views of one group, and have followed different lines of it.
+  [[nodiscard]] bool is_rival_of(const record& other) const;
   /// The former members that may have more than an application that has recovered `has`.
   [[nodiscard]] std::vector<std::string> ahead_of(const recovered_position& has) const;
   /// A process that has this record proves that this seat is dead.

@@ -200,11 +200,13 @@ replica::join take(taker& with, const Join& from) {
           with.seats("the number of seats proven dead", from.succeeds(), limits::record_seats_max),
           from.arbitrator(),
           with.protocols(from.protocol_min(), from.protocol_max()),
-          with.card(from.card())};
+          with.card(from.card()),
+          take(with, from.line())};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {
-  return {with.seat(from.seat()), from.reason(), from.final(), with.reason(from.text())};
+  return {with.seat(from.seat()), from.reason(), from.final(), with.reason(from.text()),
+          from.has_shared() ? std::optional(from.shared()) : std::nullopt};
 }
 
 replica::removed take(taker& with, const Removed& from) {
@@ -225,7 +227,8 @@ replica::record take(taker& with, const Record& from) {
                     [&](const Departure& one) {
                       return replica::departure{
                           with.name(one.name()), one.view_number(), {with.id(one.history()), one.position()}};
-                    })};
+                    }),
+          take(with, from.line())};
 }
 
 replica::claim take(taker& with, const Claim& from) {

@@ -187,6 +187,7 @@ void put(Frame& frame, const replica::join& what) {
   HAUBERK_ASSERT(what.succeeds.size() <= limits::record_seats_max, "a state file proves few deaths");
   for (const auto& seat : what.succeeds) put(into.add_succeeds(), seat);
   into.set_arbitrator(what.arbitrator);
+  if (what.line != replica::lineage()) put(into.mutable_line(), what.line);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);
@@ -197,6 +198,7 @@ void put(Frame& frame, const replica::join_refused& what) {
   put(into.mutable_seat(), what.seat);
   into.set_reason(what.reason);
   into.set_final(what.final);
+  if (what.shared) into.set_shared(*what.shared);
   put_text(into.mutable_text(), what.text);
 }
 
@@ -221,6 +223,7 @@ void put(Record* into, const replica::record& what) {
   into->set_pending_epoch(what.pending_epoch);
   into->set_pending_at(what.pending_at);
   into->set_messages_upto(what.messages_upto);
+  if (what.line != replica::lineage()) put(into->mutable_line(), what.line);
   HAUBERK_ASSERT(what.departures.size() <= limits::departures_max, "a state file remembers few departures");
   for (const auto& one : what.departures) {
     auto& made = *into->add_departures();

@@ -62,7 +62,32 @@ replica::group_policy take(taker& with, const Policy& from) {
           with.reason(from.words())};
 }
 
+void put_launches(auto* into, const std::vector<replica::launch>& all) {
+  HAUBERK_ASSERT(all.size() <= limits::launches_max, "a view remembers few launches");
+  for (const auto& one : all) {
+    auto& made = *into->add_launches();
+    put(made.mutable_by(), one.by);
+    made.set_behind(one.behind);
+  }
+}
+
+std::vector<replica::launch> take_launches(taker& with, const auto& from) {
+  return with.list("the number of launches", from.launches(), limits::launches_max, [&](const Launch& one) {
+    return replica::launch{with.id(one.by()), one.behind()};
+  });
+}
+
 }  // namespace
+
+void put(Lineage* into, const replica::lineage& what) {
+  put_launches(into, what.launches);
+  put(into->mutable_history(), what.seen.history);
+  into->set_position(what.seen.position);
+}
+
+replica::lineage take(taker& with, const Lineage& from) {
+  return {take_launches(with, from), {with.id(from.history()), from.position()}};
+}
 
 void put(Removal* into, const replica::removal& what) {
   put(into->mutable_seat(), what.seat);
@@ -100,6 +125,7 @@ void put(View* into, const replica::view& what) {
   into->set_protocol(what.protocol);
   if (what.policy != replica::group_policy()) put(into->mutable_policy(), what.policy);
   put(into->mutable_root(), what.root);
+  put_launches(into, what.launches);
   for (const auto& fork : what.forks) {
     auto& made = *into->add_forks();
     put(made.mutable_history(), fork.history);
@@ -123,6 +149,7 @@ replica::view_ptr take(taker& with, const View& from) {
   made.forks = with.list("the number of forks", from.forks(), limits::forks_max, [&](const Fork& one) {
     return recovered_position{with.id(one.history()), one.position()};
   });
+  made.launches = take_launches(with, from);
   made.protocol = from.protocol();
   made.evicted = with.list("the number of evicted members", from.evicted(), limits::members_max, member);
   made.bans = with.list("the number of bans", from.bans(), limits::bans_max, [&](const Ban& one) {

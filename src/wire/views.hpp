@@ -10,5 +10,7 @@ void put(Removal* into, const replica::removal& what);
 void put(View* into, const replica::view& what);
 [[nodiscard]] replica::removal take(taker& with, const Removal& from);
 [[nodiscard]] replica::view_ptr take(taker& with, const View& from);
+void put(Lineage* into, const replica::lineage& what);
+[[nodiscard]] replica::lineage take(taker& with, const Lineage& from);
 
 }  // namespace hauberk::wire

@@ -55,6 +55,8 @@ class StateFile : public testing::Test {
     made.known.messages_upto = view * 100 - 1;
     made.known.departures = {{"gone = 1", view - 1, {id(0xcd), view * 90}},
                              {"b", view, {id(0xce), replica::departure::unbounded}}};
+    made.known.line = {{{id(0xa1), 0}, {id(0xa2), view}}, {id(0xcd), view * 100}};
+    if (view % 2 == 0) made.known.given_up = view - 2;
     made.is_safe = view % 3 == 0;
     made.left_at = {id(0xcd), view * 100 + 1};
     made.last_message = view * 100;

@@ -212,6 +212,7 @@ TEST(codec, the_largest_view_and_the_longest_order_fit) {
   for (auto* gone : {&view.left, &view.lost})
     for (auto& each : *gone) replica::forget_words(each);
   view.forks.assign(32, {maker.dice().id(), UINT64_MAX});
+  view.launches.assign(32, {maker.dice().id(), UINT64_MAX});
   view.bans.assign(64, {std::string(255, 'n'), std::string(255, 'b'), std::string(255, 't')});
   view.policy = {
       UINT64_MAX, std::string(16384, 'p'), replica::policy_step::abort, std::string(16384, 'q'), UINT64_MAX,

@@ -87,6 +87,13 @@ class message_maker {
             policy_text(), number(),      flag(),
             name(),        name(),        text(base::limits::reason_bytes_max)};
   }
+  replica::lineage line() {
+    return {list(base::limits::launches_max,
+                 [&] {
+                   return replica::launch{id(), number()};
+                 }),
+            {id(), number()}};
+  }
   replica::view_ptr view() {
     replica::view made;
     made.history = id();
@@ -103,6 +110,7 @@ class message_maker {
     made.root = id();
     made.forks = list(base::limits::forks_max, [&] { return recovered_position{id(), number()}; });
     made.policy = policy();
+    made.launches = line().launches;
     return std::make_shared<const replica::view>(std::move(made));
   }
 
@@ -122,7 +130,8 @@ class message_maker {
   replica::record record() {
     const auto departure = [&] { return replica::departure{name(), number(), {id(), number()}}; };
     return {record_seats(), number(), maybe_view(), maybe_view(),
-            number(),       number(), number(),     list(base::limits::departures_max, departure)};
+            number(),       number(), number(),     list(base::limits::departures_max, departure),
+            line()};
   }
 
   template <typename Made>
@@ -209,9 +218,10 @@ class message_maker {
       }
       case 10:
         return replica::join{seat(),         name(), address(),  weight(), {id(), number()},
-                             record_seats(), flag(), versions(), card()};
+                             record_seats(), flag(), versions(), card(),   line()};
       case 11:
-        return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max)};
+        return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
+                                     flag() ? std::optional(number()) : std::nullopt};
       case 12:
         return replica::leave{number()};
       case 13:
