@@ -117,6 +117,11 @@
   M(outsider_not_on_file, "promises to follow an outsider that its file does not name")            \
   M(unplaced_is_nothing, "takes data without a position for no data")                              \
   M(founds_without_position, "re-forms databases from position 0")                                 \
+  M(any_line_joins, "admits a joiner that has followed another line of the history")               \
+  M(other_line_forgotten, "joins with the state of another line when it is started again")         \
+  M(reform_drops_launches, "forgets the line of its history when it re-forms the group")           \
+  M(rivals_counted, "takes a view of another line for the newest of its own")                      \
+  M(restored_file_awaited, "waits for a member that is back with a restored file")                 \
   M(strays_counted, "takes a view of another group for the newest of its own")                     \
   M(founder_in_haste, "founds without its state before the others can be heard of")                \
   M(barred_unheard, "half of a group waits for one that can vote for nobody")                      \
