@@ -197,8 +197,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       return made;
     };
     constexpr int copies_max = 3;  // each may need less than the one before
-    // A live group gives a copy at once. In one that died all wait for the word of this node: that it has
-    // nothing. So it comes in like everybody else when nobody has answered.
+    // A live group gives a copy at once, or says that it is busy. In one that died all may wait for the word
+    // of this node. So it comes in like everybody else when nobody has answered.
     constexpr std::chrono::milliseconds alive_within = std::chrono::seconds(3);
     const auto patience = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
     const bool is_told = recovered || values.bootstrap || values.arbitrator;
@@ -210,18 +210,35 @@ result<group> group::join(const config& options, std::optional<recovered_positio
             : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
     if (!taken && taken.error().code != errc::timed_out) return taken.error();
     if (!taken) copied_in.reset();
-    auto made = taken ? enter(*taken) : enter(recovered);
+    if (taken) recovered = *taken;
+    auto made = enter(recovered);
+    auto since = std::chrono::steady_clock::now();  // the last copy
     for (int copies = taken ? 1 : 0;
          !made && made.error().code == errc::state_transfer_needed && hooks.take_state;) {
-      if (copies++ == copies_max)
+      if (copies == copies_max)
         return error(errc::state_transfer_needed,
                      "during the copy of the state the group has written more than its history holds: make "
                      "gcache.size larger at all members, or try again at a quieter time; " +
                          made.error().text);
-      taken = take_state(values, words, hooks, {own_id, taken ? *taken : recovered}, patience,
-                         copied_in.emplace());
-      if (!taken) return taken.error();
-      made = enter(*taken);
+      bool is_answered = false;
+      host asking = hooks;
+      asking.take_state = [&](stream& from, const recovered_position& at) {
+        is_answered = true;
+        return hooks.take_state(from, at);
+      };
+      replica::view_ptr told;
+      taken = take_state(values, words, asking, {own_id, recovered}, std::min(alive_within, patience), told);
+      const auto waited =
+          std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - since);
+      if (!taken && (is_answered || taken.error().code != errc::timed_out || waited >= patience))
+        return taken.error();
+      if (taken) {
+        recovered = *taken;
+        copied_in = told;
+        since = std::chrono::steady_clock::now();
+        ++copies;
+      }
+      made = enter(recovered);
     }
     return made;
   });

@@ -48,7 +48,8 @@ result<stream_links::stream_ptr> state_copies::ask(const std::vector<std::string
       }
       if (made && !(*made)->brings().history.is_nil()) return made;
       if (!made && made.error().code == errc::refused)  // a live group, and only busy
-        end = begun + std::min<std::chrono::milliseconds>(patience, 24h);
+        end = std::min(begun + std::min<std::chrono::milliseconds>(patience, 24h),
+                       std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
       answers += "; " + (made ? name + " offers none" : made.error().text);
     }
     if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");

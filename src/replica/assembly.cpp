@@ -269,8 +269,11 @@ void assembly::need_data() {
   const auto is_here = [&](const member& m) { return keeps_data(m) && find(m.seat) != nullptr; };
   if (std::ranges::none_of(base_->members, is_here))
     std::erase_if(needed_, [](const needed& each) { return !each.who.arbitrator; });
+  // A newcomer may have died before its file named that seat. A database is waited for by name anyway.
+  const bool is_by_name = std::ranges::any_of(all_, [](const one& c) { return c.said->needs_copy; });
   for (const member& m : base_->members) {
     const auto is_it = [&](const needed& each) { return each.who.seat == m.seat; };
+    if (is_by_name && m.weight == 0 && find(m.seat) == nullptr) continue;
     if (keeps_data(m) && std::ranges::none_of(needed_, is_it)) needed_.push_back({m, {}});
   }
 }

@@ -402,7 +402,10 @@ void core::take_message(peer& from, const envelope& message) {
                  [&](const vote& m) { election_.handle(from, m); },
                  [&](const handover& m) { election_.handle(from, m); },
                  [&](const epoch_start& m) { matching_.handle(from, m); },
-                 [&](const join& m) { admission_.handle(from, m); },
+                 [&](const join& m) {
+                   admission_.handle(from, m);
+                   if (m.needs_copy) seats_.consider_ending_group();
+                 },
                  [&](const join_refused& m) { joining_.handle(from, m); },
                  [&](const leave& m) { leaving_.handle(from, m); },
                  [&](const removed& m) { seats_.handle(from, m); },

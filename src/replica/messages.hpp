@@ -176,7 +176,7 @@ struct join {
   protocols speaks{};
   std::string card{};
   lineage line{};  ///< by my state file; empty: I bring only a history and a position
-
+  bool needs_copy = false;  ///< see `identity`
   bool operator==(const join&) const = default;
 };
 /// Why a `join` cannot be granted now, for a person. `final` ends the attempt.

@@ -23,8 +23,7 @@ const assembly::one* find_process(const std::vector<assembly::one>& among, const
 void assembly::find_newest_data() {
   const std::vector<one> insiders = present();
   const one* first = find_process(insiders, founder_);
-  if (first == nullptr || std::ranges::none_of(insiders, [](const one& c) { return c.said->needs_copy; }))
-    return;
+  if (first == nullptr || std::ranges::none_of(all_, [](const one& c) { return c.said->needs_copy; })) return;
   position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : brings(*first);
   // An older version would compute another plan, and nobody would ever agree.
   if (std::ranges::all_of(insiders, [](const one& c) { return c.said->knows_departures; }))

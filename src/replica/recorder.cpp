@@ -57,9 +57,9 @@ void recorder::give_up(position_t upto) {
 }
 
 // A member sees every view behind what its application brought. So its record has all departures that its own
-// data do not cover, whichever version the leader had.
+// data do not cover, whichever version the leader had. An arbitrator may be the only witness.
 void recorder::note_departures(position_t at) {
-  if (!my_.identity.needs_copy) return;
+  if (!my_.identity.needs_copy && !my_.identity.arbitrator) return;
   const view_ptr v = my_.log.view_at(at), before = view_before(at);
   for (const auto* gone : {&v->left, &v->lost, &v->evicted}) {
     for (const member& m : *gone) {

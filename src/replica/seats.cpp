@@ -124,6 +124,17 @@ void seats::consider_starting_over() {
   }
 }
 
+// A database comes back with less than it had received, and an arbitrator has nothing to fill that gap with.
+// Without its seat the group is dead, and is re-formed from the newest data.
+void seats::consider_ending_group() {
+  if (!my_.identity.arbitrator || !my_.seat.is_admitted || my_.is_frozen || my_.is_leaving) return;
+  const auto may_live = [&](const member& m) { return m.is_weighted_data() && !my_.is_proven_dead(m.seat); };
+  if (std::ranges::any_of(my_.views.newest->members, may_live)) return;
+  out_.say(base::level::warning,
+           "all members with data have ended: this arbitrator lets them re-form the group");
+  leave_old(0, false);
+}
+
 void seats::notice(peer& p) {
   if (p.history == my_.history)
     notice_stranger(p);

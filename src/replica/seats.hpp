@@ -53,6 +53,8 @@ class seats {
   void take_new();
   /// Joins anew if the application is so far behind that this member never reaches the newest view.
   void consider_starting_over();
+  /// A database asks to join: an arbitrator may be left without members that have data.
+  void consider_ending_group();
 
   /// Called with each beat of `p`: tells it if its seat or its history is over.
   void notice(peer& p);

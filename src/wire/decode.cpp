@@ -201,7 +201,8 @@ replica::join take(taker& with, const Join& from) {
           from.arbitrator(),
           with.protocols(from.protocol_min(), from.protocol_max()),
           with.card(from.card()),
-          take(with, from.line())};
+          take(with, from.line()),
+          from.needs_copy()};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {

@@ -188,6 +188,7 @@ void put(Frame& frame, const replica::join& what) {
   for (const auto& seat : what.succeeds) put(into.add_succeeds(), seat);
   into.set_arbitrator(what.arbitrator);
   if (what.line != replica::lineage()) put(into.mutable_line(), what.line);
+  into.set_needs_copy(what.needs_copy);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);

@@ -218,7 +218,7 @@ class message_maker {
       }
       case 10:
         return replica::join{seat(),         name(), address(),  weight(), {id(), number()},
-                             record_seats(), flag(), versions(), card(),   line()};
+                             record_seats(), flag(), versions(), card(),   line(), flag()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
                                      flag() ? std::optional(number()) : std::nullopt};
