@@ -67,12 +67,8 @@ bool clients::await_closing() {
   of_.host.log(log_level::error,
                "a client's change may be committed at the other servers, and this server cannot find out. It "
                "ends, since it could only tell that client to run the change again. Start it again");
+  if (!of_.has_failed || of_.must_restart) end_for_restart();  // nothing is wrong with it
   return false;
-}
-
-// While it leaves, the group gives up on all broadcasts.
-bool clients::is_in_doubt(fate end) const {
-  return end == fate::lost || (end == fate::never && of_.is_leaving);
 }
 
 abi::status clients::certify(std::uint64_t client, const abi::handle& handle, std::uint32_t flags,
@@ -169,7 +165,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   if (!one) return abi::transaction_failed;
   const auto in_doubt = [&] { return await_closing() ? abi::transaction_failed : abi::node_failed; };
   const fate end = one->wait(false, of_.duty);
-  if (is_in_doubt(end)) return in_doubt();
+  if (end == fate::lost) return in_doubt();
   if (end != fate::passed) {  // of this the server tells nobody
     if (is_part(one->flags)) of_.roll_back(one->id, false);
     return abi::transaction_failed;
@@ -230,8 +226,9 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
-  if (one->end != fate::passed && !is_in_doubt(one->end)) return abi::connection_failed;
-  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed) {
+  if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !of_.begin_change()) {
+    if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
     std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end
   }
@@ -249,7 +246,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) one = std::move(found.mapped());
   }
   if (!one) return abi::ok;
-  if (!of_.is_shared(one->at, error)) {
+  if (!of_.is_shared(one->at, error) || !of_.end_change()) {
     of_.lose(one->at);
     return abi::ok;  // the statement is over, and why this server is out of the group has been said
   }

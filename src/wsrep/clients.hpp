@@ -42,7 +42,6 @@ class clients {
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
-  [[nodiscard]] bool is_in_doubt(fate end) const;
   /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
   [[nodiscard]] bool await_closing();

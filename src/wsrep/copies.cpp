@@ -136,9 +136,10 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   }
   if (request->empty()) {
     is_taking_ = false;
-    return error(errc::state_transfer_needed,
-                 "a server cannot take a copy of the state while it runs: start it again");
+    return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
   }
+  if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
+    return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
   tunnel way(from);
   if (const auto script = script_address::find(*request)) lead(way, *script);
   way.run();
@@ -188,7 +189,7 @@ void copies::serve(stream& to) {
 }
 
 result<void> copies::serve(tunnel& way, const std::string& peer) {
-  const auto port = way.listen();
+  const auto port = way.listen([this](const std::string& line) { of_.host.log(log_level::warning, line); });
   if (!port) return port.error();
   way.run();
   std::string request;

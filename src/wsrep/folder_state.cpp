@@ -87,9 +87,9 @@ bool folder_state::rest(position_t at) {
   return disk_.sync() && save();
 }
 
-// The scripts that copy do not wait for the disk.
+// The scripts that copy do not wait for the disk, and for a new history the server has erased its position.
 bool folder_state::show(const uuid& history, std::vector<uuid> servers) {
-  if (is_copy_ && !disk_.sync()) return false;
+  if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
   is_copy_ = is_unplaced_ = false;
   now_.history = history;
   now_.servers = std::move(servers);

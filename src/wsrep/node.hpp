@@ -58,6 +58,7 @@ struct node {
   /// Who asked that nobody wait for this server: the scripts of a donor, and an operator, whose word ends
   /// with the quorum.
   std::atomic<int> givers{0}, desyncs{0};
+  std::atomic<bool> is_optimistic{true};  ///< `cert.optimistic_pa`
   std::atomic<bool> has_failed{false};
   std::atomic<bool> is_leaving{false};  ///< the server wants it, and is told of no other state any more
   /// It needs a copy, which a running server cannot take: its process ends once it is out of the group.

@@ -67,6 +67,7 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
   // Tools write back what they read, and nobody is to found a group by that.
   if (const auto shown = config::parse(settings + "pc.bootstrap=no\n")) options_.expect(shown->text());
   at_start_ = *how;
+  node_.is_optimistic = is_true(*how->get("cert.optimistic_pa"));
   stop_ = std::stop_source();
   state.resume();
   node_.queue.open();
@@ -99,13 +100,12 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   hooks.donors = donors;
   hooks.card = node_.host.card.text();
   hooks.needs_copy = true;
+  hooks.has_unplaced_state = node_.folder.with(&folder_state::is_unplaced);
   hooks.admit = ask_allow_list;
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     end_connect(abi::ok);
     is_copied = true;
-    if (!node_.folder.with(&folder_state::begin_copy))
-      return error(errc::bad_file, "no copy of the state is taken: the reason is above");
     auto taken = state.take(from, at);
     if (taken) {
       here = *taken;
@@ -130,6 +130,11 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
       node_.host.log(log_level::error,
                      "Will never receive state. Need to abort. The copy of the state broke off: " + broken +
                          ". This server ends, and tries again at its next start");
+      end_for_restart();
+    }
+    if (is_copied && joined.error().code == errc::state_transfer_needed && !node_.is_leaving) {
+      node_.host.log(log_level::error,
+                     joined.error().text + ". This server ends, and takes a copy at its next start");
       end_for_restart();
     }
     give_up(broken.empty() ? joined.error() : error(errc::closed, broken), founds && !is_copied);
@@ -246,6 +251,7 @@ abi::status provider::set_options(std::string_view assignments) {
   const auto group = node_.out.to();
   if (!group) return abi::connection_failed;
   const auto done = options_.set(assignments, *group);
+  node_.is_optimistic = is_true(option("cert.optimistic_pa"));
   if (done) return abi::ok;
   node_.host.log(log_level::warning, done.error().text);
   return abi::node_failed;

@@ -43,7 +43,7 @@ class sender {
   /// Whose message this is, once; nobody's when it was given up.
   std::shared_ptr<transaction> take(cookie_t number);
   /// This broadcast does not come back. If it was committed all the same, its verdict is not known here.
-  void lose(cookie_t number, outcome_kind how = outcome_kind::never);
+  void lose(cookie_t number, outcome_kind how);
   /// None comes back, and how they end is not known.
   void lose_all();
   /// There is no quorum: clients are told so where their server has an error that leaves the end open. It has

@@ -165,7 +165,7 @@ bool sequencer::handle(const view& now) {
     is_in_skipped_view_ = now.primary;
     if (!is_new) return true;
     skipped_view_ = now;
-    to_.take_nothing(last_ = now.start);
+    last_ = now.start;
     return true;
   }
   if (is_apart_) return false;
@@ -180,7 +180,7 @@ bool sequencer::handle(const filler& none) {
       skipped_view_ = *none.past;
       is_in_skipped_view_ = false;
     }
-    to_.take_nothing(last_ = none.position);
+    last_ = none.position;
     return true;
   }
   if (is_apart_) return false;
@@ -210,8 +210,10 @@ bool sequencer::is_skipped(position_t at) const { return !skips_.empty() && at >
 // that do are known to be others.
 void sequencer::skip(const ordered& one, const received_set& got) {
   last_ = one.at;
-  if (one.at < skips_.begin()->second)
-    return is_note(got) ? to_.take_nothing(one.at) : to_.take_set(one, got, {verdict::refused, 0});
+  if (one.at < skips_.begin()->second) {
+    if (got.number != 0) to_.take_set(one, got, {verdict::refused, 0});  // a client waits for it
+    return;
+  }
   skips_.erase(skips_.begin());
   view shown = std::exchange(skipped_view_, {});
   shown.start = one.at;

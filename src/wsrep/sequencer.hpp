@@ -26,7 +26,7 @@ struct ordered {
   bool is_mine = false;
 };
 
-/// Who gets the sequence: every position once, in order.
+/// Who gets the sequence, in order. Positions that are left out have nothing, and a view follows them.
 class sequence_taker {
  public:
   sequence_taker() = default;

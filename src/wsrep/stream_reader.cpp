@@ -75,8 +75,9 @@ void introduce(node& at, void* applier, const recovered_position& here) {
     at.fail("the server did not accept the position that it was recovered to");
 }
 
-bool show_view(node& at, const view_image& image, void* applier, bool& is_last) {
-  const recovered_position before{at.folder.with(&folder_state::history), at.applied.passed()};
+/// `behind`: the last position that it was given before.
+bool show_view(node& at, const view_image& image, position_t behind, void* applier, bool& is_last) {
+  const recovered_position before{at.folder.with(&folder_state::history), behind};
   if (image.status == abi::primary && !before.history.is_nil() && before.history != image.at.history &&
       at.write_position(before, applier, is_last) &&
       !at.keep([&](folder_state& data) { return data.rest(before.position); }))
@@ -180,7 +181,7 @@ void stream_reader::take(event& one) {
   if (const auto* now = std::get_if<view>(&one)) return order_.take(*now);
   if (const auto* step = std::get_if<policy>(&one)) return order_.take(filler{step->position});
   if (const auto* none = std::get_if<filler>(&one)) return order_.take(*none);
-  if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie);
+  if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie, mine->result);
   if (auto* asked = std::get_if<state_request>(&one)) {
     if (order_.take_request(asked->to.peer())) give_(std::move(*asked));
     return;
@@ -198,6 +199,7 @@ void stream_reader::take(const message& one) {
   }
   got_.number = one.cookie;
   if (one.payload.size() >= held_bytes_min) got_.owner = from_->hold();
+  order_.index().set_optimistic(of_.is_optimistic);
   order_.take({one.position, one.sender, one.mine()}, got_, one.payload);
   got_.owner.reset();
 }
@@ -370,7 +372,8 @@ void stream_reader::take_past_view(const view& then) {
 }
 
 void stream_reader::begin_view(const view& now, bool is_own) {
-  // A founder goes on behind the views that it left with, and gets none of them again.
+  // What was skipped, and the views that a founder left with.
+  before_view_ = of_.last;
   for (position_t at = of_.last + 1; at < now.start; ++at) of_.pass(at);
   of_.last = now.start;
   of_.index_size = order_.index().size();
@@ -417,11 +420,11 @@ void stream_reader::queue(view_image image, position_t passes, std::optional<boo
   one.is_alone = true;
   one.at = passes;
   one.after = image.at.position - std::min<position_t>(image.at.position, 1);
-  one.run = [&at = of_, is_first, passes, has_quorum, refusals = of_.out.part_refusals(),
-             image = std::move(image)](void* applier, bool& is_last) {
+  one.run = [&at = of_, is_first, passes, has_quorum, behind = before_view_,
+             refusals = of_.out.part_refusals(), image = std::move(image)](void* applier, bool& is_last) {
     if (!at.has_failed && is_first && !at.host.connected(image))
       at.fail("the server did not accept the group's first view");
-    if (at.has_failed || !show_view(at, image, applier, is_last))
+    if (at.has_failed || !show_view(at, image, behind, applier, is_last))
       return passes != 0 ? at.lose(passes) : void();
     if (has_quorum) at.has_quorum = *has_quorum;
     if (has_quorum == true) at.out.take_parts(refusals);

@@ -1,5 +1,5 @@
 # Copies of all data, for a backup or a server that joins: who gives them goes on, and nobody else can read them.
-import contextlib, ctypes, os, pathlib, re, subprocess, time
+import contextlib, ctypes, os, pathlib, re, signal, subprocess, time
 
 from asker import Asker
 from faults import AT_ONCE, bound, fault, gap_below, load
@@ -106,7 +106,9 @@ def broken_copy(cluster, given):
         now.note(donor.name)
         wait("n3 says why it is not in the group", lambda: "The copy of the state broke off" in third.log()[known:], 30)
         third.wait_end()
-        demand(f"n3 ends with an error and no crash, not with {third.process.returncode}", third.process.returncode > 0)
+        demand(f"n3 ends so that systemd starts it again, not with {third.process.returncode}",
+               third.process.returncode == -signal.SIGABRT)
+        demand("it reports no crash", "got signal" not in third.log()[known:])
     with step("both are back"):
         donor.restart()
         cluster.wait_synced()
