@@ -26,3 +26,17 @@ add_executable(simulator_determinism determinism_test.cpp)
 target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
 gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator
   DISCOVERY_MODE PRE_TEST)
+
+# The provider's decisions on the same machines. What is listed here has no thread, file or clock.
+if(TARGET hauberk_wsrep)
+  set(decisions certifier folder_state judged_page key_path refusals roll_call sequencer write_set)
+  list(TRANSFORM decisions REPLACE ".+" ${PROJECT_SOURCE_DIR}/src/wsrep/\\0.cpp)
+  file(GLOB provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
+  add_executable(hauberk_provider_sim ${provider} ${decisions})
+  target_include_directories(hauberk_provider_sim PRIVATE ${PROJECT_SOURCE_DIR}/src)
+  target_link_libraries(hauberk_provider_sim PRIVATE hauberk_simulator hauberk_rooms hauberk_proto_wsrep)
+  hauberk_unite(hauberk_provider_sim)
+  add_test(NAME simulator.provider COMMAND sh -c
+    "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
+  set_tests_properties(simulator.provider PROPERTIES LABELS simulator TIMEOUT 1800)
+endif()

@@ -52,6 +52,7 @@ void machine::start(const start_mode& how) {
   farewell_.reset();
   effects_to_live_ = 0;
   appetite_ = 0;
+  application_ = how.application;
   chance_ = around_.time.stream(part::process, generation_ * machines_max + index_);
   const uuid id = chance_.id();
   if (how.copy_of != nullptr) {
@@ -523,6 +524,7 @@ void machine::take_events(time_point now) {
     if (const auto* last = std::get_if<replica::farewell_event>(&*what)) farewell_ = *last;
     if (farewell_) judge_copy(*farewell_);
     around_.record.handle_event(*process_->who, *what);
+    if (application_) application_(*what);
     if (farewell_) return;
   }
   if (is_meal_due_) return;

@@ -52,6 +52,8 @@ struct start_mode {
   std::optional<replica::group_policy> policy = {};     ///< the operator has configured it
   const machine* copy_of = nullptr;                     ///< with the name and the state file of that one
   bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
+  /// Gets each event, too. It must not call the machine back at once.
+  std::function<void(const replica::event&)> application{};
 };
 
 class machine {
@@ -191,6 +193,7 @@ class machine {
   static constexpr std::size_t until_write = ~std::size_t{0};
   std::size_t effects_to_live_ = 0;  // 0 = no such end
   std::function<bool()> may_die_;
+  std::function<void(const replica::event&)> application_;
   replica::fetch asked_;  // what this machine asked for last, and whom
   uuid donor_;
   std::size_t appetite_ = 0, eaten_ = 0;

@@ -1,0 +1,66 @@
+// A database server on a machine, from its start to its end: it joins with what its folder has, or takes a
+// copy first, as provider.cpp and `group::join` have it do.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+
+#include "simulator/provider/stay.hpp"
+
+namespace hauberk::simulator::provider {
+
+class server {
+ public:
+  server(site& around, machine_index index, bool is_arbitrator);
+
+  void start(bool founds);
+  void stop();
+  void kill();
+  /// Also of a server that has stopped.
+  void cut_power();
+  void pause();
+  void resume();
+  /// Its appliers do nothing for so long.
+  void stall(duration span) { stalled_until_ = time_.now() + span; }
+  void write(bool is_ddl);
+  /// It is down, and gets another folder; the state file goes.
+  void replace_folder(const folder& with);
+
+  [[nodiscard]] bool is_arbitrator() const { return is_arbitrator_; }
+  [[nodiscard]] bool is_up() const { return is_arbitrator_ ? home_.is_running() : state_.has_value(); }
+  /// Null unless it is in the group.
+  [[nodiscard]] const stay* inside() const { return stay_.get(); }
+  [[nodiscard]] bool is_synced() const { return stay_ && stay_->is_synced() && !is_paused_; }
+  [[nodiscard]] const tables& data() const { return disk_.now.data; }
+
+ private:
+  /// Unless this process has ended by then; a paused one does it later.
+  void after(duration wait, std::function<void()> what);
+  void enter(const std::optional<recovered_position>& here, bool founds, bool is_copy);
+  void ask_for_copy(time_point until);
+  void take_copy(machine_index from);
+  [[nodiscard]] bool reaches(machine_index other) const;
+  void soon(duration wait);
+  void work();
+  void read();
+  void end(bool is_silent);
+
+  site& around_;
+  world& time_;
+  machine& home_;
+  machine_index index_;
+  bool is_arbitrator_;
+  base::random chance_;
+  volume disk_;
+
+  std::uint64_t life_ = 0;
+  std::optional<wsrep::folder_state> state_;
+  std::unique_ptr<stay> stay_;
+  std::deque<replica::event> events_;
+  std::optional<recovered_position> here_;  // what it joins with
+  time_point stalled_until_{};
+  bool is_copy_ = false, is_paused_ = false, is_due_ = false;
+};
+
+}  // namespace hauberk::simulator::provider

@@ -1,0 +1,57 @@
+// What the servers of one run share.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <string_view>
+
+#include "simulator/provider/ledger.hpp"
+#include "simulator/simulation.hpp"
+
+namespace hauberk::simulator::provider {
+
+/// What is counted, and where faults are aimed at. A large run has to reach each.
+enum class moment : std::uint8_t {
+  acknowledged,
+  refused,
+  too_old,
+  lapse,
+  change_half_done,
+  position_erased,
+  view_shown,
+  stopped,
+  started_in_doubt,
+  waits_for_absent,
+  skipped,
+  went_on_alone,
+  set_apart,
+  copy_begun,
+  copy_broken,
+  copy_done,
+  left_for_copy,
+  ended_for_copy,
+  wiped,
+  restored,
+};
+inline constexpr auto moment_names =
+    std::to_array<std::string_view>({"acknowledged",     "refused",          "too_old",     "lapse",
+                                     "change_half_done", "position_erased",  "view_shown",  "stopped",
+                                     "started_in_doubt", "waits_for_absent", "skipped",     "went_on_alone",
+                                     "set_apart",        "copy_begun",       "copy_broken", "copy_done",
+                                     "left_for_copy",    "ended_for_copy",   "wiped",       "restored"});
+using moment_counts = std::array<std::uint64_t, moment_names.size()>;
+
+class server;
+
+struct site {
+  simulation& group;
+  std::deque<server>& servers;
+  ledger book{};
+  bool is_durable = true;  ///< each commit is synced, as with `innodb_flush_log_at_trx_commit=1`
+  duration apply_time{};   ///< of one step of an applier, at most
+  std::function<void(moment, machine_index)> reach{};
+};
+
+}  // namespace hauberk::simulator::provider

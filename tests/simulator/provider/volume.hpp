@@ -1,0 +1,47 @@
+// A server's data folder: tables, grastate.dat and the page of verdicts, and what a crash leaves of them.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+
+#include "base/random.hpp"
+#include "simulator/provider/ledger.hpp"
+#include "wsrep/folder_state.hpp"
+#include "wsrep/judged_page.hpp"
+
+namespace hauberk::simulator::provider {
+
+struct folder {
+  tables data;
+  std::optional<wsrep::saved_position> file;
+  std::array<std::uint64_t, wsrep::judged_page::bytes / sizeof(std::uint64_t)> page{};
+};
+
+class volume final : public wsrep::folder_disk {
+ public:
+  folder now;  ///< as the server sees it
+
+  bool write(const wsrep::saved_position& saved) override {
+    now.file = on_disk_.file = saved;
+    return true;
+  }
+  bool sync() override {
+    on_disk_ = now;
+    return true;
+  }
+  /// The server's own sync, which leaves the provider's files out.
+  void sync_tables() { on_disk_.data = now.data; }
+
+  /// The system writes what it likes before the power fails.
+  void lose_power(base::random& chance) {
+    if (chance.percent(30)) on_disk_.page = now.page;
+    if (chance.percent(30)) on_disk_.data = now.data;
+    now = on_disk_;
+  }
+
+ private:
+  folder on_disk_;
+};
+
+}  // namespace hauberk::simulator::provider
