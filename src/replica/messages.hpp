@@ -175,7 +175,7 @@ struct join {
   bool arbitrator = false;        ///< see `member`
   protocols speaks{};
   std::string card{};
-  lineage line{};  ///< by my state file; empty: I bring only a history and a position
+  lineage line{};           ///< by my state file; empty: I bring only a history and a position
   bool needs_copy = false;  ///< see `identity`
   bool operator==(const join&) const = default;
 };

@@ -225,6 +225,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   seal(*one, of_.host.card.server);
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
+  of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
   if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !of_.begin_change()) {
@@ -246,7 +247,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) one = std::move(found.mapped());
   }
   if (!one) return abi::ok;
-  if (!of_.is_shared(one->at, error) || !of_.end_change()) {
+  if (!of_.end_change(of_.is_shared(one->at, error))) {
     of_.lose(one->at);
     return abi::ok;  // the statement is over, and why this server is out of the group has been said
   }

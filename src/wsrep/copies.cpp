@@ -20,6 +20,17 @@ constexpr auto progress_period = 10s;
 /// The joiner's script makes itself ready first; a joiner that dies ends the stream.
 constexpr auto request_patience = 900s;
 
+class held_schema {
+ public:
+  explicit held_schema(schema_hold& of) : of_(of) { of_.begin_copy(); }
+  held_schema(const held_schema&) = delete;
+  held_schema& operator=(const held_schema&) = delete;
+  ~held_schema() { of_.end_copy(); }
+
+ private:
+  schema_hold& of_;
+};
+
 std::string size_of(std::uint64_t bytes) {
   return std::to_string(bytes >> 20U) + "." + std::to_string((bytes >> 10U) % 1024 * 10 / 1024) + " MiB";
 }
@@ -167,17 +178,19 @@ void copies::give(state_request asked) {
                                       std::to_string(asked.has->position) +
                                       ", and no history (gcache.size) leads from there to now");
   try {
-    givers_.emplace_back([this, to = std::make_shared<stream>(std::move(asked.to))] { serve(*to); });
+    givers_.emplace_back([this, to = std::make_shared<stream>(std::move(asked.to)), at = asked.at.position] {
+      serve(*to, at);
+    });
   } catch (const std::system_error& why) {  // the joiner asks another server
     of_.host.log(log_level::warning,
                  std::string("no thread is left to give a copy of the state: ") + why.what());
   }
 }
 
-void copies::serve(stream& to) {
+void copies::serve(stream& to, position_t at) {
   tunnel way(to);
   ++of_.givers;
-  const auto done = serve(way, to.peer());
+  const auto done = serve(way, to.peer(), at);
   of_.state = local_state::joined;
   --of_.givers;
   of_.queue_synced();
@@ -188,7 +201,7 @@ void copies::serve(stream& to) {
   while (way.heard() && !is_stopping()) std::this_thread::sleep_for(20ms);
 }
 
-result<void> copies::serve(tunnel& way, const std::string& peer) {
+result<void> copies::serve(tunnel& way, const std::string& peer, position_t at) {
   const auto port = way.listen([this](const std::string& line) { of_.host.log(log_level::warning, line); });
   if (!port) return port.error();
   way.run();
@@ -207,9 +220,12 @@ result<void> copies::serve(tunnel& way, const std::string& peer) {
     given_.reset();  // of an older one
   }
   const std::string what = "gives " + peer + " a copy of the state";
+  const auto hold = std::make_shared<std::optional<held_schema>>();  // until the script has ended
   task one;
   one.is_alone = true;
-  one.run = [this, request, what](void* applier, bool&) {
+  one.after = at;  // the joiner counts on that, and clients here may still be committing
+  one.run = [this, request, what, hold](void* applier, bool&) {
+    if (request.starts_with("mariabackup")) hold->emplace(of_.schema);
     of_.state = local_state::donor;
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
     if (!of_.has_quorum || !of_.host.give_copy(applier, request, of_.position())) given(-1);

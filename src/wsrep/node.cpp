@@ -73,6 +73,19 @@ bool node::end_rollback(std::uint64_t transaction) {
   return !found.empty() && found.mapped().is_known;
 }
 
+bool node::begin_change() {
+  schema.begin_change();
+  if (!has_failed && keep(&folder_state::begin_change)) return true;
+  schema.end_change();
+  return false;
+}
+
+bool node::end_change(bool is_applied) {
+  const bool is_kept = is_applied && keep(&folder_state::end_change);
+  schema.end_change();
+  return is_kept;
+}
+
 bool node::write_position(const recovered_position& at, void* applier, bool& is_last) const {
   if (at.history.is_nil() || at.position == 0) return true;
   const abi::meta about{
@@ -116,9 +129,9 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (words == nullptr || words->size == 0) return true;
   const std::string_view said(static_cast<const char*>(words->bytes), words->size);
   const std::uint32_t code = error_code_of(said);
-  if (!begin_change()) return false;  // the tables have its position already
+  if (!keep(&folder_state::begin_change)) return false;  // the tables have its position already
   const votes::tally end = errors.ask(at, code);
-  if (end == votes::tally::failed) return end_change();
+  if (end == votes::tally::failed) return keep(&folder_state::end_change);
   if (end == votes::tally::succeeded) {
     fail_alone(at, code);
     return false;

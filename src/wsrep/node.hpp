@@ -17,6 +17,7 @@
 #include "wsrep/counters.hpp"
 #include "wsrep/data_folder.hpp"
 #include "wsrep/gate.hpp"
+#include "wsrep/schema_hold.hpp"
 #include "wsrep/sender.hpp"
 #include "wsrep/server.hpp"
 #include "wsrep/transaction.hpp"
@@ -45,6 +46,7 @@ struct node {
   transactions running;
   reading_duty duty;
   apply_queue queue;
+  schema_hold schema;
   votes errors{{[this](position_t at, std::uint32_t code) { return send_ballot(at, code); },
                 [this](position_t at) { fail_alone(at, 0); },
                 [this](bool appliers) { queue.set_endless(appliers); },
@@ -129,9 +131,9 @@ struct node {
     fail("this server leaves the group, since it could not tell after a crash where its data are");
     return false;
   }
-  /// Around a change of the schema, which runs alone. False: it must not run, or not be acknowledged.
-  [[nodiscard]] bool begin_change() { return keep(&folder_state::begin_change); }
-  [[nodiscard]] bool end_change() { return keep(&folder_state::end_change); }
+  /// Around a change of the schema, which runs alone. False: it must not run; it must not count as applied.
+  [[nodiscard]] bool begin_change();
+  [[nodiscard]] bool end_change(bool is_applied);
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;

@@ -282,8 +282,10 @@ abi::seqno provider::pause() {
     node_.turn.acquire();
     const position_t last = node_.last;
     gate::end end = gate::end::timed_out;
+    node_.schema.begin_pause();
     while (end == gate::end::timed_out && !node_.errors.is_waited_for())
       end = node_.applied.wait(last, nullptr, gate::clock::now() + 100ms);
+    node_.schema.end_pause();
     if (end == gate::end::passed) return static_cast<abi::seqno>(last);
     node_.turn.release();
     if (end == gate::end::lost) return abi::no_seqno;

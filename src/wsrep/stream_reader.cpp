@@ -43,8 +43,8 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if (ahead > 1) ++at.counted.began_early;
   const abi::handle handle{set.about.from.transaction, nullptr};
   const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
-  if (at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0) {
-    if (is_change && !at.end_change()) return at.lose(set.at);
+  const bool is_applied = at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0;
+  if (is_change ? at.end_change(is_applied) : is_applied) {
     at.pass(set.at);
     if (at.applied.passed() < set.at) ++at.counted.ended_early;
     return at.errors.pay(at.applied.passed());

@@ -70,6 +70,7 @@ void machine::start(const start_mode& how) {
   me.has_unplaced_state = how.has_unplaced_state;
   me.speaks.max = how.protocol_max;
   me.catches_up = around_.has_files;
+  if (how.copied_in) (void)file_.note_copy(how.copied_in.get());
   if (how.has_state_file) me.past = file_;
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);

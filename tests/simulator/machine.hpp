@@ -52,6 +52,7 @@ struct start_mode {
   std::optional<replica::group_policy> policy = {};     ///< the operator has configured it
   const machine* copy_of = nullptr;                     ///< with the name and the state file of that one
   bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
+  replica::view_ptr copied_in{};  ///< the donor's, if the state is a copy that has just come
   /// Gets each event, too. It must not call the machine back at once.
   std::function<void(const replica::event&)> application{};
 };
@@ -88,6 +89,11 @@ class machine {
   void start(const start_mode& how);
   /// Its disk was replaced, or its file lost its contents.
   void lose_file() { file_ = file_before_ = {}; }
+  /// Its folder is restored from a backup with this state file, and without a history file.
+  void restore_file(const replica::record& older) {
+    file_ = file_before_ = older;
+    archive_.clear({});
+  }
   /// Memory gone. `is_silent`: the whole machine is off, nobody is told.
   void crash(bool is_silent);
   /// Crashes after the next `count` effects, possibly between two that belong together, if `may_die` then.

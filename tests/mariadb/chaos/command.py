@@ -18,7 +18,7 @@ from .work import OPTIONAL
 
 PASSED, FAILED, BROKEN = 0, 1, 2
 ALWAYS_TOLD = ("acknowledged", "refused", "unknown", "copies", "self-exits",
-               "lost", "different-data", "person")
+               "exit-codes", "lost", "different-data", "person")
 
 
 def some_of(known: Collection[str], text: str) -> list[str]:

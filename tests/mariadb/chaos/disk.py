@@ -43,13 +43,16 @@ class Disk:
     def cut_power(self) -> None:
         """What has not been synced by now never reaches the device.
 
-        But for the names of tables' files. MariaDB renames them without a
-        sync, so even a single server can come back with half a RENAME.
+        MariaDB renames the files of tables without a sync, so even a single
+        server can come back with half a RENAME. Our provider syncs them
+        afterwards. Before that, and with Galera's, their names are kept here.
         """
         with contextlib.suppress(FileNotFoundError):  # it has no tables yet
-            handle = os.open(self.folder / "chaos", os.O_RDONLY)
-            os.fsync(handle)
-            os.close(handle)
+            saved = (self.folder / "grastate.dat").read_text()
+            if "Hauberk" not in saved or "# in doubt" in saved:
+                handle = os.open(self.folder / "chaos", os.O_RDONLY)
+                os.fsync(handle)
+                os.close(handle)
         handle = os.open(self.folder, os.O_RDONLY)
         try:
             fcntl.ioctl(handle, SHUT_DOWN, struct.pack("I", WITHOUT_FLUSH))

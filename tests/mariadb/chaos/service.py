@@ -31,7 +31,7 @@ class Service:
         self.manager: threading.Thread | None = None
         self.lock = threading.Lock()  # no process begins after `halt`
         self.halted = threading.Event()
-        self.own_exits = 0
+        self.own_exits: list[int] = []  # as `Popen.returncode`
         self.is_frozen = False
 
     def launch(self, *arguments: str) -> subprocess.Popen:
@@ -52,7 +52,7 @@ class Service:
                 code = self.launch(*arguments).wait()
                 if self.halted.is_set():
                     return
-                self.own_exits += 1
+                self.own_exits.append(code)
                 self.note(f"{self.name} has ended by itself with {code}")
                 self.kill_all()
                 self.halted.wait(RESTART_DELAY)

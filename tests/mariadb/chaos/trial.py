@@ -74,8 +74,9 @@ class Trial:
         counts = collections.Counter(one.outcome.value for one in news
                                      if one.appends())
         for one in self.site.members:
-            counts["self-exits"] += one.own_exits
-            one.own_exits = 0
+            counts["self-exits"] += len(one.own_exits)
+            counts["exit-codes"] += sum(code >= 0 for code in one.own_exits)
+            one.own_exits = []
         for one in self.site.servers:
             counts["blind-starts"] += one.blind_starts
             one.blind_starts = 0

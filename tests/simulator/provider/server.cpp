@@ -40,19 +40,21 @@ void server::start(bool founds) {
       !has.data.at.history.is_nil() && (!has.file || !has.file->position || chance_.percent(50));
   state_.emplace(disk_, has.file, is_asked ? std::optional(has.data.at) : std::nullopt);
   if (state_->is_apart()) around_.reach(moment::started_in_doubt, index_);
-  if (state_->here() || founds) return enter(state_->here(), founds, false);
+  if (state_->here() || founds) return enter(state_->here(), founds, nullptr);
   here_.reset();
   ask_for_copy(time_.now() + alive_within);
 }
 
-void server::enter(const std::optional<recovered_position>& here, bool founds, bool is_copy) {
+void server::enter(const std::optional<recovered_position>& here, bool founds,
+                   const replica::view_ptr& copied_in) {
   here_ = here;
-  is_copy_ = is_copy;
+  is_copy_ = copied_in != nullptr;
   events_.clear();
   start_mode how;
   how.is_bootstrap = founds;
   how.recovered = here.value_or(recovered_position());
   how.needs_copy = true;
+  how.copied_in = copied_in;
   how.application = [this](const replica::event& one) {
     events_.push_back(one);
     soon({});
@@ -80,7 +82,7 @@ void server::ask_for_copy(time_point until) {
       is_refused = true;
     }
     if (is_refused) return ask_for_copy(time_.now() + alive_within);
-    time_.now() < until ? ask_for_copy(until) : enter(here_, false, false);
+    time_.now() < until ? ask_for_copy(until) : enter(here_, false, nullptr);
   });
 }
 
@@ -101,7 +103,7 @@ void server::take_copy(machine_index from) {
     state_->end_copy(donor.stay_->applied());
     time_.say(home_.name(), "has a copy of " + donor.home_.name());
     around_.reach(moment::copy_done, index_);
-    enter(donor.stay_->applied(), false, true);
+    enter(donor.stay_->applied(), false, donor.home_.core()->current_view());
   });
 }
 
@@ -200,9 +202,9 @@ void server::resume() {
   home_.resume();
 }
 
-void server::replace_folder(const folder& with) {
-  home_.lose_file();
-  disk_.now = with;
+void server::restore(const backup& from) {
+  home_.restore_file(from.state_file);
+  disk_.now = from.files;
   disk_.sync();
 }
 

@@ -10,6 +10,11 @@
 
 namespace hauberk::simulator::provider {
 
+struct backup {
+  folder files;
+  replica::record state_file;
+};
+
 class server {
  public:
   server(site& around, machine_index index, bool is_arbitrator);
@@ -24,8 +29,10 @@ class server {
   /// Its appliers do nothing for so long.
   void stall(duration span) { stalled_until_ = time_.now() + span; }
   void write(bool is_ddl);
-  /// It is down, and gets another folder; the state file goes.
-  void replace_folder(const folder& with);
+  /// It is down, and gets another folder.
+  void restore(const backup& from);
+  /// A snapshot of its volume.
+  [[nodiscard]] backup back_up() const { return {disk_.now, home_.file()}; }
 
   [[nodiscard]] bool is_arbitrator() const { return is_arbitrator_; }
   [[nodiscard]] bool is_up() const { return is_arbitrator_ ? home_.is_running() : state_.has_value(); }
@@ -37,7 +44,7 @@ class server {
  private:
   /// Unless this process has ended by then; a paused one does it later.
   void after(duration wait, std::function<void()> what);
-  void enter(const std::optional<recovered_position>& here, bool founds, bool is_copy);
+  void enter(const std::optional<recovered_position>& here, bool founds, const replica::view_ptr& copied_in);
   void ask_for_copy(time_point until);
   void take_copy(machine_index from);
   [[nodiscard]] bool reaches(machine_index other) const;

@@ -80,6 +80,7 @@ class trial {
     manage();
     write();
     demand([this] { return is_whole(); });
+    for (const server& one : servers_) backups_.push_back(one.back_up());
     is_stormy_ = true;
     storm();
     time().run_until(time().now() + faults_last);
@@ -87,17 +88,16 @@ class trial {
     time().say("", "-- the faults are over --");
     group_.heal();
     for (server& one : servers_) one.resume();
-    if (!demand([this] { return is_whole(); })) return;
+    demand([this] { return is_whole(); });
     for (server& one : servers_) one.write(false);
     is_quiet_ = true;
-    if (demand([this] { return is_whole() && is_level(); }))
-      site_.book.close(servers_.front().data(), site_.is_durable);
+    demand([this] { return is_whole() && is_level(); });
+    site_.book.close(servers_.front().data(), site_.is_durable);
   }
 
  private:
-  /// False where it may wait for a person: commits that were not synced have left no server with enough.
   template <typename Condition>
-  bool demand(Condition is_so) {
+  void demand(Condition is_so) {
     for (const time_point until = time().now() + healing_max; !is_so();
          time().run_until(time().now() + 100ms)) {
       if (time().now() < until) continue;
@@ -107,7 +107,6 @@ class trial {
       throw violation("no_person",
                       names.empty() ? "the servers stay at different positions" : "not Synced:" + names);
     }
-    return true;
   }
 
   bool is_whole() {
@@ -221,19 +220,22 @@ class trial {
     });
   }
 
-  // While the others are well and have all that it has. The first time a backup is made.
+  // While the others are well and have all that it has.
   void replace(machine_index whom) {
     server& one = servers_[whom];
     const std::size_t with_data = servers_.size() - (drawn_.has_arbitrator ? 1 : 0);
     if (servers_.size() < 3 || with_data < 2 || one.is_arbitrator() || cuts_ != 0 || !is_whole() ||
         !is_level())
       return;
-    const folder older = std::exchange(
-        backup_, folder{one.data(), wsrep::saved_position{one.data().at.history, one.data().at.position}});
-    const bool is_wiped = !older.file || chance_.percent(40);
+    backup older = backups_[whom];
+    const bool is_wiped = chance_.percent(25);
+    if (chance_.percent(30)) {  // the tables alone, and grastate.dat by hand
+      const tables data = older.files.data;
+      older = {{data, wsrep::saved_position{data.at.history, data.at.position}}, {}};
+    }
     is_replacing_ = true;
     one.kill();
-    one.replace_folder(is_wiped ? folder() : older);
+    one.restore(is_wiped ? backup() : older);
     reach(is_wiped ? moment::wiped : moment::restored, whom);
   }
 
@@ -244,7 +246,7 @@ class trial {
   site site_{group_, servers_};
   moment_counts& reached_;
   std::vector<bool> is_starting_;
-  folder backup_;
+  std::vector<backup> backups_;  // from before the faults
   int cuts_ = 0;
   bool is_stormy_ = false, is_replacing_ = false, is_quiet_ = false;
 };

@@ -217,8 +217,9 @@ class message_maker {
         return made;
       }
       case 10:
-        return replica::join{seat(),         name(), address(),  weight(), {id(), number()},
-                             record_seats(), flag(), versions(), card(),   line(), flag()};
+        return replica::join{seat(),           name(),         address(), weight(),
+                             {id(), number()}, record_seats(), flag(),    versions(),
+                             card(),           line(),         flag()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
                                      flag() ? std::optional(number()) : std::nullopt};

@@ -1,0 +1,34 @@
+// Keeps changes of the schema away from a donor while mariabackup copies it. MariaDB lets replicated ones
+// pass the backup's lock, and the copy may then lack a table's definition, or have one without its rows.
+#pragma once
+
+#include <condition_variable>
+#include <mutex>
+
+namespace hauberk::wsrep {
+
+/// Safe from any thread.
+class schema_hold {
+ public:
+  /// Returns once no change runs. None begins until `end_copy`.
+  void begin_copy();
+  void end_copy();
+
+  /// For a client here, before its change is sent: so it alone waits, and not all that is ordered behind it.
+  void await_copies();
+  void begin_change();
+  void end_change();
+
+  /// Between these the server waits until all that is ordered has been applied, and then applies nothing.
+  void begin_pause();
+  void end_pause();
+
+ private:
+  void add(int& count, int step);
+
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  int copies_ = 0, changes_ = 0, pauses_ = 0;
+};
+
+}  // namespace hauberk::wsrep
