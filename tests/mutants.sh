@@ -26,6 +26,7 @@ make_tree() {
   sources "$tree"
   cp tests/mutants/mutants.hpp "$tree/src/base/"
   cp tests/mutants/unit_replica.cpp "$tree/tests/unit/replica/mutant.cpp"
+  cp tests/mutants/unit_replica.cpp "$tree/tests/wsrep/parts/mutant.cpp"
   patch --directory "$tree" --strip 1 --fuzz 0 --no-backup-if-mismatch --silent <"$patch" || {
     echo "mutants: the sources have changed where a bug of $patch stands: see the .rej files in $tree, put each where" \
       "it belongs now (or drop it), then tests/mutants.sh --save" >&2
@@ -56,10 +57,12 @@ timings=25  # of each directed scenario
 
 make_tree
 "$tree"/cmake/build.sh release -DCMAKE_CXX_FLAGS=-DHAUBERK_MUTANTS -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- \
-  hauberk_sim hauberk_directed unit_replica
+  hauberk_sim hauberk_directed unit_replica hauberk_provider_sim unit_wsrep
 sim=$tree/build/release/tests/simulator/hauberk_sim
 directed=$tree/build/release/tests/simulator/hauberk_directed
 unit=$tree/build/release/tests/unit_replica
+provider=$tree/build/release/tests/simulator/hauberk_provider_sim
+parts=$tree/build/release/tests/wsrep/unit_wsrep
 log=$(mktemp)
 clock=$(mktemp)
 trap 'rm -f "$log" "$clock"' EXIT
@@ -69,7 +72,8 @@ names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 
 # Without a bug nothing may be noticed, or the table below says nothing.
-"$directed" --seeds 5 >"$log" && "$unit" >"$log" || { cat "$log"; exit 1; }
+"$directed" --seeds 5 >"$log" && "$unit" >"$log" && "$provider" --seeds 100 >"$log" && "$parts" >"$log" ||
+  { cat "$log"; exit 1; }
 
 # look COMMAND…: runs it until its first violation; leaves who noticed it, and where, in `oracle` and `where`.
 look() {
@@ -97,10 +101,16 @@ unnoticed=()
 for name in "${names[@]}"; do
   if $is_quick && [[ $late == *" $name "* ]]; then continue; fi
   oracle=NOBODY where="$seeds seeds, $timings timings each" cpu=0
-  look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
-    look "$directed" --mutant "$name" --seeds "$timings" ||
-    look env HAUBERK_MUTANT="$name" "$unit" ||
-    look "$sim" --mutant "$name" --from 11 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
+  if [[ $name == provider_* ]]; then  # its seeds are short
+    look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
+      look env HAUBERK_MUTANT="$name" "$parts" ||
+      look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((10 * seeds)) || unnoticed+=("$name")
+  else
+    look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
+      look "$directed" --mutant "$name" --seeds "$timings" ||
+      look env HAUBERK_MUTANT="$name" "$unit" ||
+      look "$sim" --mutant "$name" --from 11 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
+  fi
   printf '%-26s %-40.40s %-36s %6.1f\n' "$name" "$oracle" "$where" "$cpu"
 done
 [ ${#unnoticed[@]} -eq 0 ] || { echo "mutants: unnoticed: ${unnoticed[*]}"; exit 1; }

@@ -23,6 +23,8 @@ step_simulator() {
   while [ $SECONDS -lt $until ]; do
     "$program" --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
+    "${program%_sim}_provider_sim" --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
+    tail -n 1 "$log"
     from=$((from + 10000))
   done
   rm "$log"
@@ -128,15 +130,16 @@ step_upgrade() {
 # With our provider: each fault with three servers, the change from Galera's and back, tools, options, and MariaDB's own
 # suites. The fault `mixed` also gets the provider of an older commit. Each command runs even if another one failed.
 step_mariadb() {
-  local provider=build/release/libhauberk_wsrep.so commit=01753b5 old=build/older-provider older=() failed=()
+  local provider=build/release/libhauberk_wsrep.so commit=1f13ede old=build/older-provider older=() failed=()
   try() { echo "--- $*"; "$@" || failed+=("$*"); }
   build_older() {
     rm -rf $old && mkdir -p $old && git archive $commit | tar -x -C $old &&
       $old/cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_wsrep && older=(--older "$old/$provider")
   }
-  cmake/build.sh release -- hauberk_wsrep
+  cmake/build.sh release -- hauberk_wsrep hauberk_tool
   try build_older
   try tests/mariadb/run.sh fault all $provider "${older[@]}"
+  try tests/mariadb/run.sh chaos $provider --rounds 24 --cluster-rounds 6 "${older[@]}"
   try tests/mariadb/run.sh switch $provider
   try tests/mariadb/run.sh tools $provider
   try tests/mariadb/run.sh options $provider

@@ -19,6 +19,8 @@ using clock = std::chrono::steady_clock;
 constexpr auto progress_period = 10s;
 /// The joiner's script makes itself ready first; a joiner that dies ends the stream.
 constexpr auto request_patience = 900s;
+/// After 10 s the joiner asks another server.
+constexpr auto answer_patience = 8s;
 
 class held_schema {
  public:
@@ -188,9 +190,14 @@ void copies::give(state_request asked) {
 }
 
 void copies::serve(stream& to, position_t at) {
+  // The joiner gives up its data once it is answered. By then the tables here have all that it counts on: it
+  // may have been the only one with some of that.
+  for (const auto until = clock::now() + answer_patience;
+       of_.applied.wait(at, nullptr, clock::now() + 100ms) != gate::end::passed;)
+    if (is_stopping() || of_.has_failed || clock::now() > until) return;
   tunnel way(to);
   ++of_.givers;
-  const auto done = serve(way, to.peer(), at);
+  const auto done = serve(way, to.peer());
   of_.state = local_state::joined;
   --of_.givers;
   of_.queue_synced();
@@ -201,7 +208,7 @@ void copies::serve(stream& to, position_t at) {
   while (way.heard() && !is_stopping()) std::this_thread::sleep_for(20ms);
 }
 
-result<void> copies::serve(tunnel& way, const std::string& peer, position_t at) {
+result<void> copies::serve(tunnel& way, const std::string& peer) {
   const auto port = way.listen([this](const std::string& line) { of_.host.log(log_level::warning, line); });
   if (!port) return port.error();
   way.run();
@@ -223,7 +230,6 @@ result<void> copies::serve(tunnel& way, const std::string& peer, position_t at) 
   const auto hold = std::make_shared<std::optional<held_schema>>();  // until the script has ended
   task one;
   one.is_alone = true;
-  one.after = at;  // the joiner counts on that, and clients here may still be committing
   one.run = [this, request, what, hold](void* applier, bool&) {
     if (request.starts_with("mariabackup")) hold->emplace(of_.schema);
     of_.state = local_state::donor;

@@ -58,7 +58,7 @@ class copies {
   /// Says so if other machines can reach that script.
   void lead(tunnel& way, const script_address& to) const;
   void serve(stream& to, position_t at);
-  result<void> serve(tunnel& way, const std::string& peer, position_t at);
+  result<void> serve(tunnel& way, const std::string& peer);
 
   node& of_;
   std::vector<server_card> members_;  // of the group that the next copy comes from, and this server

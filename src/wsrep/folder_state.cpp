@@ -129,7 +129,7 @@ bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
   if (!disk_.sync()) return false;
   now_.position = std::min(at, last_message);
   now_.tables = at;
-  now_.may_found = is_last;
+  now_.may_found = is_last && at >= last_message;  // the 1 overrides every check
   return save();
 }
 

@@ -81,6 +81,7 @@ class Cluster:
         """The system's tables, in an empty data folder."""
         done = subprocess.run(["mariadb-install-db", "--no-defaults", "--force", f"--datadir={server.folder}/data", "--skip-test-db",
                                "--auth-root-authentication-method=normal", "--innodb-log-file-size=48M", "--skip-log-bin",
+                               f"--tmpdir={server.folder}",  # a server that starts removes temporary tables there
                                *([f"--user={ACCOUNT}"] if ACCOUNT else [])], capture_output=True, text=True, env=self.environment,
                               stdin=subprocess.DEVNULL)
         demand(f"mariadb-install-db works:\n{done.stdout[-1000:]}{done.stderr[-1000:]}", done.returncode == 0)

@@ -4,6 +4,7 @@ import argparse, pathlib, signal, sys
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
 import faults.conflicts
 import faults.gtids
+import faults.positions
 from chaos import command as chaos
 from client import Lost, SqlError
 from cluster import Cluster
@@ -38,7 +39,7 @@ def options():
     for name, help in (("seconds", "how long the fault lasts"), ("megabytes", "of a large transaction"), ("count", "of reads"),
                        ("seed", "for what is left to chance")):
         one.add_argument(f"--{name}", type=int, help=help)
-    one.add_argument("--older", help="another provider, for `mixed`")
+    one.add_argument("--older", help="another provider, for `mixed` and `older-folders`")
     chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
     return parser.parse_args()
 
@@ -63,8 +64,8 @@ def run(given, test, config="", options="", tls=True, **how):
 def run_faults(given):
     chosen = [one for one in faults.known.values() if given.name in ("all", one.name)]
     if given.name == "all" and not given.older:
-        print("mixed is left out: no --older names the other provider", flush=True)
-        chosen.remove(faults.known["mixed"])
+        print("mixed and older-folders are left out: no --older names the other provider", flush=True)
+        chosen = [one for one in chosen if one.name not in ("mixed", "older-folders")]
     results = {}
     for one in chosen:
         print(f"=== {one.name}: {one.promise}", flush=True)

@@ -12,182 +12,206 @@
 
 // A name, and what its replica does wrong; the last ones are in what the simulator does in the engine's
 // place.
-#define HAUBERK_MUTANT_LIST(M)                                                                     \
-  /* elections */                                                                                  \
-  M(elect_by_new_view, "a pending view elects without the one before it")                          \
-  M(elect_by_old_view, "a pending view has no say in elections")                                   \
-  M(vote_twice, "votes for whoever asks, many times in one epoch")                                 \
-  M(vote_for_anyone, "votes for candidates whose log is behind")                                   \
-  M(vote_by_length, "compares logs by their length, not by the epoch of the last entry")           \
-  M(pre_votes_count, "takes a pre-vote for a vote")                                                \
-  M(votes_mixed, "takes a pre-vote for the next epoch for a vote for this one")                    \
-  M(split_vote_waits, "tries a split vote again only after a suspect timeout and more")            \
-  M(never_gives_way, "asks for votes beside another who asks")                                     \
-  M(half_quorum, "half of the weight is a quorum")                                                 \
-  M(few_and_dead, "fewer than half elect when all others are proven dead")                         \
-  M(half_in_old_epochs, "counts half and proven deaths in epochs that did not name them")          \
-  M(catching_up_counts, "counts the weight that a member is still catching up for")                \
-  M(catching_up_stands, "lets members stand that are still catching up")                           \
-  M(steps_down_in_its_epoch, "who steps down seems to lead on to the others")                      \
-  M(weightless_never_stands, "a pending view that takes its weight keeps it from standing")        \
-  M(unknown_candidate_ignored, "votes only for members of the views that it knows")                \
-  M(pledge_forgotten, "elects another though it gave the leader a lease on fences")                \
-  /* matching of logs */                                                                           \
-  M(match_by_length, "keeps its own tail when it follows a new leader")                            \
-  M(match_one_more, "keeps one entry more than it has in common with a new leader")                \
-  M(foreign_window_kept, "an arbitrator keeps its log when it follows another history")            \
-  M(tail_kept_by_winner, "a winner keeps what was ordered but is not here")                        \
-  M(cut_dropped, "payloads of cut entries are dropped")                                            \
-  M(cut_still_ordered, "broadcasts of cut entries count as ordered")                               \
-  M(old_epoch_start, "follows the leader of an earlier epoch")                                     \
-  M(no_own_entry, "a new leader starts without an entry of its own")                               \
-  /* holding and commit */                                                                         \
-  M(held_before_payload, "says that it holds what it has only heard of")                           \
-  M(commit_by_two, "two holders are enough to commit")                                             \
-  M(commit_by_new_view, "a pending view commits without the one before it")                        \
-  M(commit_by_old_view, "a pending view commits by the one before it alone")                       \
-  M(commit_old_epoch, "commits entries of earlier epochs by count")                                \
-  M(epochs_mixed, "counts holdings of any epoch")                                                  \
-  M(commit_hearsay, "believes what is committed in an epoch that it has not matched")              \
-  M(trim_by_quorum, "trims what a quorum holds, not what all hold")                                \
-  M(stable_by_new_view, "trims what a member lacks that a pending view removes")                   \
-  M(weight_unpins, "trims what a member lacks that got its weight while it lagged")                \
-  M(brought_is_stable, "says that all hold what its application brought")                          \
-  M(arbitrator_forgets, "an arbitrator keeps nothing for who catches up")                          \
-  M(arbitrator_hoards, "an arbitrator keeps a window as if somebody caught up")                    \
-  M(trim_undelivered, "trims what its own application has not taken")                              \
-  /* views */                                                                                      \
-  M(no_barrier, "a view is appended before everything else is committed")                          \
-  M(two_views, "a second view is appended while the first is pending")                             \
-  M(weight_at_admission, "gives a joiner its weight at once")                                      \
-  M(weight_unproven, "gives a joiner its weight before it holds the view that admitted it")        \
-  M(begins_without_view, "an arbitrator begins where the window does, without a view")             \
-  M(weight_above_the_lacked, "gives weight to a joiner whose state covers what another lacks")     \
-  M(weight_beyond_the_window, "gives weight to who lacks more than the others keep")               \
-  M(weight_over_a_slow_link, "gives weight to who will not have what it lacks for long")           \
-  M(weight_while_applying, "gives weight to who has yet to apply more than others would wait for") \
-  M(served_in_vain, "a joiner starts over while it is brought something large")                    \
-  M(patience_before_weight, "evicts for what an application was behind before it counted")         \
-  M(overtaken_founds, "takes what a later epoch wrote over for what all share")                    \
-  M(waits_for_the_slow, "gives no weight to who applies slower than the others send")              \
-  M(every_beat_noted, "notes every beat, and forgets those that come back from far away")          \
-  M(weight_rests_on_a_leaver, "takes the last weight while who has the data besides leaves")       \
-  M(large_pushes_out, "keeps a payload larger than a window no longer than others")                \
-  M(last_forgotten, "a view does not say how far its members' broadcasts were ordered")            \
-  M(removed_forgotten, "a view forgets who was removed before")                                    \
-  M(removed_too_early, "tells a member that it is removed before that is committed")               \
-  M(removed_at_own_commit, "the same, before the others could do without it")                      \
-  M(purge_at_append, "forgets a removed member's broadcasts before the removal is committed")      \
-  M(senders_of_delivered_view, "orders the senders of the committed view, not of the newest")      \
-  M(view_told_before_file, "says that it holds a view that is not on its disk yet")                \
-  M(voter_keeps_its_tail, "holds, after it has voted, what it had not vouched for by then")        \
-  M(leaver_gone_before_file, "lets a leaver go before the view without it is on disk as decided")  \
-  M(slow_disk_leads, "goes on leading while others wait for its disk")                             \
-  M(rests_on_a_hung_disk, "a view that moves weight rests on a member whose disk hangs")           \
-  M(view_kept_after_held, "writes a view to the state file only when it is committed")             \
-  M(mesh_unchecked, "admits a joiner without links to all")                                        \
-  M(admission_awaited, "waits for ever for an admission that was lost")                            \
-  M(awaits_the_dead, "a newcomer waits for those who died before they brought it all")             \
-  M(copy_succeeds, "takes the state file of a copied machine for proof that the original is dead") \
-  M(old_seat_awaited, "waits for the seat that a process gave up for a new one")                   \
-  M(goes_on_without_data, "an arbitrator removes the last one that has all data")                  \
-  M(demote_down_to_one, "demotes until one with weight is left")                                   \
-  M(demote_before_losses, "demotes before it is known who else goes")                              \
-  M(dead_unnamed, "a view does not name the lost ones that are proven dead")                       \
-  M(evict_unasked, "removes an evicted member before it has given up to be primary")               \
-  M(evicted_stays_primary, "goes on as primary after it consented to be evicted")                  \
-  M(consent_ends_with_its_epoch, "who consented to go is primary again as soon as it leads")       \
-  /* policy */                                                                                     \
-  M(proved_by_most, "activates a policy that most members have proved")                            \
-  M(proof_of_another, "counts proofs of an earlier proposal")                                      \
-  M(admitted_while_prepared, "admits joiners while a policy is prepared")                          \
-  M(goes_unproved, "lets a member go that has not proved what is prepared, and goes on")           \
-  M(base_ignored, "takes a policy that was made from an older one than is in force")               \
-  M(founder_keeps_its_own, "a founder takes only the policy that it started with")                 \
-  /* re-forming and force */                                                                       \
-  M(founder_at_once, "a founder commits before the others are in")                                 \
-  M(founder_with_nothing, "founds without its state beside one who has it")                        \
-  M(few_files_do, "takes who lost its file for proof that its predecessor is dead")                \
-  M(lost_file_silent, "who has lost its file keeps its group from re-forming")                     \
-  M(founder_replaced, "re-forms without a founder that it promised to follow, and that may live")  \
-  M(departed_forgotten, "re-forms databases without a former member that may have more")           \
-  M(departed_always_awaited, "waits for a former member that cannot have more")                    \
-  M(weightless_forgotten, "re-forms databases without a member that has data and no weight")       \
-  M(outsider_never_founds, "lets only members with weight found, though another has more")         \
-  M(outsider_not_on_file, "promises to follow an outsider that its file does not name")            \
-  M(unplaced_is_nothing, "takes data without a position for no data")                              \
-  M(founds_without_position, "re-forms databases from position 0")                                 \
-  M(any_line_joins, "admits a joiner that has followed another line of the history")               \
-  M(other_line_forgotten, "joins with the state of another line when it is started again")         \
-  M(reform_drops_launches, "forgets the line of its history when it re-forms the group")           \
-  M(rivals_counted, "takes a view of another line for the newest of its own")                      \
-  M(restored_file_awaited, "waits for a member that is back with a restored file")                 \
-  M(strays_counted, "takes a view of another group for the newest of its own")                     \
-  M(founder_in_haste, "founds without its state before the others can be heard of")                \
-  M(barred_unheard, "half of a group waits for one that can vote for nobody")                      \
-  M(decided_unheard, "only those count as barred whose view is decided for all")                   \
-  M(founder_waits, "who was to found waits for ever when others have gone on")                     \
-  M(cut_view_kept, "leaves a view in the state file that was cut from its log")                    \
-  M(missing_view_forgotten, "forgets a view that it has yet to catch up on, as if it were cut")    \
-  M(seat_forgotten, "forgets its predecessor before it knows which view came before its own")      \
-  M(reforms_foreign_state, "re-forms by its file although its state came from another history")    \
-  M(reform_keeps_tail, "re-forms with a tail in whose place others delivered something else")      \
-  M(force_unmarked, "a forced view is numbered like any other")                                    \
-  M(force_keeps_tail, "says that all of a forced history up to its tail is shared")                \
-  /* history files */                                                                              \
-  M(claims_what_it_lacks, "founds before its file has brought what it claimed")                    \
-  M(void_history_kept, "keeps in its file, and brings others, what the group went on without")     \
-  /* primary */                                                                                    \
-  M(lease_from_receipt, "its lease counts from when an echo came, not from when its beat left")    \
-  M(lease_long, "its lease lasts 1.2 suspect timeouts")                                            \
-  M(lease_ignored, "believes to be primary for as long as it leads or follows")                    \
-  M(lease_by_new_view, "a pending view's lease needs no echo from the one before")                 \
-  M(echo_removed, "echoes a member that a view in its log removes")                                \
-  M(echo_from_ahead, "an echo from a later view renews the lease")                                 \
-  M(hold_removal_at_once, "holds a removal while the removed one may believe to be primary")       \
-  M(remove_at_once, "proposes a removal while the removed one may believe to be primary")          \
-  M(lease_by_the_longer, "its old leases go on after it has proved a shorter suspect timeout")     \
-  M(alive_by_hearing, "takes a member for alive that does not hear us")                            \
-  M(deliver_cut_off, "goes on delivering after it told that it is not primary")                    \
-  /* leaving, seats, tickets */                                                                    \
-  M(leave_at_own_commit, "a leaver is gone as soon as it knows itself that it may go")             \
-  M(leaver_is_primary, "goes on as primary after it asked to be let go")                           \
-  M(leave_without_handover, "a leader that leaves hands over to nobody")                           \
-  M(heir_without_data, "a leaver hands over to an arbitrator while a data member catches up")      \
-  M(heir_unfit, "a leader that leaves stops for an heir that has no weight yet")                   \
-  M(leaver_left_alone, "a new leader does not tell a leaver that it may go")                       \
-  M(leave_all_at_once, "lets several leave by one view")                                           \
-  M(leaver_awaited, "waits for the last broadcasts of a leaver that is dead")                      \
-  M(rests_on_the_silent, "makes views that need who has just frozen")                              \
-  M(data_leaves_first, "lets the last one go that has the data, and only arbitrators stay")        \
-  M(hearsay_removes, "who is behind tells members that it does not know that they are out")        \
-  M(seat_reused, "comes back with the seat that was removed")                                      \
-  M(never_one_too_many, "tells never for the last broadcast that was ordered")                     \
-  M(ticket_base_lost, "a new seat's tickets begin anew")                                           \
-  M(unknown_at_once, "tells unknown when its seat ends, not when it is in again")                  \
-  M(never_starts_over, "waits for ever when its application keeps it from the newest view")        \
-  /* senders */                                                                                    \
-  M(order_forgets_log, "a new leader knows of the senders only what its newest view says")         \
-  M(order_forgets_view, "forgets what the newest view says about the senders' last broadcasts")    \
-  M(resume_one_further, "goes on one broadcast after the one that the receiver lacks")             \
-  /* relay */                                                                                      \
-  M(match_again, "cuts its log once more when a leader's first words come twice")                  \
-  M(order_gap_kept, "never asks again for an order that was lost on its way by relay")             \
-  M(spread_over_dead_link, "large payloads wait for links that carry nothing")                     \
-  M(relay_once, "says nothing twice to whom it reaches by relay")                                  \
-  M(relay_no_payload, "relays no payloads to the leader")                                          \
-  M(relay_never_back, "never goes back to a payload that was lost by relay")                       \
-  M(own_first, "relays payloads and answers fetches only while its own broadcasts leave room")     \
-  M(beats_renumbered, "the numbers of its beats start anew with every link")                       \
-  M(way_not_repeated, "says nothing again when a link of its own works again")                     \
-  /* fences */                                                                                     \
-  M(fence_at_commit, "answers a fence with what it knows to be committed")                         \
-  M(fence_without_quorum, "answers a fence without asking a quorum")                               \
-  M(fence_beyond_commit, "answers a fence before what it covers is committed")                     \
-  M(fence_lease_outlasts, "answers fences by a lease that lasts longer than its pledges")          \
-  M(fence_by_old_echo, "counts echoes of beats that left before the question")                     \
-  /* around the replica */                                                                         \
-  M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")     \
+#define HAUBERK_MUTANT_LIST(M)                                                                              \
+  /* elections */                                                                                           \
+  M(elect_by_new_view, "a pending view elects without the one before it")                                   \
+  M(elect_by_old_view, "a pending view has no say in elections")                                            \
+  M(vote_twice, "votes for whoever asks, many times in one epoch")                                          \
+  M(vote_for_anyone, "votes for candidates whose log is behind")                                            \
+  M(vote_by_length, "compares logs by their length, not by the epoch of the last entry")                    \
+  M(pre_votes_count, "takes a pre-vote for a vote")                                                         \
+  M(votes_mixed, "takes a pre-vote for the next epoch for a vote for this one")                             \
+  M(split_vote_waits, "tries a split vote again only after a suspect timeout and more")                     \
+  M(never_gives_way, "asks for votes beside another who asks")                                              \
+  M(half_quorum, "half of the weight is a quorum")                                                          \
+  M(few_and_dead, "fewer than half elect when all others are proven dead")                                  \
+  M(half_in_old_epochs, "counts half and proven deaths in epochs that did not name them")                   \
+  M(catching_up_counts, "counts the weight that a member is still catching up for")                         \
+  M(catching_up_stands, "lets members stand that are still catching up")                                    \
+  M(steps_down_in_its_epoch, "who steps down seems to lead on to the others")                               \
+  M(weightless_never_stands, "a pending view that takes its weight keeps it from standing")                 \
+  M(unknown_candidate_ignored, "votes only for members of the views that it knows")                         \
+  M(pledge_forgotten, "elects another though it gave the leader a lease on fences")                         \
+  /* matching of logs */                                                                                    \
+  M(match_by_length, "keeps its own tail when it follows a new leader")                                     \
+  M(match_one_more, "keeps one entry more than it has in common with a new leader")                         \
+  M(foreign_window_kept, "an arbitrator keeps its log when it follows another history")                     \
+  M(tail_kept_by_winner, "a winner keeps what was ordered but is not here")                                 \
+  M(cut_dropped, "payloads of cut entries are dropped")                                                     \
+  M(cut_still_ordered, "broadcasts of cut entries count as ordered")                                        \
+  M(old_epoch_start, "follows the leader of an earlier epoch")                                              \
+  M(no_own_entry, "a new leader starts without an entry of its own")                                        \
+  /* holding and commit */                                                                                  \
+  M(held_before_payload, "says that it holds what it has only heard of")                                    \
+  M(commit_by_two, "two holders are enough to commit")                                                      \
+  M(commit_by_new_view, "a pending view commits without the one before it")                                 \
+  M(commit_by_old_view, "a pending view commits by the one before it alone")                                \
+  M(commit_old_epoch, "commits entries of earlier epochs by count")                                         \
+  M(epochs_mixed, "counts holdings of any epoch")                                                           \
+  M(commit_hearsay, "believes what is committed in an epoch that it has not matched")                       \
+  M(trim_by_quorum, "trims what a quorum holds, not what all hold")                                         \
+  M(stable_by_new_view, "trims what a member lacks that a pending view removes")                            \
+  M(weight_unpins, "trims what a member lacks that got its weight while it lagged")                         \
+  M(brought_is_stable, "says that all hold what its application brought")                                   \
+  M(arbitrator_forgets, "an arbitrator keeps nothing for who catches up")                                   \
+  M(arbitrator_hoards, "an arbitrator keeps a window as if somebody caught up")                             \
+  M(trim_undelivered, "trims what its own application has not taken")                                       \
+  /* views */                                                                                               \
+  M(no_barrier, "a view is appended before everything else is committed")                                   \
+  M(two_views, "a second view is appended while the first is pending")                                      \
+  M(weight_at_admission, "gives a joiner its weight at once")                                               \
+  M(weight_unproven, "gives a joiner its weight before it holds the view that admitted it")                 \
+  M(begins_without_view, "an arbitrator begins where the window does, without a view")                      \
+  M(weight_above_the_lacked, "gives weight to a joiner whose state covers what another lacks")              \
+  M(weight_beyond_the_window, "gives weight to who lacks more than the others keep")                        \
+  M(weight_over_a_slow_link, "gives weight to who will not have what it lacks for long")                    \
+  M(weight_while_applying, "gives weight to who has yet to apply more than others would wait for")          \
+  M(served_in_vain, "a joiner starts over while it is brought something large")                             \
+  M(patience_before_weight, "evicts for what an application was behind before it counted")                  \
+  M(overtaken_founds, "takes what a later epoch wrote over for what all share")                             \
+  M(waits_for_the_slow, "gives no weight to who applies slower than the others send")                       \
+  M(every_beat_noted, "notes every beat, and forgets those that come back from far away")                   \
+  M(weight_rests_on_a_leaver, "takes the last weight while who has the data besides leaves")                \
+  M(large_pushes_out, "keeps a payload larger than a window no longer than others")                         \
+  M(last_forgotten, "a view does not say how far its members' broadcasts were ordered")                     \
+  M(removed_forgotten, "a view forgets who was removed before")                                             \
+  M(removed_too_early, "tells a member that it is removed before that is committed")                        \
+  M(removed_at_own_commit, "the same, before the others could do without it")                               \
+  M(purge_at_append, "forgets a removed member's broadcasts before the removal is committed")               \
+  M(senders_of_delivered_view, "orders the senders of the committed view, not of the newest")               \
+  M(view_told_before_file, "says that it holds a view that is not on its disk yet")                         \
+  M(voter_keeps_its_tail, "holds, after it has voted, what it had not vouched for by then")                 \
+  M(leaver_gone_before_file, "lets a leaver go before the view without it is on disk as decided")           \
+  M(slow_disk_leads, "goes on leading while others wait for its disk")                                      \
+  M(rests_on_a_hung_disk, "a view that moves weight rests on a member whose disk hangs")                    \
+  M(view_kept_after_held, "writes a view to the state file only when it is committed")                      \
+  M(mesh_unchecked, "admits a joiner without links to all")                                                 \
+  M(admission_awaited, "waits for ever for an admission that was lost")                                     \
+  M(awaits_the_dead, "a newcomer waits for those who died before they brought it all")                      \
+  M(copy_succeeds, "takes the state file of a copied machine for proof that the original is dead")          \
+  M(old_seat_awaited, "waits for the seat that a process gave up for a new one")                            \
+  M(goes_on_without_data, "an arbitrator removes the last one that has all data")                           \
+  M(demote_down_to_one, "demotes until one with weight is left")                                            \
+  M(demote_before_losses, "demotes before it is known who else goes")                                       \
+  M(dead_unnamed, "a view does not name the lost ones that are proven dead")                                \
+  M(evict_unasked, "removes an evicted member before it has given up to be primary")                        \
+  M(evicted_stays_primary, "goes on as primary after it consented to be evicted")                           \
+  M(consent_ends_with_its_epoch, "who consented to go is primary again as soon as it leads")                \
+  /* policy */                                                                                              \
+  M(proved_by_most, "activates a policy that most members have proved")                                     \
+  M(proof_of_another, "counts proofs of an earlier proposal")                                               \
+  M(admitted_while_prepared, "admits joiners while a policy is prepared")                                   \
+  M(goes_unproved, "lets a member go that has not proved what is prepared, and goes on")                    \
+  M(base_ignored, "takes a policy that was made from an older one than is in force")                        \
+  M(founder_keeps_its_own, "a founder takes only the policy that it started with")                          \
+  /* re-forming and force */                                                                                \
+  M(founder_at_once, "a founder commits before the others are in")                                          \
+  M(founder_with_nothing, "founds without its state beside one who has it")                                 \
+  M(few_files_do, "takes who lost its file for proof that its predecessor is dead")                         \
+  M(lost_file_silent, "who has lost its file keeps its group from re-forming")                              \
+  M(founder_replaced, "re-forms without a founder that it promised to follow, and that may live")           \
+  M(departed_forgotten, "re-forms databases without a former member that may have more")                    \
+  M(departed_always_awaited, "waits for a former member that cannot have more")                             \
+  M(weightless_forgotten, "re-forms databases without a member that has data and no weight")                \
+  M(outsider_never_founds, "lets only members with weight found, though another has more")                  \
+  M(outsider_not_on_file, "promises to follow an outsider that its file does not name")                     \
+  M(unplaced_is_nothing, "takes data without a position for no data")                                       \
+  M(founds_without_position, "re-forms databases from position 0")                                          \
+  M(any_line_joins, "admits a joiner that has followed another line of the history")                        \
+  M(other_line_forgotten, "joins with the state of another line when it is started again")                  \
+  M(reform_drops_launches, "forgets the line of its history when it re-forms the group")                    \
+  M(rivals_counted, "takes a view of another line for the newest of its own")                               \
+  M(restored_file_awaited, "waits for a member that is back with a restored file")                          \
+  M(strays_counted, "takes a view of another group for the newest of its own")                              \
+  M(founder_in_haste, "founds without its state before the others can be heard of")                         \
+  M(barred_unheard, "half of a group waits for one that can vote for nobody")                               \
+  M(decided_unheard, "only those count as barred whose view is decided for all")                            \
+  M(founder_waits, "who was to found waits for ever when others have gone on")                              \
+  M(cut_view_kept, "leaves a view in the state file that was cut from its log")                             \
+  M(missing_view_forgotten, "forgets a view that it has yet to catch up on, as if it were cut")             \
+  M(seat_forgotten, "forgets its predecessor before it knows which view came before its own")               \
+  M(reforms_foreign_state, "re-forms by its file although its state came from another history")             \
+  M(reform_keeps_tail, "re-forms with a tail in whose place others delivered something else")               \
+  M(force_unmarked, "a forced view is numbered like any other")                                             \
+  M(force_keeps_tail, "says that all of a forced history up to its tail is shared")                         \
+  /* history files */                                                                                       \
+  M(claims_what_it_lacks, "founds before its file has brought what it claimed")                             \
+  M(void_history_kept, "keeps in its file, and brings others, what the group went on without")              \
+  /* primary */                                                                                             \
+  M(lease_from_receipt, "its lease counts from when an echo came, not from when its beat left")             \
+  M(lease_long, "its lease lasts 1.2 suspect timeouts")                                                     \
+  M(lease_ignored, "believes to be primary for as long as it leads or follows")                             \
+  M(lease_by_new_view, "a pending view's lease needs no echo from the one before")                          \
+  M(echo_removed, "echoes a member that a view in its log removes")                                         \
+  M(echo_from_ahead, "an echo from a later view renews the lease")                                          \
+  M(hold_removal_at_once, "holds a removal while the removed one may believe to be primary")                \
+  M(remove_at_once, "proposes a removal while the removed one may believe to be primary")                   \
+  M(lease_by_the_longer, "its old leases go on after it has proved a shorter suspect timeout")              \
+  M(alive_by_hearing, "takes a member for alive that does not hear us")                                     \
+  M(deliver_cut_off, "goes on delivering after it told that it is not primary")                             \
+  /* leaving, seats, tickets */                                                                             \
+  M(leave_at_own_commit, "a leaver is gone as soon as it knows itself that it may go")                      \
+  M(leaver_is_primary, "goes on as primary after it asked to be let go")                                    \
+  M(leave_without_handover, "a leader that leaves hands over to nobody")                                    \
+  M(heir_without_data, "a leaver hands over to an arbitrator while a data member catches up")               \
+  M(heir_unfit, "a leader that leaves stops for an heir that has no weight yet")                            \
+  M(leaver_left_alone, "a new leader does not tell a leaver that it may go")                                \
+  M(leave_all_at_once, "lets several leave by one view")                                                    \
+  M(leaver_awaited, "waits for the last broadcasts of a leaver that is dead")                               \
+  M(rests_on_the_silent, "makes views that need who has just frozen")                                       \
+  M(data_leaves_first, "lets the last one go that has the data, and only arbitrators stay")                 \
+  M(hearsay_removes, "who is behind tells members that it does not know that they are out")                 \
+  M(seat_reused, "comes back with the seat that was removed")                                               \
+  M(never_one_too_many, "tells never for the last broadcast that was ordered")                              \
+  M(ticket_base_lost, "a new seat's tickets begin anew")                                                    \
+  M(unknown_at_once, "tells unknown when its seat ends, not when it is in again")                           \
+  M(never_starts_over, "waits for ever when its application keeps it from the newest view")                 \
+  /* senders */                                                                                             \
+  M(order_forgets_log, "a new leader knows of the senders only what its newest view says")                  \
+  M(order_forgets_view, "forgets what the newest view says about the senders' last broadcasts")             \
+  M(resume_one_further, "goes on one broadcast after the one that the receiver lacks")                      \
+  /* relay */                                                                                               \
+  M(match_again, "cuts its log once more when a leader's first words come twice")                           \
+  M(order_gap_kept, "never asks again for an order that was lost on its way by relay")                      \
+  M(spread_over_dead_link, "large payloads wait for links that carry nothing")                              \
+  M(relay_once, "says nothing twice to whom it reaches by relay")                                           \
+  M(relay_no_payload, "relays no payloads to the leader")                                                   \
+  M(relay_never_back, "never goes back to a payload that was lost by relay")                                \
+  M(own_first, "relays payloads and answers fetches only while its own broadcasts leave room")              \
+  M(beats_renumbered, "the numbers of its beats start anew with every link")                                \
+  M(way_not_repeated, "says nothing again when a link of its own works again")                              \
+  /* fences */                                                                                              \
+  M(fence_at_commit, "answers a fence with what it knows to be committed")                                  \
+  M(fence_without_quorum, "answers a fence without asking a quorum")                                        \
+  M(fence_beyond_commit, "answers a fence before what it covers is committed")                              \
+  M(fence_lease_outlasts, "answers fences by a lease that lasts longer than its pledges")                   \
+  M(fence_by_old_echo, "counts echoes of beats that left before the question")                              \
+  /* the provider for MariaDB: hauberk_provider_sim looks for these */                                      \
+  M(provider_spoils_who_lacks,                                                                              \
+    "drops its certifier without a quorum, and who lacks a verdict gives its data up")                      \
+  M(provider_forgets_alone, "forgets what it has certified at a view that admits only its own quorum back") \
+  M(provider_past_view_ignored, "does not forget at a view that it was not in")                             \
+  M(provider_guesses_verdict, "lets a transaction pass whose verdict nobody has told")                      \
+  M(provider_lapse_ignored, "trusts a server's locks after they were lost")                                 \
+  M(provider_judges_after_answer, "certifies by itself what it has said it cannot")                         \
+  M(provider_skips_without_absent, "skips while a server is away that may have more")                       \
+  M(provider_skips_before_answers, "skips before all members have answered")                                \
+  M(provider_newest_takes_copy, "takes a copy of a member that has less")                                   \
+  M(provider_all_skip, "every server that lacks a verdict sends a skip")                                    \
+  M(provider_waits_for_empty, "waits for the answer of a server that asks for a copy")                      \
+  M(provider_skip_unnoticed, "goes on with data that have what the group has skipped")                      \
+  M(provider_alone_not_told, "lets others go on beside data that were in doubt")                            \
+  M(provider_doubt_ignored, "continues data that were left in a change of the schema")                      \
+  M(provider_change_unsynced, "ends its note of a change before the disk has that")                         \
+  M(provider_stop_unsynced, "names its position at a stop before the disk has the tables")                  \
+  M(provider_position_left, "leaves a position in grastate.dat while it applies")                           \
+  M(provider_position_erased, "keeps no position while the server erases its own")                          \
+  M(provider_copy_unmarked, "takes a copy without marking its data")                                        \
+  M(provider_copy_unsynced, "counts on a copy before the disk has it")                                      \
+  M(provider_fork_ignored, "keeps verdicts on positions that a new history uses again")                     \
+  M(provider_arbitrator_stays, "an arbitrator keeps its seat when all databases have ended")                \
+  /* around the replica */                                                                                  \
+  M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")
 
 namespace hauberk::base {

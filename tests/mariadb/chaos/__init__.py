@@ -1,1 +1,1 @@
-"""Random faults on real servers: README.md describes the test."""
+# Random faults on real servers: README.md describes the test.

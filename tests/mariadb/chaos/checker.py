@@ -1,4 +1,4 @@
-"""Judges a history by the lists that the servers have at its end."""
+# Judges a history by the lists that the servers have at its end.
 import collections
 import graphlib
 import itertools

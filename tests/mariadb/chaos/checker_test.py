@@ -1,7 +1,6 @@
-"""The checker against small histories, one for each anomaly.
-
-    cd tests/mariadb && python3 -B -m unittest chaos.checker_test
-"""
+# The checker against small histories, one for each anomaly.
+#
+#     cd tests/mariadb && python3 -B -m unittest chaos.checker_test
 import unittest
 
 from .checker import check, check_turns

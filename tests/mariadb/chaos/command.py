@@ -1,4 +1,4 @@
-"""The command line of `run.sh chaos`, and the run: cluster after cluster."""
+# The command line of `run.sh chaos`, and the run: cluster after cluster.
 import argparse
 import collections
 import functools

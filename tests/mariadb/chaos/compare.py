@@ -1,4 +1,4 @@
-"""What the servers have while no client writes, and whether it is equal."""
+# What the servers have while no client writes, and whether it is equal.
 from typing import NamedTuple
 
 from cluster import contents_of

@@ -1,4 +1,4 @@
-"""A member's data folder: ext4 on a loop device that can lose its power."""
+# A member's data folder: ext4 on a loop device that can lose its power.
 import contextlib
 import fcntl
 import os

@@ -1,4 +1,4 @@
-"""The faults. Each leaves things broken, until `Stage.mend`."""
+# The faults. Each leaves things broken, until `Stage.mend`.
 import contextlib
 import signal
 import time

@@ -1,8 +1,7 @@
-"""What clients did, and what they were told.
-
-Every write appends an element, which is used once, to the list of a key. So
-the lists at the end tell which transactions committed, and in which order.
-"""
+# What clients did, and what they were told.
+#
+# Every write appends an element, which is used once, to the list of a key. So
+# the lists at the end tell which transactions committed, and in which order.
 import dataclasses
 import enum
 from typing import NamedTuple

@@ -1,4 +1,4 @@
-"""The clients' threads: a moderate rate, and bursts around each fault."""
+# The clients' threads: a moderate rate, and bursts around each fault.
 import functools
 import random
 import threading

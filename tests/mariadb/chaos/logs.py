@@ -1,4 +1,4 @@
-"""What the members' logs tell about a round."""
+# What the members' logs tell about a round.
 import re
 
 from .checker import Finding

@@ -1,4 +1,4 @@
-"""The two kinds of members: a MariaDB server, and an arbitrator."""
+# The two kinds of members: a MariaDB server, and an arbitrator.
 from __future__ import annotations
 
 import re

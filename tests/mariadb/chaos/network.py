@@ -1,4 +1,4 @@
-"""A network namespace for each member, and a router that can drop packets."""
+# A network namespace for each member, and a router that can drop packets.
 import pathlib
 from collections.abc import Iterable
 

@@ -1,4 +1,4 @@
-"""Waits for a cluster to come back, and acts as a person if it does not."""
+# Waits for a cluster to come back, and acts as a person if it does not.
 import signal
 import time
 

@@ -1,4 +1,4 @@
-"""The tables that the clients use, and the statements on their lists."""
+# The tables that the clients use, and the statements on their lists.
 from client import Client
 
 from .history import Append, Lists

@@ -1,4 +1,4 @@
-"""A member's machine, with a service manager that keeps its program up."""
+# A member's machine, with a service manager that keeps its program up.
 import contextlib
 import os
 import pathlib

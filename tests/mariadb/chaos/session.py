@@ -1,4 +1,4 @@
-"""A client's connection to one server, which records its transactions."""
+# A client's connection to one server, which records its transactions.
 import contextlib
 import time
 from collections.abc import Iterator

@@ -1,4 +1,4 @@
-"""A cluster whose members each have a machine: a network and a disk."""
+# A cluster whose members each have a machine: a network and a disk.
 import argparse
 import dataclasses
 import datetime

@@ -1,4 +1,4 @@
-"""The single things that can be done to members; faults are made of them."""
+# The single things that can be done to members; faults are made of them.
 import contextlib
 import itertools
 import random

@@ -1,4 +1,4 @@
-"""What is needed of Linux: namespaces, and the programs that set them up."""
+# What is needed of Linux: namespaces, and the programs that set them up.
 import contextlib
 import ctypes
 import os

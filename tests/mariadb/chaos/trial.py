@@ -1,4 +1,4 @@
-"""One cluster under load, round after round: faults, recovery, judgement."""
+# One cluster under load, round after round: faults, recovery, judgement.
 import argparse
 import collections
 import random

@@ -1,4 +1,4 @@
-"""The kinds of transactions that clients send."""
+# The kinds of transactions that clients send.
 import contextlib
 import itertools
 import random

@@ -1,11 +1,16 @@
-# Two clients want the same, or a client's statement is on its way when the quorum goes: what each is told has to be true.
-import os, threading, time
+# Two clients want the same, or a client's statement is on its way when the quorum goes: what each is told
+# has to be true.
+import os
+import threading
+import time
 
 from client import DEADLOCK, ROLLED_BACK, Lost, SqlError
 from faults import fault
 from steps import demand, step, wait
 
-PATIENT = "evs.suspect_timeout=PT8S;evs.inactive_timeout=PT30S"  # the quorum lasts until a large transaction is applied
+PATIENT = (  # the quorum lasts until a large transaction is applied
+    "evs.suspect_timeout=PT8S;evs.inactive_timeout=PT30S"
+)
 
 
 def answer(client, statement):
@@ -26,12 +31,21 @@ def commit_large(server, turn, last):
         client.query("COMMIT")
 
 
-@fault("bulk-insert", "a dump is loaded into an empty table, in which another server has just committed a row: the loader is refused,"
-       " and the row stays")
+@fault(
+    "bulk-insert",
+    (
+        "a dump is loaded into an empty table, in which another server has just committed a row: the loader"
+        " is refused, and the row stays"
+    ),
+)
 def bulk_insert(cluster, given):
     first, second, _ = cluster.servers
     first.query("CREATE TABLE hauberk.gate (id INT PRIMARY KEY)")
-    kinds = (("same_row", "KEY", "(1, 1), (2, 2)"), ("same_value", "UNIQUE KEY", "(2, 7), (3, 3)"), ("other_rows", "KEY", "(2, 2), (3, 3)"))
+    kinds = (
+        ("same_row", "KEY", "(1, 1), (2, 2)"),
+        ("same_value", "UNIQUE KEY", "(2, 7), (3, 3)"),
+        ("other_rows", "KEY", "(2, 2), (3, 3)"),
+    )
     for turn, (table, index, rows) in enumerate(kinds):
         first.query(f"CREATE TABLE hauberk.{table} (id INT PRIMARY KEY, u INT, {index} (u))")
         second.query("DO 0", sync=True)
@@ -69,15 +83,18 @@ class Pending(threading.Thread):
         demand(f"{self.statement} has ended", not self.is_alive())
         told = {0: "OK", None: "nothing"}.get(self.code, self.code)
         now.note(f"{self.statement.split()[0]}: told {told}, {'there' if is_there else 'not there'}")
-        demand(f"{self.statement}: told {told}, and that is true",
-               is_there if self.code == 0 else not is_there if self.code in ROLLED_BACK else True)
+        demand(
+            f"{self.statement}: told {told}, and that is true",
+            is_there if self.code == 0 else not is_there if self.code in ROLLED_BACK else True,
+        )
 
 
 def count_of_rows(server, where):
     return int(server.value(f"SELECT COUNT(*) FROM hauberk.notes WHERE {where}", sync=True))
 
 
-def has_table(server, name): return bool(server.query(f"SHOW TABLES FROM hauberk LIKE '{name}'", sync=True))
+def has_table(server, name):
+    return bool(server.query(f"SHOW TABLES FROM hauberk LIKE '{name}'", sync=True))
 
 
 def send_without_quorum(cluster):
@@ -90,12 +107,18 @@ def send_without_quorum(cluster):
     table = Pending(first, "CREATE TABLE hauberk.new (id INT)")
     with step("n1 sends a row and a new table, an applier aborts the first, and the quorum goes"):
         before = first.status()
-        def has_grown(name, by): return lambda: int(first.status()[name]) >= int(before[name]) + by
+
+        def has_grown(name, by):
+            return lambda: int(first.status()[name]) >= int(before[name]) + by
+
         commit_large(others[0], 0, "UPDATE hot SET hits = hits + 1 WHERE id = 1")
         wait("n1 has the large transaction", has_grown("received", 1), 10)
-        for one in others: one.freeze()
-        for one in others: os.waitid(os.P_PID, one.process.pid, os.WSTOPPED)
-        for one in (row, table): one.start()
+        for one in others:
+            one.freeze()
+        for one in others:
+            os.waitid(os.P_PID, one.process.pid, os.WSTOPPED)
+        for one in (row, table):
+            one.start()
         wait("both are sent", has_grown("replicated", 2), 10)
         wait("the row's locks are taken", has_grown("local_bf_aborts", 1), 30)
         wait("n1 has no quorum", lambda: first.status()["cluster_status"] != "Primary", 30)
@@ -103,13 +126,20 @@ def send_without_quorum(cluster):
     return row, table
 
 
-@fault("doubt-returns", "an aborted COMMIT and a change of the schema are on their way when the quorum goes: their clients hear the"
-       " truth when it is back", options=PATIENT)
+@fault(
+    "doubt-returns",
+    (
+        "an aborted COMMIT and a change of the schema are on their way when the quorum goes: their clients"
+        " hear the truth when it is back"
+    ),
+    options=PATIENT,
+)
 def doubt_returns(cluster, given):
     first, *others = cluster.servers
     row, table = send_without_quorum(cluster)
     with step("the quorum is back, and the answers are true") as now:
-        for one in others: one.thaw()
+        for one in others:
+            one.thaw()
         cluster.wait_synced()
         first.query("INSERT INTO hauberk.notes (n) VALUES (2)")  # ordered after whatever was under way
         rows = count_of_rows(first, where="n = 1")
@@ -119,8 +149,11 @@ def doubt_returns(cluster, given):
         cluster.check_equal()
 
 
-@fault("doubt-stops", "the same, but their server is stopped: it ends in order, and nobody is told to try again",
-       options=PATIENT)
+@fault(
+    "doubt-stops",
+    "the same, but their server is stopped: it ends in order, and nobody is told to try again",
+    options=PATIENT,
+)
 def doubt_stops(cluster, given):
     first, *others = cluster.servers
     pending = send_without_quorum(cluster)
@@ -128,23 +161,39 @@ def doubt_stops(cluster, given):
         first.stop()
         for one in pending:
             one.join(10)
-            demand(f"{one.statement}: its client is told nothing final, and was told {one.code}", one.code not in {0, *ROLLED_BACK})
+            demand(
+                f"{one.statement}: its client is told nothing final, and was told {one.code}",
+                one.code not in {0, *ROLLED_BACK},
+            )
     with step("n1 is back, and all are equal"):
-        for one in others: one.thaw()
+        for one in others:
+            one.thaw()
         first.restart()
         cluster.wait_synced()
         cluster.check_equal()
 
 
-@fault("doubt-fails", "a server finds that its data differ while its clients' changes are committed at the others: nobody is told to"
-       " try again")
+@fault(
+    "doubt-fails",
+    (
+        "a server finds that its data differ while its clients' changes are committed at the others: nobody"
+        " is told to try again"
+    ),
+)
 def doubt_fails(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.notes (id INT PRIMARY KEY)")
     first.query("CREATE TABLE hauberk.gate (id INT PRIMARY KEY)")
-    rows = {f"INSERT INTO hauberk.notes VALUES ({n})": lambda n=n: count_of_rows(first, where=f"id = {n}") for n in range(4)}
-    for turn, changes in enumerate((rows, {"CREATE TABLE hauberk.new (id INT)": lambda: has_table(first, "new")})):
-        with step(f"n3 fails at the end of a large transaction, with {len(changes)} of its own behind it") as now:
+    rows = {
+        f"INSERT INTO hauberk.notes VALUES ({n})": lambda n=n: count_of_rows(first, where=f"id = {n}")
+        for n in range(4)
+    }
+    for turn, changes in enumerate(
+        (rows, {"CREATE TABLE hauberk.new (id INT)": lambda: has_table(first, "new")})
+    ):
+        with step(
+            f"n3 fails at the end of a large transaction, with {len(changes)} of its own behind it"
+        ) as now:
             with third.connect() as client:
                 client.query("SET SESSION wsrep_sync_wait=1")
                 client.query("SELECT COUNT(*) FROM hauberk.gate")
@@ -152,12 +201,16 @@ def doubt_fails(cluster, given):
                 client.query(f"DELETE FROM hauberk.hot WHERE id = {turn + 1}")
             pending = [Pending(third, one) for one in changes]
             commit_large(second, turn, f"UPDATE hot SET hits = hits + 1 WHERE id = {turn + 1}")
-            for one in pending: one.start()
+            for one in pending:
+                one.start()
             wait("the others are a group of two", lambda: first.is_synced(2), 60)
-            for one in pending: one.check(changes[one.statement](), now)
+            for one in pending:
+                one.check(changes[one.statement](), now)
         with step("n3 has ended, and comes back by a full copy"):
             third.wait_end(30)
-            demand("its data is marked on its disk", third.saved_state().get("uuid", "").startswith("00000000-"))
+            demand(
+                "its data is marked on its disk", third.saved_state().get("uuid", "").startswith("00000000-")
+            )
             third.restart()
             cluster.wait_synced()
             cluster.check_equal()

@@ -1,5 +1,7 @@
-# With wsrep_gtid_mode all servers log each transaction under the same GTID, however they came into the cluster.
-import contextlib, random, threading
+# With wsrep_gtid_mode all servers log each transaction under the same GTID, however they have joined.
+import contextlib
+import random
+import threading
 
 import hot_rows
 import writer
@@ -27,50 +29,68 @@ def fail_a_statement(server):
 
 
 def replay_some(server, other):
-    """Its transactions lock a row that they do not change, and that the other one changes: they are aborted, and pass."""
+    """Its transactions only lock a row that the other one changes: they are aborted, and pass."""
+
     def repeat(at, *statements):
         with at.connect() as client:
             while not enough.is_set():
                 try:
-                    for one in statements: client.query(one)
+                    for one in statements:
+                        client.query(one)
                 except SqlError as error:
-                    if error.code not in ROLLED_BACK: raise
+                    if error.code not in ROLLED_BACK:
+                        raise
 
     enough, add = threading.Event(), f"UPDATE {hot_rows.TABLE} SET hits = hits + 1 WHERE id = "
     lock = f"SELECT * FROM {hot_rows.TABLE} WHERE id = 2 LOCK IN SHARE MODE"
-    threads = [threading.Thread(target=repeat, args=one) for one in ((server, "BEGIN", add + "1", lock, "COMMIT"), (other, add + "2"))]
-    for one in threads: one.start()
+    threads = [
+        threading.Thread(target=repeat, args=one)
+        for one in ((server, "BEGIN", add + "1", lock, "COMMIT"), (other, add + "2"))
+    ]
+    for one in threads:
+        one.start()
     try:
         wait("transactions are replayed", lambda: int(server.status()["local_replays"]) >= 10)
     finally:
         enough.set()
-        for one in threads: one.join()
+        for one in threads:
+            one.join()
 
 
 def logged(server):
     """The GTIDs in its binary logs, in order."""
     server.query("DO 0", sync=True)
     with server.connect() as client:
-        return [row[5].split("GTID ")[1].split()[0] for name, *_ in client.query("SHOW BINARY LOGS")
-                for row in client.query(f"SHOW BINLOG EVENTS IN '{name}'") if row[2] == "Gtid"]
+        return [
+            row[5].split("GTID ")[1].split()[0]
+            for name, *_ in client.query("SHOW BINARY LOGS")
+            for row in client.query(f"SHOW BINLOG EVENTS IN '{name}'")
+            if row[2] == "Gtid"
+        ]
 
 
 def check(cluster, origin=f"{DOMAIN}-1"):
-    """Each commits a row: all log these under the same GTIDs, with this domain and server id. The last of them."""
+    """Each commits a row: all log these under the same GTIDs, of this domain and server id. The last."""
     running = cluster.running()
-    for one in running: one.query(f"UPDATE {hot_rows.TABLE} SET hits = hits + 1 WHERE id = 0", sync=True)
+    for one in running:
+        one.query(f"UPDATE {hot_rows.TABLE} SET hits = hits + 1 WHERE id = 0", sync=True)
     logs = {one.name: logged(one) for one in running}
     ends = {name: log[-len(running):] for name, log in logs.items()}
     last = ends[running[0].name]
-    demand(f"all end with the same GTIDs of {origin}: {ends}",
-           all(end == last for end in ends.values()) and all(one.startswith(origin + "-") for one in last))
+    demand(
+        f"all end with the same GTIDs of {origin}: {ends}",
+        all(end == last for end in ends.values()) and all(one.startswith(origin + "-") for one in last),
+    )
     origins = {}
     for name, log in logs.items():
         numbers = [int(one.rpartition("-")[2]) for one in log]
         falls = [(log[at], log[at + 1]) for at in range(len(log) - 1) if numbers[at] >= numbers[at + 1]]
         demand(f"the numbers rise at {name}: {falls[:3]}", not falls)
         for number, one in zip(numbers, log):
-            demand(f"{name} has {one} as the others do: {origins.get(number)}", origins.setdefault(number, one) == one)
+            demand(
+                f"{name} has {one} as the others do: {origins.get(number)}",
+                origins.setdefault(number, one) == one,
+            )
     for one in running:
         shown = one.value("SELECT @@wsrep_gtid_domain_id")
         demand(f"{one.name} shows the domain of {origin}: {shown}", origin.startswith(f"{shown}-"))
@@ -84,29 +104,43 @@ def alike(cluster, name, copies=0, **how):
         before = cluster.full_copies()
         yield now
         cluster.wait_synced(120)
-        demand(f"{copies} full copies were made: {cluster.full_copies() - before}", cluster.full_copies() - before == copies)
+        demand(
+            f"{copies} full copies were made: {cluster.full_copies() - before}",
+            cluster.full_copies() - before == copies,
+        )
         now.note(check(cluster, **how))
 
 
-def forget(server): (server.folder / "data/hauberk.gtid.gvwstate.dat").unlink(missing_ok=True)
+def forget(server):
+    (server.folder / "data/hauberk.gtid.gvwstate.dat").unlink(missing_ok=True)
 
 
-@fault("gtids", "all servers log the same GTIDs: after conflicts, failed statements and fragments, after a stop, a kill and a kill of"
-       " all, and also one whose configuration has another domain and server id", config=CONFIG)
+@fault(
+    "gtids",
+    (
+        "all servers log the same GTIDs: after conflicts, failed statements and fragments, after a stop, a"
+        " kill and a kill of all, and also one whose configuration has another domain and server id"
+    ),
+    config=CONFIG,
+)
 def gtids(cluster, given):
     first, second, third = cluster.servers
     chance = random.Random(given.seed)
     with alike(cluster, "n2 misses conflicts, replays, fragments and a statement that fails") as now:
         second.stop()
         cluster.servers = [first, third]
-        with fragments.Steady(cluster): now.note(hot_rows.HotRows(cluster, given.seconds or 3, clients=4).run())
+        with fragments.Steady(cluster):
+            now.note(hot_rows.HotRows(cluster, given.seconds or 3, clients=4).run())
         cluster.servers = [first, second, third]
         replay_some(first, third)
         undone = fragments.Transaction(first)
         undone.add()
         undone.client.query("ROLLBACK")
         fail_a_statement(third)
-        counts = {name: sum(int(one.status()[name]) for one in (first, third)) for name in ("local_cert_failures", "local_replays")}
+        counts = {
+            name: sum(int(one.status()[name]) for one in (first, third))
+            for name in ("local_cert_failures", "local_replays")
+        }
         now.note(str(counts))
         demand("transactions were refused", counts["local_cert_failures"])
         second.restart()
@@ -130,13 +164,21 @@ def gtids(cluster, given):
             third.restart()
         with alike(cluster, "all are killed under load"), writer.Writer(third) as rows:
             rows.wait_more()
-            for one in chance.sample(cluster.servers, 3): one.kill()
+            for one in chance.sample(cluster.servers, 3):
+                one.kill()
             positions = {one: one.recover() for one in chance.sample(cluster.servers, 3)}
-            for one, position in positions.items(): one.start(f"--wsrep_start_position={position}")
+            for one, position in positions.items():
+                one.start(f"--wsrep_start_position={position}")
 
 
-@fault("gtids-founder", "all stop and one begins the cluster again: all log the same GTIDs, also after a statement that failed, and with"
-       " the founder's domain and server id if it has others", config=CONFIG)
+@fault(
+    "gtids-founder",
+    (
+        "all stop and one begins the cluster again: all log the same GTIDs, also after a statement that"
+        " failed, and with the founder's domain and server id if it has others"
+    ),
+    config=CONFIG,
+)
 def gtids_founder(cluster, given):
     first, second, third = cluster.servers
 
@@ -150,29 +192,43 @@ def gtids_founder(cluster, given):
         founder.start("--wsrep-new-cluster")
         founder.wait_synced(1)
         founder.query(f"UPDATE {hot_rows.TABLE} SET hits = hits + 1 WHERE id = 1")
-        for one in others: one.start()
+        for one in others:
+            one.start()
 
-    with alike(cluster, "n1 begins again"): begin_again(first)
+    with alike(cluster, "n1 begins again"):
+        begin_again(first)
     third.config = OTHER
-    with alike(cluster, "n3 begins again, with another domain and server id", origin="7-3"): begin_again(third)
+    with alike(cluster, "n3 begins again, with another domain and server id", origin="7-3"):
+        begin_again(third)
     with alike(cluster, "n2 is killed", origin="7-3"):
         second.kill()
         second.restart()
-    with alike(cluster, "n1 begins again, whose binary log has old GTIDs of its domain"): begin_again(first)
+    with alike(cluster, "n1 begins again, whose binary log has old GTIDs of its domain"):
+        begin_again(first)
     with alike(cluster, "n3 is to begin a cluster beside the live one, and joins it"):
         third.stop()
         check(cluster)
         third.start("--wsrep-new-cluster")
     with alike(cluster, "the domain is changed at each, and n2 is restarted", origin="8-1"):
-        for one in cluster.servers: one.query("SET GLOBAL wsrep_gtid_domain_id=8")
+        for one in cluster.servers:
+            one.query("SET GLOBAL wsrep_gtid_domain_id=8")
         second.stop()
         second.start()
-    demand("n1 has said that the change is its own", "wsrep_gtid_domain_id was changed from 100 to 8" in first.log())
+    demand(
+        "n1 has said that the change is its own",
+        "wsrep_gtid_domain_id was changed from 100 to 8" in first.log(),
+    )
 
 
 @fault("gtids-backup", "the same as gtids-copy, with mariabackup", config=CONFIG, method="mariabackup")
-@fault("gtids-copy", "a server with another domain and server id takes a copy from one that was restarted: it logs the cluster's GTIDs,"
-       " also after its own restart", config=CONFIG)
+@fault(
+    "gtids-copy",
+    (
+        "a server with another domain and server id takes a copy from one that was restarted: it logs the"
+        " cluster's GTIDs, also after its own restart"
+    ),
+    config=CONFIG,
+)
 def gtids_copy(cluster, given):
     first, second, third = cluster.servers
     with alike(cluster, "n2 is killed and restarted"):

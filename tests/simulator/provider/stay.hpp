@@ -30,7 +30,9 @@ class stay final : private wsrep::sequence_taker {
   void write(base::random& chance, bool is_ddl);
   void leave();
   /// Whether it gives that server a copy.
-  [[nodiscard]] bool take_request(const std::string& name) { return order_.take_request(name); }
+  [[nodiscard]] bool take_request(const std::string& name) {
+    return order_.take_request(name) && applied_ == last_;
+  }
 
   [[nodiscard]] bool is_synced() const { return is_synced_; }
   [[nodiscard]] bool is_between_changes() const { return !is_changing_; }

@@ -56,6 +56,12 @@ layout draw_layout(base::random& chance) {
   return made;
 }
 
+std::string state_of(const server& one) {
+  if (!one.is_synced()) return "is not Synced";
+  return (one.inside()->is_idle() ? "is at " : "has work left at ") +
+         std::to_string(one.inside()->applied().position);
+}
+
 class trial {
  public:
   trial(std::uint64_t seed, base::random chance, moment_counts& reached)
@@ -101,11 +107,11 @@ class trial {
     for (const time_point until = time().now() + healing_max; !is_so();
          time().run_until(time().now() + 100ms)) {
       if (time().now() < until) continue;
-      std::string names;
+      std::string states;
       for (machine_index i = 0; i < servers_.size(); ++i)
-        if (!servers_[i].is_synced() && !servers_[i].is_arbitrator()) names += " " + group_.at(i).name();
-      throw violation("no_person",
-                      names.empty() ? "the servers stay at different positions" : "not Synced:" + names);
+        if (!servers_[i].is_arbitrator())
+          states += " " + group_.at(i).name() + " " + state_of(servers_[i]) + ";";
+      throw violation("no_person", "they do not settle:" + states);
     }
   }
 

@@ -164,6 +164,52 @@ TEST_F(JudgedPage, torn_at_any_byte_it_says_what_is_true_or_nothing) {
   EXPECT_GT(whole, 1000U);
 }
 
+TEST_F(JudgedPage, of_the_first_release_opens) {
+  constexpr std::array<std::uint64_t, 512> words{0xa,
+                                                 0xa,
+                                                 0x13,
+                                                 0,
+                                                 3,
+                                                 0xb5f3fdd33e0e3fc5,
+                                                 0xfa4429810e504a5e,
+                                                 0xabd2e586bd467fbe,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0xf76e320b580adc5e,
+                                                 0xb,
+                                                 0xa,
+                                                 0x14,
+                                                 0,
+                                                 3,
+                                                 0xb5f3fdd33e0e3fc5,
+                                                 0xfa4429810e504a5e,
+                                                 0xabd2e586bd467fbe,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0,
+                                                 0x58f776c07330e24c,
+                                                 12,
+                                                 15,
+                                                 18};
+  std::string bytes;
+  for (const std::uint64_t word : words)
+    for (unsigned shift = 0; shift < 64; shift += 8) bytes += static_cast<char>(word >> shift);
+  EXPECT_EQ(load(bytes), (judgements{history, {}, 10, 20, {12, 15, 18}}));
+}
+
 TEST_F(JudgedPage, of_something_else_says_nothing) {
   EXPECT_EQ(load(""), std::nullopt);
   EXPECT_EQ(load(std::string(4096, '\xff')), std::nullopt);

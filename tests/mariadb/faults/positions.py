@@ -1,0 +1,200 @@
+# Where a server's data are has to be known after each stop and crash, also in folders of an older provider.
+import os
+import shutil
+import signal
+import threading
+import time
+
+import writer
+from client import Lost, SqlError
+from faults import fault, load
+from steps import demand, step, wait
+
+
+def count(server, table="hauberk.plain"):
+    return int(server.value(f"SELECT COUNT(*) FROM {table}", sync=True))
+
+
+@fault(
+    "position-file",
+    (
+        "grastate.dat cannot be written: the server does not start, and names it; with an old one nothing is"
+        " applied twice"
+    ),
+)
+def position_file(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    path = third.folder / "data/grastate.dat"
+    third.stop()
+    stale = path.read_text()
+    with step("n3 refuses to start"):
+        path.chmod(0o444)
+        third.restart()
+        third.wait_end()
+        demand("an error names the file", f"{path} cannot be written" in third.log().replace("//", "/"))
+    with step("n3 gets five rows, stops, and has the old file again"):
+        path.chmod(0o660)
+        third.restart()
+        cluster.wait_synced()
+        for value in range(5):
+            first.query(f"INSERT INTO hauberk.plain VALUES ({value})")
+        demand("they are there", count(third) == 5)
+        third.stop()
+        path.write_text(stale)
+    with step("it goes on from its tables"):
+        third.restart()
+        cluster.wait_synced()
+        cluster.check_equal()
+
+
+@fault(
+    "stop-and-kill",
+    (
+        "with innodb_flush_log_at_trx_commit=0 a server dies the moment its grastate.dat names a position:"
+        " its tables have that"
+    ),
+)
+def stop_and_kill(cluster, given):
+    first, _, third = cluster.servers
+    with load(cluster, first) as rows:
+        for turn in range(3):
+            with step(f"n3 is killed in its stop, and starts by that file alone ({turn + 1})"):
+                third.query("SET GLOBAL innodb_flush_log_at_trx_commit=0, innodb_flush_log_at_timeout=60")
+                time.sleep(1.2)
+                rows.wait_more()
+                third.process.send_signal(signal.SIGTERM)
+                while third.runs() and third.saved_state().get("seqno", "-1") == "-1":
+                    os.sched_yield()
+                third.kill()
+                third.start()
+                cluster.wait_synced()
+
+
+@fault(
+    "ddl-crash",
+    "a server is killed in DDL that must not run twice, then all are: the data are equal, and the newest",
+)
+def ddl_crash(cluster, given):
+    first = cluster.servers[0]
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    first.query("INSERT INTO hauberk.plain SELECT seq FROM hauberk.seq_1_to_300000")
+    for victims in (cluster.servers[2:], cluster.servers):
+        with step(f"{len(victims)} are killed while the table is rebuilt"):
+            for one in cluster.servers:
+                count(one)
+
+            def change():
+                try:
+                    first.query(
+                        "ALTER TABLE hauberk.plain ADD INDEX (v), ALGORITHM=COPY"
+                    )  # each time one more
+                except (Lost, SqlError):
+                    pass
+
+            client = threading.Thread(target=change)
+            client.start()
+            wait(
+                "their files say so",
+                lambda: all(
+                    "# in doubt" in (one.folder / "data/grastate.dat").read_text() for one in victims
+                ),
+            )
+            for one in victims:
+                one.freeze()
+            for one in victims:
+                one.kill()
+            client.join()
+        with step("all come back by themselves"):
+            for one in victims:
+                one.restart()
+            cluster.wait_synced(120)
+            cluster.check_equal()
+            demand("the rows are there", count(first) == 300000)
+
+
+@fault(
+    "backup-ddl",
+    "tables come and go at all servers while mariabackup copies one: the joiner has the same",
+    method="mariabackup",
+)
+def backup_ddl(cluster, given):
+    third = cluster.servers[2]
+    is_over = threading.Event()
+
+    def make_tables(server):
+        with server.connect(database="hauberk", timeout=120) as client:
+            number = 0
+            while not is_over.is_set():
+                client.query(f"CREATE TABLE {server.name}_{number} (id INT PRIMARY KEY)")
+                client.query(f"DROP TABLE IF EXISTS {server.name}_{max(number - 20, 0)}")
+                number += 1
+
+    clients = [threading.Thread(target=make_tables, args=(one,)) for one in cluster.servers[:2]]
+    third.stop()
+    third.wipe()
+    for one in clients:
+        one.start()
+    try:
+        with step("n3 takes a copy"):
+            third.start()
+            cluster.wait_synced(180)
+            demand("the clients are still at work", all(one.is_alive() for one in clients))
+    finally:
+        is_over.set()
+        for one in clients:
+            one.join()
+    with step("all are equal"):
+        cluster.check_equal()
+
+
+@fault(
+    "older-folders",
+    (
+        "folders of an older provider (--older) start with this one after a stop of all, after a crash of"
+        " all, and one by one under load: without a copy"
+    ),
+)
+def older_folders(cluster, given):
+    demand("--older names the other provider", given.older)
+    older = shutil.copyfile(given.older, cluster.folder / "older-provider.so")
+    older.chmod(0o755)
+    first = cluster.servers[0]
+    copies = cluster.full_copies()
+
+    def change_to(provider):
+        for one in cluster.servers:
+            with load(cluster, next(other for other in cluster.servers if other is not one)), step(
+                f"{one.name} gets {provider.name}"
+            ):
+                one.stop()
+                one.provider = provider
+                one.restart()
+
+    def start_all(*arguments):
+        for one in cluster.servers:
+            one.provider = cluster.provider
+            one.restart(*(arguments if one is first else ()))
+            if arguments:
+                one.wait_synced()
+        cluster.wait_synced()
+
+    for is_crash in (False, True):
+        change_to(older)
+        for one in cluster.servers:
+            one.query("SET GLOBAL innodb_flush_log_at_trx_commit=1")
+        with writer.Writer(first) as rows:
+            rows.wait_more()
+        with step("all are killed" if is_crash else "all stop"):
+            time.sleep(0.2)  # the history files are written behind the commits
+            for one in reversed(cluster.servers):
+                one.freeze() if is_crash else one.stop()
+            for one in cluster.running():
+                one.kill()
+        with step("all start with this provider, and have each row"):
+            start_all(*([] if is_crash else ["--wsrep-new-cluster"]))
+            rows.check(cluster.servers)
+            cluster.check_equal()
+    change_to(older)
+    change_to(cluster.provider)
+    demand("nobody took a copy", cluster.full_copies() == copies)

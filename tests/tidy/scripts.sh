@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Lints the scripts that are newer than version 0.1: shellcheck, flake8, and mypy outside the tests.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+added=$(git diff --name-only --no-renames --diff-filter=A 1f13ede --)
+check() {  # PATTERN COMMAND…
+  { grep -P "$1" <<<"$added" || true; } | xargs --no-run-if-empty "${@:2}"
+}
+check '\.sh$' shellcheck
+check '\.py$' flake8
+check '^(?!tests/).*\.py$' mypy --strict
