@@ -211,7 +211,7 @@ bool sequencer::is_skipped(position_t at) const { return !skips_.empty() && at >
 void sequencer::skip(const ordered& one, const received_set& got) {
   last_ = one.at;
   if (one.at < skips_.begin()->second) {
-    if (got.number != 0) to_.take_set(one, got, {verdict::refused, 0});  // a client waits for it
+    if (one.is_mine) to_.take_skipped(got);
     return;
   }
   skips_.erase(skips_.begin());

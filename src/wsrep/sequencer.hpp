@@ -39,6 +39,8 @@ class sequence_taker {
   /// A message that is neither a transaction nor a part of one.
   virtual void take_note(const ordered& one, const received_set& got) = 0;
   virtual void take_set(const ordered& one, const received_set& got, const judgement& judged) = 0;
+  /// A message of this server that the group has skipped: no server applies it.
+  virtual void take_skipped(const received_set& got) = 0;
   /// As the group gives it: one without a quorum, and one that comes back with it, have no new position.
   virtual void take_view(const view& now) = 0;
   /// One that this server was not in.

@@ -39,6 +39,7 @@ class stream_reader final : private sequence_taker {
   void take_nothing(position_t at) override;
   void take_note(const ordered& one, const received_set& got) override;
   void take_set(const ordered& one, const received_set& got, const judgement& judged) override;
+  void take_skipped(const received_set& got) override { of_.out.lose(got.number, outcome_kind::never); }
   void take_view(const view& now) override;
   void take_past_view(const view& then) override;
   void set_apart(bool is_so) override;

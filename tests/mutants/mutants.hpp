@@ -199,6 +199,7 @@
   M(provider_newest_takes_copy, "takes a copy of a member that has less")                                   \
   M(provider_all_skip, "every server that lacks a verdict sends a skip")                                    \
   M(provider_waits_for_empty, "waits for the answer of a server that asks for a copy")                      \
+  M(provider_stale_skip_counts, "follows a skip from before a server came in")                              \
   M(provider_skip_unnoticed, "goes on with data that have what the group has skipped")                      \
   M(provider_alone_not_told, "lets others go on beside data that were in doubt")                            \
   M(provider_doubt_ignored, "continues data that were left in a change of the schema")                      \

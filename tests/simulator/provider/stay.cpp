@@ -163,6 +163,11 @@ void stay::take_set(const wsrep::ordered& one, const wsrep::received_set& got,
   take_nothing(one.at);
 }
 
+void stay::take_skipped(const wsrep::received_set& got) {
+  const auto id = static_cast<transaction_id>(got.said.transaction());
+  if (open_.erase(id) != 0) around_.book[id].is_refused = true;
+}
+
 void stay::apply(position_t at, transaction_id id) {
   follow(at);
   const bool is_ddl = around_.book[id].is_ddl;

@@ -45,6 +45,7 @@ class stay final : private wsrep::sequence_taker {
   void take_note(const wsrep::ordered& one, const wsrep::received_set&) override { take_nothing(one.at); }
   void take_set(const wsrep::ordered& one, const wsrep::received_set& got,
                 const wsrep::judgement& judged) override;
+  void take_skipped(const wsrep::received_set& got) override;
   void take_view(const view& now) override;
   void take_past_view(const view& then) override;
   void set_apart(bool is_so) override;

@@ -1,0 +1,127 @@
+// Rules of the sequence that random faults reach too rarely.
+#include "wsrep/sequencer.hpp"
+
+#include <gmock/gmock.h>
+
+#include <string>
+#include <vector>
+
+namespace hauberk::wsrep {
+namespace {
+
+using testing::ElementsAre;
+using testing::IsEmpty;
+
+/// This server is "me", and has position 10.
+class Sequencer : public testing::Test, protected sequence_taker {
+ protected:
+  Sequencer() {
+    known_.start({line_, at_});
+    order.start(at_, false);
+  }
+
+  void take_nothing(position_t /*at*/) override {}
+  void take_note(const ordered& /*one*/, const received_set& /*got*/) override {}
+  void take_set(const ordered& one, const received_set& /*got*/, const judgement& judged) override {
+    taken.push_back((judged.what == verdict::passed ? "passed " : "refused ") + std::to_string(one.at));
+  }
+  void take_skipped(const received_set& /*got*/) override {}
+  void take_view(const view& now) override {
+    if (now.primary) taken.push_back("view " + std::to_string(now.start));
+  }
+  void take_past_view(const view& /*then*/) override {}
+  void set_apart(bool is_so) override { taken.emplace_back(is_so ? "apart" : "not apart"); }
+  void need_copy(const std::string& /*why*/) override { taken.emplace_back("copy"); }
+  void warn(const std::string& /*what*/) override {}
+
+  /// Its number is its position.
+  view admit(const std::string& joiner, const std::vector<std::string>& members) {
+    view now;
+    now.history = line_;
+    now.primary = true;
+    now.number = now.start = ++at_;
+    now.joined = {joiner};
+    for (const std::string& name : members) now.members.emplace_back().name = name;
+    return now;
+  }
+  void send(const std::string& sender, const wire::Message& said) {
+    const std::string payload = said.SerializeAsString();
+    received_set got;
+    got.said = said;
+    order.take({++at_, sender, sender == "me"}, got, std::as_bytes(std::span(payload)));
+  }
+  void transaction() {
+    wire::Message said;
+    said.set_flags(abi::begins | abi::ends);
+    said.set_seen(at_);
+    send("a", said);
+  }
+  void tell_passed(position_t which) {
+    wire::Message said;
+    said.set_told_after(which - 1);
+    said.set_told_upto(which);
+    send("a", said);
+  }
+  void skip(position_t from, std::uint64_t view, bool is_alone = false) {
+    wire::Message said;
+    said.mutable_skip()->set_from(from);
+    said.mutable_skip()->set_view(view);
+    said.mutable_skip()->set_alone(is_alone);
+    send("a", said);
+  }
+
+ private:
+  uuid line_{{1}};
+  position_t at_ = 10;
+  refusals_to_tell known_;
+
+ protected:
+  sequencer order{*this, known_};
+  std::vector<std::string> taken;
+};
+
+TEST_F(Sequencer, judges_nothing_by_itself_that_lies_before_the_view_that_it_has_answered) {
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  transaction();
+  order.take(admit("b", {"a", "b", "me"}));
+  tell_passed(11);
+  EXPECT_THAT(taken, ElementsAre("passed 11", "view 12")) << "b may have 13 skipped by now";
+  tell_passed(13);
+  transaction();
+  EXPECT_THAT(taken, ElementsAre("passed 11", "view 12", "passed 13", "view 14", "passed 17"));
+}
+
+TEST_F(Sequencer, shows_one_view_at_the_end_of_a_skip_and_judges_from_there) {
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  skip(11, 12);
+  transaction();
+  EXPECT_THAT(taken, ElementsAre("view 13", "passed 14"));
+}
+
+TEST_F(Sequencer, a_skip_is_void_if_a_server_has_come_in_since) {
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  order.take(admit("b", {"a", "b", "me"}));
+  skip(11, 12);
+  EXPECT_THAT(taken, IsEmpty());
+}
+
+TEST_F(Sequencer, data_that_have_what_was_skipped_are_apart) {
+  order.take(filler{11, std::make_shared<view>(admit("a", {"a"}))});
+  transaction();
+  skip(12, 11);
+  transaction();
+  EXPECT_THAT(taken, ElementsAre("passed 12", "apart"));
+}
+
+TEST_F(Sequencer, a_skip_by_a_server_in_doubt_sets_all_others_apart) {
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  skip(11, 12, true);
+  EXPECT_THAT(taken, ElementsAre("apart"));
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
