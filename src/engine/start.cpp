@@ -107,6 +107,7 @@ result<void> core::start() {
   identity.arbitrator = settings_.arbitrator;
   identity.needs_copy = settings_.needs_copy && !settings_.arbitrator;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
+  identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstrap;
   identity.speaks = {protocol_min, protocol_max};
   identity.catches_up = past_.own.open(kept_.saved().known.decided, kept_.history_end());
   // A state that somebody else may have to judge goes on from where it is: what no server had applied, nobody

@@ -36,6 +36,8 @@ class assembly {
   [[nodiscard]] std::string missing() const;
   /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
+  /// The former members that this record names, and that do not claim; for people.
+  [[nodiscard]] std::string absent(const record& of) const;
   /// Nodes of another line of this history could re-form theirs as well, for people; empty if none can.
   [[nodiscard]] std::string rivalry() const;
   /// Of the base, as far as they are known.

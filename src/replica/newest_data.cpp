@@ -100,6 +100,13 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   return text;
 }
 
+std::string assembly::absent(const record& of) const {
+  std::string names;
+  for (const departure& gone : of.departures)
+    if (find_named(gone.name) == nullptr) names += (names.empty() ? "" : ", ") + gone.name;
+  return names;
+}
+
 // With or without its file. But not with the state of a history that went on elsewhere.
 const assembly::one* assembly::find_named(std::string_view name) const {
   const auto at = std::ranges::find_if(all_, [&](const one& c) {

@@ -96,6 +96,8 @@ struct identity {
   /// a group is not re-formed while a former member may have newer data (recovery.md).
   bool needs_copy = false;
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
+  /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
+  bool has_left_last = false;
 };
 
 // ---- effects: what the owner must do ----

@@ -13,10 +13,26 @@ using namespace std::chrono_literals;
 
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
 
+/// The data are events of the binary log, each with its type at byte 4 and its length at byte 9. Rows alone
+/// have none that is a statement.
+bool has_statement(const abi::buffer& events) {
+  std::span data(static_cast<const unsigned char*>(events.bytes), events.size);
+  constexpr std::size_t head_bytes = 19;
+  constexpr unsigned char query = 2, compressed_query = 165;
+  while (data.size() >= head_bytes) {
+    if (data[4] == query || data[4] == compressed_query) return true;
+    std::size_t length = 0;
+    for (std::size_t byte = 12; byte >= 9; --byte) length = length << 8U | data[byte];
+    data = data.subspan(std::clamp(length, head_bytes, data.size()));
+  }
+  return false;
+}
+
 void seal(transaction& one, const uuid& server) {
   wire::Message about;
   if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
   about.set_flags(one.flags);
+  about.set_creates_table(one.creates_table);
   about.set_transaction(one.id);
   about.set_client(one.client);
   one.content.seal(about);
@@ -27,6 +43,7 @@ void seal(transaction& one, const uuid& server) {
 void clients::add_key(abi::handle& handle, std::span<const abi::buffer> parts, abi::key_type how) {
   if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
   own(handle)->content.keys.add(parts, how);
+  if (parts.size() == 2 && how == abi::exclusive) own(handle)->has_whole_table = true;
 }
 
 void clients::add_data(abi::handle& handle, const abi::buffer& data) {
@@ -77,7 +94,8 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   const std::shared_ptr<transaction> one = of_.running.find(handle.transaction);
   if (!one) return abi::ok;
   one->client = client;
-  one->flags = flags;
+  one->creates_table = one->has_whole_table && !is_part(flags) && has_statement(one->content.data());
+  one->flags = flags | (one->creates_table ? abi::runs_alone : abi::flag{});
   seal(*one, of_.host.card.server);
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
@@ -106,6 +124,19 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   return abi::transaction_failed;
 }
 
+// While its statement runs mariabackup waits for it. So a change that waits for the backup has to go first.
+bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted) {
+  of_.schema.begin_pause();
+  const bool is_in_turn = of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
+                          of_.applied.wait(at - 1) == gate::end::passed;
+  of_.schema.end_pause();
+  if (!is_in_turn) return false;
+  of_.creating = at;
+  if (of_.keep(&folder_state::begin_change)) return true;
+  of_.lose(at);
+  return false;
+}
+
 abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& about) {
   if (about.at.position <= 0) return abi::ok;
   const auto at = static_cast<position_t>(about.at.position);
@@ -114,7 +145,9 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   if (one == nullptr || one->is_replayed) {
     return of_.committed.wait(at - 1) == gate::end::passed ? abi::ok : abi::node_failed;
   }
-  const bool is_in_turn = of_.committed.wait(at - 1, &one->is_aborted) == gate::end::passed;
+  const bool is_in_turn = one->creates_table
+                              ? begin_creation(at, &one->is_aborted)
+                              : of_.committed.wait(at - 1, &one->is_aborted) == gate::end::passed;
   const std::lock_guard hold(one->mutex);
   if (is_in_turn && !one->is_aborted) {
     one->is_committing = true;
@@ -138,7 +171,7 @@ abi::status clients::leave_commit(const abi::handle& handle, const abi::meta& ab
     one->has_failed = true;
     return abi::ok;
   }
-  of_.committed.pass(at);
+  if (at != of_.creating) of_.committed.pass(at);
   return abi::ok;
 }
 
@@ -152,10 +185,16 @@ void clients::release(abi::handle& handle) {
     handle.ours = of_.running.renew(handle.transaction).get();
   else
     of_.running.drop(handle.transaction);
-  const std::lock_guard hold(one->mutex);
+  std::unique_lock hold(one->mutex);
   if (one->end == fate::open) one->is_given_up = true;
   if (one->end != fate::passed) return;
-  of_.pass(one->at);
+  hold.unlock();
+  if (one->creates_table) {  // its client hears nothing before the tables have its position
+    one->released.release();
+    of_.applied.wait(one->at);
+  } else {
+    of_.pass(one->at);
+  }
   of_.errors.pay(of_.applied.passed());
   if (!one->has_failed) ++of_.counted.commits;
 }
@@ -177,6 +216,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   }
   abi::meta about{};
   describe(*one, about);
+  if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
   if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
   bool is_last = false;
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);

@@ -42,6 +42,8 @@ class clients {
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
+  /// Waits for the turn of a transaction that creates a table, and notes it as a change. False: it has none.
+  [[nodiscard]] bool begin_creation(position_t at, const std::atomic<bool>* is_aborted);
   /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
   [[nodiscard]] bool await_closing();

@@ -22,7 +22,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     if (recovered) compare(*recovered);
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
-  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt);
+  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
   now_.is_own = true;
   now_.history = here_ ? here_->history : uuid{};
 }

@@ -19,7 +19,7 @@ class schema_hold {
   void begin_change();
   void end_change();
 
-  /// Between these the server waits until all that is ordered has been applied, and then applies nothing.
+  /// Between these changes run all the same: the backup waits for somebody who waits for them.
   void begin_pause();
   void end_pause();
 

@@ -31,19 +31,23 @@ std::set<uuid> servers_in(const std::vector<server_card>& cards) {
 struct remote_set {
   position_t at = 0;
   std::uint32_t flags = 0;
+  bool creates_table = false;
   abi::meta about{};
   lasting_bytes data;
 };
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
-  const bool is_change = (set.flags & abi::isolated) != 0;
+  const bool is_change = (set.flags & abi::isolated) != 0 || set.creates_table;
   if (at.has_failed || (is_change && !at.begin_change())) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;
   const abi::handle handle{set.about.from.transaction, nullptr};
   const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
-  const bool is_applied = at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0;
+  if (set.creates_table) at.creating = set.at;
+  const bool is_applied =
+      at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0 &&
+      (!set.creates_table || at.write_position({from_abi(set.about.at.history), set.at}, applier, is_last));
   if (is_change ? at.end_change(is_applied) : is_applied) {
     at.pass(set.at);
     if (at.applied.passed() < set.at) ++at.counted.ended_early;
@@ -54,6 +58,23 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   at.fail_for_good(
       "the transaction at position " + std::to_string(set.at) +
       " could not be applied here, though other servers did so: the data here differ. The error is above");
+}
+
+/// For a client here that creates a table: only an applier can have the server write a position.
+task creation_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where) {
+  task one;
+  one.at = where.position;
+  one.after = where.position - 1;
+  one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
+    while (!mine->released.try_acquire_for(std::chrono::milliseconds(100)))
+      if (at.has_failed) return at.lose(where.position);
+    if (at.creating == where.position && at.write_position(where, applier, is_last) &&
+        at.keep(&folder_state::end_change))
+      return at.pass(where.position);
+    at.lose(where.position);
+    at.fail("the position of a table that a client has created could not be written");
+  };
+  return one;
 }
 
 /// Shows the server where it is, before the group's events go on from there.
@@ -260,6 +281,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
                                                        : fate::refused;
     const bool is_awaited = mine->settle(end, at, has_passed ? judged.after : order_.index().known_after());
     if (end == fate::refused) ++of_.counted.refused;
+    if (has_passed && is_awaited && said.creates_table()) push(creation_task(of_, mine, {of_.history(), at}));
     if (has_passed && is_awaited) return;  // who waits for it passes its position
   }
   if (has_passed && is_void && (said.flags() & abi::begins) != 0) of_.roll_back(said.transaction(), false);
@@ -275,6 +297,7 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
   remote_set set;
   set.at = one.at;
   set.flags = said.flags();
+  set.creates_table = said.creates_table();
   const auto from = servers_.find(one.sender);
   abi::id server = from == servers_.end() ? abi::id{} : from->second;
   if (said.server().size() == server.bytes.size()) std::ranges::copy(said.server(), server.bytes.begin());

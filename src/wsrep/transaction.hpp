@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <semaphore>
 #include <unordered_map>
 
 #include "hauberk/events.hpp"
@@ -40,9 +41,14 @@ struct transaction {
   std::uint64_t client = 0;
   write_set content;
   std::uint32_t flags = 0;
+  bool has_whole_table = false;  ///< an exclusive key for one
+  bool creates_table = false;
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};
+
+  /// With `creates_table`: its client is done, and an applier passes its position.
+  std::binary_semaphore released{0};
 
   std::mutex mutex;
   fate end = fate::open;

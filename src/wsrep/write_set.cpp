@@ -59,7 +59,9 @@ std::span<const std::byte> write_set::payload(const wire::Message& last) {
   return std::as_bytes(std::span(bytes_));
 }
 
-abi::buffer write_set::data() const noexcept { return {bytes_.data() + head_bytes, data_ends_ - head_bytes}; }
+abi::buffer write_set::data() const noexcept {
+  return {bytes_.data() + head_bytes, (sealed_ == 0 ? bytes_.size() : data_ends_) - head_bytes};
+}
 
 lasting_bytes lasting_bytes::of(const received_set& set, std::span<const std::byte> bytes) {
   if (set.owner || bytes.empty()) return {bytes, set.owner};

@@ -30,7 +30,6 @@ class write_set {
   [[nodiscard]] std::span<const std::byte> payload(const wire::Message& last);
 
   [[nodiscard]] std::size_t size() const noexcept { return bytes_.size(); }
-  /// The data, after `seal`.
   [[nodiscard]] abi::buffer data() const noexcept;
 
  private:

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <fstream>
+#include <future>
 #include <sstream>
 
 #include "cluster.hpp"
@@ -132,6 +133,24 @@ TEST_F(ProviderLife, all_stop_in_order_and_the_last_one_founds_the_group_again) 
   ASSERT_TRUE(at(0).start(address(), false));
   expect_equal();
   EXPECT_EQ(at(0).row(1), 3);
+}
+
+// Its folder may be a backup, and the other one far ahead.
+TEST_F(ProviderLife, the_last_one_to_stop_goes_on_only_with_the_others_unless_it_is_told_to) {
+  start(2);
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
+  at(0).stop();
+  at(1).stop();
+  auto last = std::async(std::launch::async, [&] { return at(1).start(address(), false); });
+  std::vector<std::string> said;
+  EXPECT_TRUE(eventually([&] {
+    said = take_complaints();
+    return std::ranges::any_of(
+        said, [](const std::string& line) { return line.find("not back yet: n1") != line.npos; });
+  }));
+  EXPECT_TRUE(at(0).start(address(), false));
+  EXPECT_TRUE(last.get());
+  expect_equal();
 }
 
 // Without what it had judged last, the founder cannot tell the other one of it.

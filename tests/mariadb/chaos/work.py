@@ -25,7 +25,8 @@ CHANGING_DDL = ("ALTER TABLE lists_0 ADD COLUMN extra INT",
 DDL = {"turn": (schema.TURN_RING,), "failing": FAILING_DDL,
        "changing": CHANGING_DDL}
 ON_ROWS = {"single": 8, "mixed": 5, "reading": 3, "streaming": 1, "family": 2}
-ON_TABLES = {"turn": 4, "failing": 1, "changing": 2, "bulk": 2}
+ON_TABLES = {"turn": 4, "failing": 1, "changing": 2, "bulk": 2,
+             "create-select": 1}
 OPTIONAL = ("streaming", "family", *ON_TABLES)
 
 
@@ -116,6 +117,8 @@ class Work:
         kind = self.draw(ON_TABLES, dice)
         if kind == "bulk":
             self.bulk(session, other, dice)
+        elif kind == "create-select":
+            self.create_select(session)
         elif kind:
             self.ddl(session, kind, dice.choice(DDL[kind]))
 
@@ -128,6 +131,15 @@ class Work:
                 # The server words a failure to replicate DDL as a refusal,
                 # whatever the provider says: so no error settles its outcome.
                 raise Lost(str(error)) from None
+
+    def create_select(self, session: Session) -> None:
+        table, element = f"bulk_{next(self.tables)}", next(self.elements)
+        with session.transaction("create-select") as one:
+            one.steps.append(Append(schema.key_of(table, 0), element))
+            session.query("SELECT 1 FROM marks")  # not ready: surely refused
+            session.commit(
+                f"CREATE TABLE {table} (id INT PRIMARY KEY, list VARCHAR(20))"
+                f" SELECT 0 AS id, '{element}' AS list")
 
     def bulk(self, loader: Session, rival: Session,
              dice: random.Random) -> None:

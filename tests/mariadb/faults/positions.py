@@ -114,6 +114,39 @@ def ddl_crash(cluster, given):
 
 
 @fault(
+    "create-select",
+    (
+        "CREATE TABLE … SELECT is acknowledged, and all are killed while others still apply it: all have its"
+        " rows"
+    ),
+)
+def create_select(cluster, given):
+    first = cluster.servers[0]
+    for one in cluster.servers:
+        one.query("SET GLOBAL innodb_flush_log_at_trx_commit=1")
+    copies = cluster.full_copies()
+    for rows, victims in ((10, [first]), (200000, cluster.servers)):
+        table = f"hauberk.made_{rows}"
+        with step(f"{rows} rows; {len(victims)} are killed, and come back"):
+            first.query(f"CREATE TABLE {table} SELECT seq FROM hauberk.seq_1_to_{rows}")
+            for one in victims:
+                one.kill()
+            for one in victims:
+                one.restart()
+            cluster.wait_synced(120)
+            demand("all have the rows", all(count(one, table) == rows for one in cluster.servers))
+            demand("its own server needs no copy", len(victims) > 1 or cluster.full_copies() == copies)
+    with step("a server whose grastate.dat is removed takes a copy"):
+        copies = cluster.full_copies()
+        first.stop()
+        (first.folder / "data/grastate.dat").unlink()
+        first.restart()
+        cluster.wait_synced()
+        demand("it has taken one", cluster.full_copies() == copies + 1)
+        cluster.check_equal()
+
+
+@fault(
     "backup-ddl",
     "tables come and go at all servers while mariabackup copies one: the joiner has the same",
     method="mariabackup",

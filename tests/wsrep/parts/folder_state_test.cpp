@@ -27,6 +27,7 @@ class FolderState : public testing::Test, protected folder_disk {
     return {*this, file.load(), tables ? std::optional(at(*tables)) : std::nullopt};
   }
   folder_state run() {
+    EXPECT_TRUE(file.save({line, std::nullopt}));
     folder_state state = start(5);
     EXPECT_TRUE(state.open() && state.show(line, {}));
     calls.clear();
@@ -58,6 +59,11 @@ TEST_F(FolderState, tables_that_have_less_than_at_the_stop_are_in_doubt) {
   ASSERT_TRUE(run().stop(22, 20, false));
   EXPECT_TRUE(start(19).is_apart());
   EXPECT_THAT(start(19).remark(), testing::HasSubstr(":19"));
+}
+
+TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {
+  EXPECT_EQ(start(7).here(), at(7));
+  EXPECT_TRUE(start(7).is_apart());
 }
 
 TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_doubt) {
