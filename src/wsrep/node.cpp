@@ -100,8 +100,10 @@ task node::farewell_task(bool is_failure) {
   one.run = [this, is_failure](void* applier, bool& is_last) {
     state = local_state::undefined;
     has_quorum = false;
-    const recovered_position at{folder.with(&folder_state::history), applied.passed()};
-    const bool is_known = !has_failed && at.position == last && write_position(at, applier, is_last);
+    const position_t end = last;
+    const recovered_position at{folder.with(&folder_state::history),
+                                end != 0 && end == parted_at ? end - 1 : end};
+    const bool is_known = !has_failed && applied.passed() == end && write_position(at, applier, is_last);
     folder.with([&](folder_state& data) {
       if (!is_known) return data.lose_track();
       static_cast<void>(

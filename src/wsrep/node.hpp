@@ -68,6 +68,7 @@ struct node {
   std::atomic<bool> has_quorum{false};      ///< as the server was shown it
   std::atomic<position_t> last{0};          ///< of the group's events that was handled
   std::atomic<position_t> last_message{0};  ///< only changes of membership and the like came after it
+  std::atomic<position_t> parted_at{0};  ///< the view that has let this server go, and that it is not shown
   /// Of a transaction that creates a table. Its own server writes no position for it, and the others make the
   /// table before they commit. So it keeps its turn until the provider has had its position written.
   std::atomic<position_t> creating{0};

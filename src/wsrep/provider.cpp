@@ -73,7 +73,7 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
   node_.queue.open();
   node_.queue.set_endless(false);
   node_.has_failed = false;
-  node_.creating = 0;
+  node_.creating = node_.parted_at = 0;
   node_.is_leaving = node_.must_restart = false;
   auto answer = connected_.emplace().get_future();
   reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors)] {

@@ -382,7 +382,7 @@ void stream_reader::take_view(const view& now) {
 
 // From before this server came back. It ends what was sent in parts by those who left, itself among them.
 void stream_reader::take_past_view(const view& then) {
-  if (is_primary_) return take_nothing(then.start);  // the one that lets this server go
+  if (is_primary_) return take_nothing(of_.parted_at = then.start);
   const bool is_shown = is_told(then);
   begin_view(then, false);
   if (!is_shown) return of_.pass(then.start);
