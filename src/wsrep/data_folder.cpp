@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <system_error>
+#include <thread>
 
 namespace hauberk::wsrep {
 namespace {
@@ -37,6 +38,21 @@ bool data_folder::is_usable() const {
                 ". With an old position in it transactions would be applied twice. Let the server's account "
                 "read and write it, and start the server again");
   return false;
+}
+
+// Steps are counted, not the time: the whole process may stand still.
+void data_folder::doubt_for_a_while() {
+  using namespace std::chrono_literals;
+  while (!doubts_.empty() && doubts_.front().wait_for(0s) == std::future_status::ready) doubts_.pop_front();
+  with(&folder_state::begin_aftermath);
+  doubts_.push_back(std::async(std::launch::async, [this] {
+    for (int step = 0; step < 100; ++step) std::this_thread::sleep_for(20ms);
+    with(&folder_state::end_aftermath);
+  }));
+}
+
+void data_folder::await_doubts() {
+  for (; !doubts_.empty(); doubts_.pop_front()) doubts_.front().wait();
 }
 
 bool data_folder::write(const saved_position& now) {

@@ -1,7 +1,9 @@
 // The real disk under `folder_state`, and the lock around it.
 #pragma once
 
+#include <deque>
 #include <functional>
+#include <future>
 #include <mutex>
 #include <string>
 
@@ -25,6 +27,11 @@ class data_folder final : private folder_disk {
   /// False, and says why, if the server must not join: its position could not be kept.
   [[nodiscard]] bool is_usable() const;
 
+  /// A client's CREATE TABLE … SELECT is committed. The server still drops that table after a crash, until it
+  /// has noted the statement's end, and of that it tells nobody. So the data stay in doubt for two seconds.
+  void doubt_for_a_while();
+  void await_doubts();
+
   const position_file file;
 
  private:
@@ -34,6 +41,7 @@ class data_folder final : private folder_disk {
   const server& host_;
   std::mutex mutex_;
   folder_state state_;
+  std::deque<std::future<void>> doubts_;  // of the applier whose turn it is
 };
 
 }  // namespace hauberk::wsrep

@@ -46,7 +46,7 @@ void folder_state::compare(const recovered_position& recovered) {
 }
 
 bool folder_state::save() {
-  now_.is_in_doubt = is_apart_ || is_changing_;
+  now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
   const saved_position next = is_copy_ || is_spoiled_ ? saved_position() : now_;
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
@@ -105,6 +105,12 @@ bool folder_state::end_change() {
   if (!is_changing_) return true;
   if (!disk_.sync()) return false;
   is_changing_ = false;
+  return save();
+}
+
+bool folder_state::end_aftermath() {
+  if (aftermaths_ == 1 && !disk_.sync()) return false;
+  --aftermaths_;
   return save();
 }
 

@@ -76,6 +76,9 @@ class folder_state {
   /// Around a change that is not written together with its position: of the schema, or one that has failed.
   [[nodiscard]] bool begin_change();
   [[nodiscard]] bool end_change();
+  /// Keeps the doubt of a change beyond its end, while others begin and end.
+  void begin_aftermath() noexcept { ++aftermaths_; }
+  [[nodiscard]] bool end_aftermath();
   [[nodiscard]] bool set_apart(bool is_so);
   /// Most servers have other data at the same position.
   [[nodiscard]] bool spoil();
@@ -94,6 +97,7 @@ class folder_state {
   saved_position now_;
   std::optional<recovered_position> here_;
   std::string remark_;
+  unsigned aftermaths_ = 0;
   bool is_apart_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;

@@ -177,9 +177,9 @@ void gtids::after(const view_image& view) {
   const gtid_origin now = counter_.origin();
   if (view.status == abi::primary && view.number != 0 && now.domain != configured_.domain &&
       view.members.size() > 1 && !std::exchange(has_told_, true))
-    log_(log_level::warning, "this server logs GTIDs in domain " + std::to_string(now.domain) +
-                                 ", as the cluster has done, and not in domain " +
-                                 std::to_string(configured_.domain) + " of its wsrep_gtid_domain_id");
+    log_(log_level::info, "this server logs GTIDs in domain " + std::to_string(now.domain) +
+                              ", as the cluster has done, and not in domain " +
+                              std::to_string(configured_.domain) + " of its wsrep_gtid_domain_id");
   if (std::exchange(in_force_, now) != now) is_saved_ = false;
   if (view.status == abi::disconnected) {
     const auto tables = counter_.in_tables();

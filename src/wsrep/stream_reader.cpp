@@ -68,6 +68,7 @@ task creation_task(node& at, std::shared_ptr<transaction> mine, const recovered_
   one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
     while (!mine->released.try_acquire_for(std::chrono::milliseconds(100)))
       if (at.has_failed) return at.lose(where.position);
+    at.folder.doubt_for_a_while();
     if (at.creating == where.position && at.write_position(where, applier, is_last) &&
         at.keep(&folder_state::end_change))
       return at.pass(where.position);

@@ -129,6 +129,10 @@ def create_select(cluster, given):
         table = f"hauberk.made_{rows}"
         with step(f"{rows} rows; {len(victims)} are killed, and come back"):
             first.query(f"CREATE TABLE {table} SELECT seq FROM hauberk.seq_1_to_{rows}")
+            saved = first.folder / "data/grastate.dat"
+            demand("its own server is still in doubt", "# in doubt" in saved.read_text())
+            if len(victims) == 1:
+                wait("that ends", lambda: "# in doubt" not in saved.read_text())
             for one in victims:
                 one.kill()
             for one in victims:

@@ -17,7 +17,10 @@
 
 namespace {
 
-using namespace hauberk::simulator;
+namespace provider = hauberk::simulator::provider;
+using hauberk::simulator::choose_mutant;
+using hauberk::simulator::has_mutant;
+using hauberk::simulator::world;
 
 /// So many seeds reach every moment.
 constexpr std::uint64_t seeds_for_moments = 2000;
