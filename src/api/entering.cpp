@@ -8,7 +8,7 @@
 #include "api/events.hpp"
 #include "api/held_engine.hpp"
 #include "api/host_hooks.hpp"
-#include "api/option_table.hpp"
+#include "api/option_change.hpp"
 #include "api/stream.hpp"
 #include "api/values.hpp"
 
