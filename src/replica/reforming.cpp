@@ -433,9 +433,8 @@ void reforming::lose_others(view& next) {
   }
 }
 
-// As random as the process id, from which nothing else is derived.
 uuid reforming::fresh_history() {
-  uuid made = my_.identity.process;
+  uuid made = my_.identity.process;  // as random as that, from which nothing else is derived
   const std::uint32_t mark = ~foundings_++;
   for (std::size_t i = 0; i < 4; ++i) made.bytes[i] ^= static_cast<std::uint8_t>(mark >> (8 * i));
   return made;
