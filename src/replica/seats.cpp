@@ -27,7 +27,8 @@ void seats::handle(peer& from, const removed& m) {
     // The group was re-formed without this member. Its history is over, unless a quorum of it is still alive;
     // and even then, if an operator forced the other one. The views here may have gone on for a while.
     const bool is_forced = m.what.view_number >= known + forced_step / 2;
-    if ((my_.is_primary && !is_forced) || std::max(m.what.view_number, from.view_number) <= known) return;
+    const bool goes_on = my_.is_primary && !my_.is_frozen;  // a late proof of death frees nobody of a promise
+    if ((goes_on && !is_forced) || std::max(m.what.view_number, from.view_number) <= known) return;
     out_.say(base::level::warning,
              from.name + " is in history " + to_string(m.history) +
                  (is_forced ? ", which an operator forced (pc.bootstrap) beside the one here: "

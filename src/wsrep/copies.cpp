@@ -173,7 +173,8 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
 
 void copies::give(state_request asked) {
   const std::lock_guard hold(mutex_);
-  if (is_stopping_) return;
+  // A joiner that starts again has forgotten whose script failed. Refused once, it asks the others first.
+  if (is_stopping_ || has_failed_.exchange(false)) return;
   if (asked.has)
     of_.host.log(log_level::info, asked.to.peer() + " asks for a copy of the state: it has " +
                                       to_string(asked.has->history) + ":" +
@@ -201,6 +202,7 @@ void copies::serve(stream& to, position_t at) {
   of_.state = local_state::joined;
   --of_.givers;
   of_.queue_synced();
+  has_failed_ = !done;
   if (!done)
     return of_.host.log(log_level::warning,
                         "State transfer to " + to.peer() + " failed: " + done.error().text);

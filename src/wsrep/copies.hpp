@@ -67,6 +67,7 @@ class copies {
   std::optional<script_end> taken_, given_;
   bool is_stopping_ = false;
   std::atomic<bool> is_taking_{false};
+  std::atomic<bool> has_failed_{false};  // the last copy from here
   std::vector<std::thread> givers_;
 };
 
