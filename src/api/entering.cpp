@@ -66,7 +66,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
                                       const host& hooks, const joiner& who, std::chrono::milliseconds timeout,
-                                      replica::view_ptr& copied_in) {
+                                      std::optional<replica::view_ptr>& copied_in) {
   constexpr int tries_max = 8;
   engine::settings how = settings_of(from, std::nullopt, words, hooks);
   how.is_guest = true;

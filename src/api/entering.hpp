@@ -22,9 +22,9 @@ struct joiner {
 };
 
 /// A copy of the state from a member's application, by a guest of the group that has links and is no member.
-/// `timeout`: for somebody to answer at all. `copied_in` gets the view that came with the copy, or null.
+/// `timeout`: for somebody to answer at all. Once one has, `copied_in` has the view that it sent, or null.
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
                                       const host& hooks, const joiner& who, std::chrono::milliseconds timeout,
-                                      replica::view_ptr& copied_in);
+                                      std::optional<replica::view_ptr>& copied_in);
 
 }  // namespace hauberk

@@ -204,10 +204,9 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     const bool is_told = recovered || values.bootstrap || values.arbitrator;
     const bool asks_first = hooks.needs_copy && hooks.take_state && !is_told;
     result<recovered_position> taken =
-        asks_first
-            ? take_state(values, words, hooks, {own_id, recovered},
-                         values.wait_prim ? std::min(alive_within, patience) : patience, copied_in.emplace())
-            : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
+        asks_first ? take_state(values, words, hooks, {own_id, recovered},
+                                values.wait_prim ? std::min(alive_within, patience) : patience, copied_in)
+                   : result<recovered_position>(error(errc::timed_out, "nobody was asked"));
     if (!taken && taken.error().code != errc::timed_out) return taken.error();
     if (!taken) copied_in.reset();
     if (taken) recovered = *taken;
@@ -220,17 +219,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
                      "during the copy of the state the group has written more than its history holds: make "
                      "gcache.size larger at all members, or try again at a quieter time; " +
                          made.error().text);
-      bool is_answered = false;
-      host asking = hooks;
-      asking.take_state = [&](stream& from, const recovered_position& at) {
-        is_answered = true;
-        return hooks.take_state(from, at);
-      };
-      replica::view_ptr told;
-      taken = take_state(values, words, asking, {own_id, recovered}, std::min(alive_within, patience), told);
+      std::optional<replica::view_ptr> told;
+      taken = take_state(values, words, hooks, {own_id, recovered}, std::min(alive_within, patience), told);
       const auto waited =
           std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - since);
-      if (!taken && (is_answered || taken.error().code != errc::timed_out || waited >= patience))
+      if (!taken && (told || taken.error().code != errc::timed_out || waited >= patience))
         return taken.error();
       if (taken) {
         recovered = *taken;

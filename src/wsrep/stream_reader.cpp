@@ -131,7 +131,7 @@ void stream_reader::start(const std::optional<recovered_position>& here, bool is
   task one;
   one.is_alone = true;
   one.run = [&of = of_, at](void* applier, bool&) { introduce(of, applier, at); };
-  held_.emplace().tasks.push_back(std::move(one));
+  held_.emplace(held_back()).tasks.push_back(std::move(one));
 }
 
 bool stream_reader::run(group& from) {
