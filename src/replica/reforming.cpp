@@ -294,17 +294,17 @@ std::optional<reform_plan> reforming::make_plan() {
   const bool is_mine = std::any_of(present.begin(), present.end(),
                                    [&](const auto& c) { return c.process == my_.self.process; });
   if (!those.is_dead()) return std::nullopt;
+  if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
+      !why.empty()) {
+    out_.say_often(waits + why + std::string(how_to_force));
+    return std::nullopt;
+  }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.role == role::joiner && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
   if (const std::string names = is_unchecked ? those.absent(claimed_.known) : ""; !names.empty()) {
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
                    ". To begin without them, start it with pc.bootstrap=yes (MariaDB: galera_new_cluster)");
-    return std::nullopt;
-  }
-  if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
-      !why.empty()) {
-    out_.say_often(waits + why + std::string(how_to_force));
     return std::nullopt;
   }
   bring_own();
