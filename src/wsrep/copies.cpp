@@ -66,7 +66,6 @@ void copies::end_with(std::optional<script_end>& which, const script_end& how) {
 }
 
 void copies::taken(const std::optional<recovered_position>& upto, int code) {
-  is_taking_ = false;
   end_with(taken_, {code, upto});
 }
 void copies::given(int code) { end_with(given_, {code, {}}); }
@@ -140,17 +139,11 @@ void copies::lead(tunnel& way, const script_address& to) const {
 }
 
 result<recovered_position> copies::take(stream& from, const recovered_position& at) {
-  is_taking_ = true;
   const auto request = ask_server(at);
-  if (!request) {
-    const std::lock_guard hold(mutex_);
-    is_taking_ = !is_stopping_;
+  if (!request)
     return error(errc::refused, "the server's request for a copy has failed: the reason is above");
-  }
-  if (request->empty()) {
-    is_taking_ = false;
+  if (request->empty())
     return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
-  }
   if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
     return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
   tunnel way(from);

@@ -31,8 +31,6 @@ class copies {
   void expect(const view& group);
   /// `host::take_state`: the server's script takes it, from whoever is at the other end of the stream.
   result<recovered_position> take(stream& from, const recovered_position& at);
-  /// The server waits for its state, and for ever where none comes.
-  [[nodiscard]] bool is_taking() const noexcept { return is_taking_; }
   /// Has this server's script give it, on a thread of its own.
   void give(state_request asked);
 
@@ -66,7 +64,6 @@ class copies {
   std::condition_variable changed_;
   std::optional<script_end> taken_, given_;
   bool is_stopping_ = false;
-  std::atomic<bool> is_taking_{false};
   std::atomic<bool> has_failed_{false};  // the last copy from here
   std::vector<std::thread> givers_;
 };

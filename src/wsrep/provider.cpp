@@ -126,8 +126,8 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   }
   auto joined = group::join(how, std::optional(here), hooks);
   if (!joined) {
-    if (!broken.empty() && state.is_taking()) {
-      // No table is open yet, and the server would wait for its script, which waits for a donor for ever.
+    if (!broken.empty() && !node_.is_leaving) {
+      // The server asks for one copy only. It would wait for its script for ever, or end with an exit code.
       node_.host.log(log_level::error,
                      "Will never receive state. Need to abort. The copy of the state broke off: " + broken +
                          ". This server ends, and tries again at its next start");
