@@ -203,6 +203,9 @@ struct state_request {
 struct farewell {
   std::error_code reason;  ///< an `errc`
   std::string text;        ///< the reason as a sentence for people
+  /// Another part of the group was forced to go on without this node (`group::force_primary`). The state here
+  /// may have what that part lacks, and a copy from there would discard it.
+  bool is_overruled = false;
 };
 
 /// What `group::receive` returns. A `stream` means that a member has opened one to this node, see

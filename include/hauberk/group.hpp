@@ -133,6 +133,10 @@ class HAUBERK_API group {
   /// Errors: refused (this member is primary, or in no group, or another member in reach has more: the text
   /// says which), timed_out, closed.
   result<void> force_primary(std::chrono::milliseconds timeout = std::chrono::seconds(10));
+  /// `force_primary` for a group that has split in two. It is refused unless this member and those that it
+  /// reaches have exactly half of the weight, and this is the one of them that the others follow. So all
+  /// members may call it. If the other half does the same, there are two groups for good.
+  result<void> force_half(std::chrono::milliseconds timeout = std::chrono::seconds(10));
   /// Changes the weight of the member called `name` (this one or another) to 0 to 255. A new view puts it in
   /// force. 0 makes the member an observer: it gets all messages and has no vote. If the weight was 0, the
   /// member first has to catch up, and a second view gives it the new weight. Blocks until the first view is

@@ -114,7 +114,8 @@ event event_of(engine::state_item& from) {
   return state_request{at, stream(std::make_unique<stream::impl>(std::move(from.what))), from.has};
 }
 event event_of(const replica::farewell_event& from) {
-  return farewell{from.reason == errc::ok ? std::error_code() : make_error_code(from.reason), from.text};
+  return farewell{from.reason == errc::ok ? std::error_code() : make_error_code(from.reason), from.text,
+                  from.is_overruled};
 }
 
 static_assert(static_cast<int>(outcome_kind::committed) == static_cast<int>(replica::outcome::committed) &&

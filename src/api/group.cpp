@@ -335,6 +335,11 @@ result<void> group::force_primary(std::chrono::milliseconds timeout) {
   return guarded([&] { return impl_->inside().force_primary(timeout); });
 }
 
+result<void> group::force_half(std::chrono::milliseconds timeout) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->inside().force_primary(timeout, true); });
+}
+
 result<position_t> group::fence(std::chrono::milliseconds timeout) {
   if (!is_usable(impl_)) return closed_handle(impl_);
   return guarded([&] { return impl_->inside().fence(timeout); });

@@ -132,13 +132,14 @@ void engine::fence(fence_answer answer) {
   fences_.ask(std::move(answer));
 }
 
-result<void> engine::force_primary(std::chrono::milliseconds timeout) {
+result<void> engine::force_primary(std::chrono::milliseconds timeout, bool only_half) {
   if (submissions_.is_closed()) return left_group();
   const auto asked = std::make_shared<std::promise<result<void>>>();
   auto answer = asked->get_future();
-  strand_.post([this, asked] {
-    asked->set_value(strand_.is_out ? result<void>(error(errc::closed, "this node has left the group"))
-                                    : strand_.replica->force_primary(strand_.now));
+  strand_.post([this, asked, only_half] {
+    if (strand_.is_out) return asked->set_value(error(errc::closed, "this node has left the group"));
+    asked->set_value(only_half ? strand_.replica->force_half(strand_.now)
+                               : strand_.replica->force_primary(strand_.now));
   });
   if (answer.wait_for(bounded(timeout)) != std::future_status::ready)
     return error(errc::timed_out, "this node did not begin with it within " +

@@ -51,7 +51,7 @@ class engine {
   bool take(batch& into, std::chrono::milliseconds timeout);
   result<void> leave(std::chrono::milliseconds timeout);
   result<position_t> fence(std::chrono::milliseconds timeout);
-  result<void> force_primary(std::chrono::milliseconds timeout);
+  result<void> force_primary(std::chrono::milliseconds timeout, bool only_half = false);
   /// Asks the group for the change that `make` (called on the strand) makes of the view in force; waits until
   /// a view has it. Errors: what `make` or the group answered; not_primary, timed_out, closed.
   result<std::string> change(changes::maker_t make, std::chrono::milliseconds timeout);

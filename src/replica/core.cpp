@@ -6,6 +6,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
+#include "replica/half.hpp"
 
 namespace hauberk::replica {
 
@@ -61,6 +62,11 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
 
 // Continues the history in the state file if `from` lies on it: the same one if it is named, else a new one
 // that follows it.
+result<void> core::force_half() {
+  if (const std::string why = obstacle_to_half(my_); !why.empty()) return hauberk::error(errc::refused, why);
+  return reforming_.force();
+}
+
 void core::bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message) {
   HAUBERK_ASSERT(my_.role == role::idle, "a replica starts once");
   // Members that left earlier lack only views: no-ops in their place let them join without a copy.

@@ -53,6 +53,7 @@ class core {
   void leave_group() { leaving_.begin(); }
   void farewell(errc reason, std::string text) { seats_.farewell(reason, std::move(text)); }
   result<void> force_primary() { return reforming_.force(); }
+  result<void> force_half();
   void fence(std::uint64_t id) {
     batching_.note_active();
     fences_.ask(id);

@@ -38,6 +38,10 @@ result<void> replica::force_primary(time_point now) {
   core_->advance(now);
   return core_->force_primary();
 }
+result<void> replica::force_half(time_point now) {
+  core_->advance(now);
+  return core_->force_half();
+}
 void replica::fence(time_point now, std::uint64_t id) {
   core_->advance(now);
   core_->fence(id);

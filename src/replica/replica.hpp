@@ -203,6 +203,7 @@ struct change_event {
 struct farewell_event {
   errc reason = errc::ok;  ///< ok after `leave`
   std::string text;
+  bool is_overruled = false;  ///< another history was forced beside the one of this member
 };
 using event = std::variant<view_event, policy_event, message_event, filler_event, outcome_event, fence_event,
                            change_event, farewell_event>;
@@ -278,6 +279,8 @@ class replica {
   /// that it holds, and the members that it reaches join that. If members of the old history are alive
   /// elsewhere, the two do not merge: those have to take their state from here. Errors: closed, refused.
   result<void> force_primary(time_point now);
+  /// The same, if it reaches exactly half of the weight, and no other member of that half does it.
+  result<void> force_half(time_point now);
   /// Ask for the position that covers everything committed anywhere before this call: a fence event.
   void fence(time_point now, std::uint64_t id);
   /// Call it while fences are answered by `lease_on_fences`.

@@ -35,6 +35,7 @@ void seats::handle(peer& from, const removed& m) {
                               "what was committed here since then is void"
                             : ", which went on from the one here") +
                  "; this member asks to join it");
+    if (is_forced) overruled_ = my_.history;
     return leave_old(m.what.last, m.known);
   }
   // A process that does not remember me may not know the view that admitted me, and then its message means
@@ -57,7 +58,7 @@ void seats::handle(peer& from, const removed& m) {
 void seats::farewell(errc reason, std::string text) {
   if (my_.is_gone()) return;
   tickets_.end_all();
-  end_ = farewell_event{reason, std::move(text)};
+  end_ = farewell_event{reason, std::move(text), !overruled_.is_nil() && overruled_ == my_.history};
   out_.tell(*end_);
   my_.role = role::gone;
   my_.is_primary = false;
@@ -178,12 +179,26 @@ void seats::notice_ancestor(const peer& p) {
   const auto& forks = my_.views.committed->forks;
   const bool is_ancestor = std::any_of(
       forks.begin(), forks.end(), [&](const recovered_position& fork) { return fork.history == p.history; });
-  if (!is_ancestor || p.seat == 0) return;
+  if (!is_ancestor) return notice_rival(p);
+  if (p.seat == 0) return;
   const seat_id seat{p.process, p.seat};
   const removal* gone = my_.views.committed->find_removal(seat);
   out_.send_to(p.process,
                removed{my_.history, gone != nullptr ? *gone : removal{seat, 0, my_.views.committed->number},
                        gone != nullptr, my_.views.committed_at});
+}
+
+// Both sides of a cut were forced. A node that merely brings a state of such a history is soon gone again.
+void seats::notice_rival(const peer& p) {
+  if (std::min(p.view_number, my_.views.committed->number) < forced_step / 2) return;
+  if (rival_ != p.history || my_.now > rival_seen_ + my_.settings.inactive_timeout) rival_since_ = my_.now;
+  rival_ = p.history;
+  rival_seen_ = my_.now;
+  if (my_.now < rival_since_ + 2 * my_.settings.suspect_timeout) return;
+  out_.say_often("split brain: both sides of a cut went on, here as history " + to_string(my_.history) +
+                 " and at the other side as " + to_string(p.history) +
+                 ". They are two groups now, and neither is merged or overwritten. Send clients to one side "
+                 "only, save what the other has in addition, and let its members take a copy");
 }
 
 }  // namespace hauberk::replica

@@ -62,6 +62,7 @@ class seats {
  private:
   void notice_stranger(peer& p);
   void notice_ancestor(const peer& p);
+  void notice_rival(const peer& p);
 
   member_state& my_;
   output& out_;
@@ -79,7 +80,10 @@ class seats {
 
   std::optional<farewell_event> end_;
   std::map<uuid, time_point> strangers_;  ///< of this history, but in no view that I know: since when
-  time_point stuck_since_{};              ///< since when my application keeps me from the newest view
+  uuid overruled_;                        ///< a history of mine beside which another one was forced
+  uuid rival_;                            ///< a forced history of others that does not go on from mine
+  time_point rival_since_{}, rival_seen_{};
+  time_point stuck_since_{};  ///< since when my application keeps me from the newest view
 };
 
 }  // namespace hauberk::replica
