@@ -58,12 +58,14 @@ void clients::describe(const transaction& one, abi::meta& about) const {
 }
 
 // Too old: a server has joined meanwhile, or this one is far behind. Once it has committed all that it had
-// not seen, nothing of that can meet a transaction that still has its locks.
+// not seen, nothing of that can meet a transaction that still has its locks. Never: the quorum went just
+// then.
 abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abortable) {
   of_.queue.hurry();
   for (;;) {
     if (const abi::status sent = of_.out.send(one); sent != abi::ok) return sent;
-    if (one->wait(is_abortable, of_.duty) != fate::too_old) return abi::ok;
+    const fate end = one->wait(is_abortable, of_.duty);
+    if (end != fate::too_old && (end != fate::never || of_.outage.is_told())) return abi::ok;
     ++of_.counted.sent_again;
     const position_t behind = one->after;
     one->settle(fate::open, 0, 0);
@@ -310,7 +312,11 @@ abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds t
     const auto group = of_.out.to();
     if (!group) return abi::connection_failed;
     ++of_.counted.causal_reads;
-    const auto fence = group->fence(timeout);
+    auto fence = group->fence(timeout);
+    for (const auto since = hiccup::clock::now(); !fence && fence.error().code == errc::not_primary &&
+                                                  gate::clock::now() < until &&
+                                                  of_.outage.may_pass(*group, since);)
+      fence = group->fence(std::chrono::ceil<std::chrono::milliseconds>(until - gate::clock::now()));
     if (!fence) return abi::connection_failed;
     position = *fence;
   }

@@ -126,6 +126,23 @@ bool folder_state::spoil() {
   return save();
 }
 
+bool folder_state::begin_half(unsigned whole_weight) {
+  now_.whole_weight = std::max(now_.whole_weight, whole_weight);
+  return save();
+}
+
+bool folder_state::commit_in_half() {
+  now_.has_lone_commits = is_half();
+  return save();
+}
+
+bool folder_state::weigh(unsigned weight) {
+  if (!is_half() || 2 * weight <= now_.whole_weight) return true;
+  now_.whole_weight = 0;
+  now_.has_lone_commits = false;
+  return save();
+}
+
 bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
   if (is_copy_ || is_spoiled_ || now_.history.is_nil()) {
     here_.reset();

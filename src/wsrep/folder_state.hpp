@@ -21,6 +21,9 @@ struct saved_position {
   /// What the tables on the disk say themselves; only views lie between `position` and this.
   std::optional<position_t> tables{};
   bool is_in_doubt = false;  ///< the data may not be what their position says
+  /// Its half went on by `pc.ignore_sb`: the weight of the whole. 0 once more than half of that is back.
+  unsigned whole_weight = 0;
+  bool has_lone_commits = false;  ///< in that half
 
   bool operator==(const saved_position&) const = default;
 };
@@ -82,6 +85,16 @@ class folder_state {
   [[nodiscard]] bool set_apart(bool is_so);
   /// Most servers have other data at the same position.
   [[nodiscard]] bool spoil();
+
+  // `pc.ignore_sb`: the other half may go on, too, and no copy from there may replace what was committed
+  // here.
+  [[nodiscard]] bool begin_half(unsigned whole_weight);
+  [[nodiscard]] bool is_half() const noexcept { return now_.whole_weight != 0; }
+  /// Before a transaction is applied.
+  [[nodiscard]] bool commit_in_half();
+  [[nodiscard]] bool has_lone_commits() const noexcept { return now_.has_lone_commits; }
+  /// Of each view.
+  [[nodiscard]] bool weigh(unsigned weight);
 
   /// As `rest`, and the server is out of the group. `is_last`: no other was in it.
   [[nodiscard]] bool stop(position_t at, position_t last_message, bool is_last);

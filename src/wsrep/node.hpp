@@ -17,6 +17,7 @@
 #include "wsrep/counters.hpp"
 #include "wsrep/data_folder.hpp"
 #include "wsrep/gate.hpp"
+#include "wsrep/hiccup.hpp"
 #include "wsrep/schema_hold.hpp"
 #include "wsrep/sender.hpp"
 #include "wsrep/server.hpp"
@@ -42,7 +43,8 @@ struct node {
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
-  sender out{committed, counted};
+  hiccup outage;
+  sender out{committed, outage, counted};
   transactions running;
   reading_duty duty;
   apply_queue queue;

@@ -22,7 +22,9 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(blank) + 1 - begin);
 }
 
-constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:";
+constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
+                           half_key = "# half of weight:";
+constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
 
@@ -41,6 +43,9 @@ std::string text_of(const saved_position& from) {
          "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
          (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") +
+         (from.whole_weight != 0 ? std::string(half_key) + " " + std::to_string(from.whole_weight) + "\n"
+                                 : "") +
+         (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") + servers;
 }
 
@@ -65,6 +70,10 @@ std::optional<saved_position> position_file::load() const {
   for (std::string line; std::getline(from, line);) {
     if (trimmed(line) == own_mark) made.is_own = true;
     if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
+    if (trimmed(line) == lone_mark) made.has_lone_commits = true;
+    if (line.starts_with(half_key))
+      made.whole_weight = static_cast<unsigned>(
+          position_of(trimmed(std::string_view(line).substr(half_key.size()))).value_or(0));
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));

@@ -23,6 +23,14 @@ std::string own_state(const config& how) {
   return *how.get("node.state_dir") + "/" + *how.get("node.state_file");
 }
 
+std::string split_brain_words(const position_file& file) {
+  return "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
+         "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
+         "To "
+         "give them up, remove " +
+         file.path() + " and start it again";
+}
+
 }  // namespace
 
 provider::provider(const abi::start& from)
@@ -90,7 +98,7 @@ void provider::end_connect(abi::status how) {
 bool provider::run(const std::string& settings, bool founds, std::optional<recovered_position> here,
                    const std::vector<std::string>& donors) {
   bool is_copied = false;
-  std::string broken;
+  std::string broken, kept;
   host hooks;
   hooks.write = [this](log_line line) {
     // Who is going is not to blame for what the others can no longer do.
@@ -105,6 +113,12 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   hooks.admit = ask_allow_list;
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
+    if (node_.folder.with(
+            [&](folder_state& data) { return data.has_lone_commits() && data.history() != at.history; })) {
+      kept = split_brain_words(node_.folder.file);
+      stop_.request_stop();
+      return error(errc::refused, "it keeps its own data");
+    }
     end_connect(abi::ok);
     is_copied = true;
     auto taken = state.take(from, at);
@@ -125,6 +139,10 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     return false;
   }
   auto joined = group::join(how, std::optional(here), hooks);
+  if (!joined && !kept.empty()) {
+    give_up(error(errc::closed, kept), false);
+    return false;
+  }
   if (!joined) {
     if (!broken.empty() && !node_.is_leaving) {
       // The server asks for one copy only. It would wait for its script for ever, or end with an exit code.

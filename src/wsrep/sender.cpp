@@ -1,6 +1,7 @@
 #include "wsrep/sender.hpp"
 
 #include <chrono>
+#include <optional>
 #include <utility>
 
 namespace hauberk::wsrep {
@@ -46,6 +47,7 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
 
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
+  std::optional<hiccup::clock::time_point> refused_since;
   for (;;) {
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
@@ -62,13 +64,17 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
       if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile
-      if (ticket.error().code != errc::window_full) return status_of(ticket.error());
+      if (ticket.error().code != errc::window_full && ticket.error().code != errc::not_primary)
+        return status_of(ticket.error());
       size = one->content.size();
     }
     ++blocked_;
     const auto room = group->wait_writable(size, 1s);
     --blocked_;
-    if (!room && room.error().code != errc::timed_out) return status_of(room.error());
+    if (room || room.error().code == errc::timed_out) continue;
+    if (room.error().code != errc::not_primary) return status_of(room.error());
+    if (!refused_since) refused_since = hiccup::clock::now();
+    if (!outage_.may_pass(*group, *refused_since)) return abi::connection_failed;
   }
 }
 

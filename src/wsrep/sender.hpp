@@ -11,6 +11,7 @@
 #include "hauberk/group.hpp"
 #include "wsrep/counters.hpp"
 #include "wsrep/gate.hpp"
+#include "wsrep/hiccup.hpp"
 #include "wsrep/refusals.hpp"
 #include "wsrep/transaction.hpp"
 
@@ -18,7 +19,8 @@ namespace hauberk::wsrep {
 
 class sender {
  public:
-  sender(const gate& committed, counters& counted) : committed_(committed), counted_(counted) {}
+  sender(const gate& committed, const hiccup& outage, counters& counted)
+      : committed_(committed), outage_(outage), counted_(counted) {}
 
   refusals_to_tell refusals;
 
@@ -28,7 +30,8 @@ class sender {
   /// Leaves the group, without waiting for that.
   void leave() const;
 
-  /// Sends it, and waits only while too much is under way. Its fate comes through `take` or `lose`.
+  /// Sends it, and waits only while too much is under way, and in a hiccup. Its fate comes through `take` or
+  /// `lose`.
   abi::status send(const std::shared_ptr<transaction>& one);
   /// Sends what nobody waits for.
   abi::status send(write_set& content);
@@ -68,6 +71,7 @@ class sender {
   result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
 
   const gate& committed_;
+  const hiccup& outage_;
   counters& counted_;
   std::atomic<std::uint64_t> blocked_{0};
   std::mutex sending_;  // the order of `seen` is that of the messages

@@ -52,6 +52,10 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += option_line("node.state_file", "hauberk.gvwstate.dat");  // copying scripts leave it where it is
   made += option_line("gcs.fc_policy", "demote");                  // a slow server delays nobody
   made += option_line("gcs.batch_delay", "PT0.005S");
+  // A hiccup removes nobody. With other timeouts the library's default follows these.
+  if (from.options.find("evs.suspect_timeout") == std::string::npos &&
+      from.options.find("evs.keepalive_period") == std::string::npos)
+    made += option_line("evs.inactive_timeout", "PT7.5S");
   if (from.options.find("socket.ssl") == std::string::npos &&
       to.address.find("socket.ssl_cert") == std::string::npos)
     made += option_line("socket.ssl", "no");

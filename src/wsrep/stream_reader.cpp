@@ -23,6 +23,11 @@ std::vector<server_card> sorted_cards(const view& from) {
   return made;
 }
 
+unsigned weight_of(const view& of) {
+  return std::accumulate(of.members.begin(), of.members.end(), 0U,
+                         [](unsigned sum, const member& one) { return sum + one.weight; });
+}
+
 std::set<uuid> servers_in(const std::vector<server_card>& cards) {
   std::set<uuid> made;
   for (const server_card& one : cards) made.insert(one.server);
@@ -59,9 +64,10 @@ bool stream_reader::run(group& from) {
       duty.give_away();
       continue;
     }
-    // There was no room for it, and perhaps no event comes that would try it again.
+    // There was no room for it, or no quorum, and perhaps no event comes that would try it again.
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
     of_.turn.acquire();
+    if (lacks_quorum_ && !of_.is_leaving && of_.outage.has_lasted(from)) lose_quorum();
     pay();
     of_.turn.release();
   }
@@ -93,7 +99,7 @@ reading_duty::found stream_reader::read_next(group& from) noexcept {
 }
 
 bool stream_reader::is_owing() const {
-  return order_.note() != nullptr || ((owes_returned_ || of_.owes_rollbacks) && is_primary_);
+  return order_.note() != nullptr || lacks_quorum_ || ((owes_returned_ || of_.owes_rollbacks) && is_primary_);
 }
 
 // What this server has to tell the others. A view that has come back needs a position to be shown at.
@@ -142,6 +148,7 @@ void stream_reader::take(const message& one) {
 
 void stream_reader::end(const farewell& last) {
   is_over_ = true;
+  of_.outage.end(false);
   of_.out.use(nullptr);
   of_.out.lose_all();
   of_.errors.stop();
@@ -150,11 +157,18 @@ void stream_reader::end(const farewell& last) {
   takes_copy_ = (takes_copy_ || needs_copy) && held_ && !of_.is_leaving;
   if (takes_copy_) return;
   release();
-  if (needs_copy) of_.must_restart = true;
+  // A service manager would start it at once, and no person would have decided about its data.
+  const bool keeps_data =
+      needs_copy && (last.is_overruled || of_.folder.with(&folder_state::has_lone_commits));
+  if (needs_copy && !keeps_data) of_.must_restart = true;
   if (has_failed && !of_.has_failed)
-    of_.host.log(log_level::error,
-                 "this server is out of the group: " + last.text +
-                     (needs_copy ? ". It ends, and takes a copy of the state at its next start" : ""));
+    of_.host.log(
+        log_level::error,
+        "this server is out of the group: " + last.text +
+            (keeps_data   ? ". The others were forced to go on without it, and may lack transactions that "
+                            "it has. It keeps its data: save what is needed, then start it again"
+             : needs_copy ? ". It ends, and takes a copy of the state at its next start"
+                          : ""));
   of_.queue.push(of_.farewell_task(has_failed), may_wait_);
   of_.queue.close();
 }
@@ -169,6 +183,7 @@ void stream_reader::take_nothing(position_t at) {
 void stream_reader::take_note(const ordered& one, const received_set& got) {
   const wire::Message& said = got.said;
   if (one.is_mine && returned_ && said.returned() == returned_->number) return show_returned(one.at);
+  if (said.has_ballot() && one.is_mine) of_.errors.note_counted(said.ballot().position());
   if (said.has_ballot())
     of_.errors.count(one.sender, said.ballot().position(), said.ballot().code(), of_.applied.passed());
   take_nothing(one.at);
@@ -183,6 +198,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   of_.index_size = order_.index().size();
   const bool has_passed = judged.what == verdict::passed;
   if (has_passed) {
+    if (std::exchange(is_new_half_, false) && !of_.keep(&folder_state::commit_in_half)) return of_.lose(at);
     of_.counted.distance.add(at - judged.after);
     of_.counted.interval.add(at - 1 - std::min(at - 1, said.seen()));
   }
@@ -254,6 +270,7 @@ void stream_reader::need_copy(const std::string& why) {
 // ---- views ----
 
 void stream_reader::lose_quorum() {
+  of_.outage.end(false);
   is_primary_ = false;
   returned_.reset();
   of_.out.lose_quorum();
@@ -266,11 +283,21 @@ void stream_reader::lose_quorum() {
 }
 
 void stream_reader::take_view(const view& now) {
-  if (!now.primary) return lose_quorum();
+  if (!now.primary) {
+    lacks_quorum_ = !now.members.empty();  // else the sequencer says that it cannot go on
+    if (!lacks_quorum_ || !is_primary_ || (!of_.outage.is_on() && !of_.outage.begin(*from_))) lose_quorum();
+    return;
+  }
   release();
-  const bool is_back = !std::exchange(is_primary_, true);
   const bool is_known = now.start <= of_.last;
-  if (is_back || is_known) of_.lose_rollbacks();
+  if (of_.outage.is_on() && !is_known && !of_.outage.is_forcing() && !has_kept_seat(now)) lose_quorum();
+  const bool was_hiccup = of_.outage.is_on();
+  of_.outage.end(true);
+  lacks_quorum_ = false;
+  const bool is_back = !std::exchange(is_primary_, true);
+  if (is_back || is_known || was_hiccup) lose_notes();
+  if (is_known && was_hiccup) return;
+  if (!is_known) watch_half(now);
   if (is_known) {  // the one that it had before, and which has no position to be shown at
     returned_ = {now.number, of_.members()};
     owes_returned_ = true;
@@ -284,8 +311,7 @@ void stream_reader::take_view(const view& now) {
     if (of_.last_message == 0) of_.last_message = now.start;
   }
   begin_view(now, true);
-  of_.weight = std::accumulate(now.members.begin(), now.members.end(), 0U,
-                               [](unsigned sum, const member& one) { return sum + one.weight; });
+  of_.weight = weight_of(now);
   of_.set_members(sorted_cards(now));
   if (is_shown) {
     show(now, true);
@@ -295,8 +321,41 @@ void stream_reader::take_view(const view& now) {
   if (is_owed) of_.queue_synced();
 }
 
+// Else the others have removed it meanwhile, and have ended what it had sent in parts.
+bool stream_reader::has_kept_seat(const view& now) const {
+  const auto is_own = [&](const member& each) {
+    return server_card::of(each).server == of_.host.card.server;
+  };
+  const auto own = std::ranges::find_if(now.members, is_own);
+  return now.history == of_.history() && own != now.members.end() &&
+         std::ranges::find(now.joined, own->name) == now.joined.end();
+}
+
+// What nobody waits for may have gone with the quorum.
+void stream_reader::lose_notes() {
+  of_.lose_rollbacks();
+  of_.errors.lose_sent();
+  owes_returned_ = returned_.has_value();
+}
+
+// With `pc.ignore_sb` the other half may go on, too. grastate.dat says so until most of the weight is back.
+void stream_reader::watch_half(const view& now) {
+  constexpr std::uint64_t forced_step = std::uint64_t{1} << 31U;
+  const std::uint64_t before = std::exchange(view_number_, now.number);
+  if (before != 0 && now.number >= before + forced_step && ignores_split_brain(*from_)) {
+    of_.host.log(log_level::warning,
+                 "half of the cluster goes on without the other half (pc.ignore_sb). If that one runs, too, "
+                 "there are two clusters now");
+    of_.keep([weight = of_.weight.load()](folder_state& data) { return data.begin_half(weight); });
+  } else {
+    of_.keep([weight = weight_of(now)](folder_state& data) { return data.weigh(weight); });
+  }
+  is_new_half_ = of_.folder.with(&folder_state::is_half);
+}
+
 // From before this server came back. It ends what was sent in parts by those who left, itself among them.
 void stream_reader::take_past_view(const view& then) {
+  if (of_.outage.is_on()) lose_quorum();
   if (is_primary_) return take_nothing(of_.parted_at = then.start);
   const bool is_shown = is_told(then);
   begin_view(then, false);

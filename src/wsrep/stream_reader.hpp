@@ -48,6 +48,9 @@ class stream_reader final : private sequence_taker {
 
   void queue_set(const ordered& one, const received_set& got, position_t after);
   void lose_quorum();
+  [[nodiscard]] bool has_kept_seat(const view& now) const;
+  void lose_notes();
+  void watch_half(const view& now);
   void begin_view(const view& now, bool is_own);
   void show_returned(position_t at);
   [[nodiscard]] bool is_told(const view& now) const;
@@ -73,6 +76,7 @@ class stream_reader final : private sequence_taker {
   };
   std::optional<returned_view> returned_;  // with the quorum: shown at the next note of this server
   std::set<uuid> shown_;
+  std::uint64_t view_number_ = 0;
   position_t before_view_ = 0;  // the last one that was given before the newest
   /// A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
   /// none, or much has gathered.
@@ -83,7 +87,9 @@ class stream_reader final : private sequence_taker {
   std::optional<held_back> held_;
   bool may_wait_ = true;  // who reads now, while the queue is full
   bool founds_ = false;
-  bool is_primary_ = false;
+  bool is_primary_ = false;    // as the server is shown it
+  bool lacks_quorum_ = false;  // as the group says
+  bool is_new_half_ = false;   // the next transaction may be the first that the other half lacks
   bool has_applied_ = false;
   bool owes_returned_ = false;
   bool takes_copy_ = false;

@@ -62,6 +62,7 @@ void votes::start(position_t upto) {
   voters_.clear();
   own_.clear();
   owed_.clear();
+  sent_.clear();
 }
 
 void votes::begin(const view& now, bool is_own) {
@@ -145,12 +146,36 @@ void votes::pay(position_t applied) {
         lost.insert(at);
   }
   for (const auto& [at, code] : ready) {
-    const bool is_told = (code == 0 && has_failed_at(at)) || with_.send(at, code);
+    if (code == 0 && has_failed_at(at)) {
+      const std::lock_guard hold(mutex_);
+      if (const auto owed = owed_.find(at); owed != owed_.end() && owed->second == 0) owed_.erase(owed);
+      continue;
+    }
+    {
+      const std::lock_guard hold(mutex_);
+      if (owed_.erase(at) == 0) continue;  // another thread sends it
+      sent_[at] = code;
+      forget_oldest(sent_);
+    }
+    if (with_.send(at, code)) continue;
     const std::lock_guard hold(mutex_);
-    if (is_told) owed_.erase(at);
+    owed_.emplace(at, code);
+    is_quiet_ = false;
   }
   for (const position_t at : lost) with_.lost(at);
   for (const auto& [ballot, code] : unlike) with_.differs(ballot.second, ballot.first, code);
+}
+
+void votes::note_counted(position_t at) {
+  const std::lock_guard hold(mutex_);
+  sent_.erase(at);
+}
+
+void votes::lose_sent() {
+  const std::lock_guard hold(mutex_);
+  if (!sent_.empty()) is_quiet_ = false;
+  owed_.merge(sent_);
+  sent_.clear();
 }
 
 bool votes::has_failed_at(position_t at) const {

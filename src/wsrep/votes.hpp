@@ -50,6 +50,10 @@ class votes {
   void count(std::string_view voter, position_t at, std::uint32_t code, position_t applied);
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
+  /// This server's own ballot has come back.
+  void note_counted(position_t at);
+  /// Those that have not may have gone with the quorum: they are owed again.
+  void lose_sent();
   /// Nobody waits any more, until `start`.
   void stop();
 
@@ -70,6 +74,7 @@ class votes {
   std::map<std::string, position_t, std::less<>> voters_;               // since which position they apply
   std::map<position_t, std::uint32_t> own_;                             // errors of this server
   std::map<position_t, std::uint32_t> owed_;                            // ballots that are to be sent
+  std::map<position_t, std::uint32_t> sent_;                            // and that have not come back
   std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of
   std::atomic<bool> is_quiet_{true};  // nothing is open: `pay` is called after each transaction
   position_t started_at_ = 0;
