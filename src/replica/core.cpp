@@ -64,7 +64,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
 // that follows it.
 result<void> core::force_half() {
   if (const std::string why = obstacle_to_half(my_); !why.empty()) return hauberk::error(errc::refused, why);
-  return reforming_.force();
+  return reforming_.force(base::level::info);  // no operator is behind it: the program says what it does
 }
 
 void core::bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message) {

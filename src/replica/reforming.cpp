@@ -114,7 +114,7 @@ void reforming::follow(const reform_plan& plan) {
   out_.send_to(plan.leader, promise{plan.upon});
 }
 
-result<void> reforming::force() {
+result<void> reforming::force(base::level told) {
   if (my_.is_gone() || my_.is_leaving)
     return hauberk::error(errc::closed, "this member is leaving or has left the group");
   if (my_.role == role::joiner && !recorder_.known().is_empty()) return force_waiting();
@@ -139,12 +139,11 @@ result<void> reforming::force() {
   }
   my_.told_primary = false;  // the first view of the new history tells
   next.fork(fresh_history(), my_.committed());
-  out_.say(base::level::warning, "forced primary: view " + std::to_string(my_.views.newest->number) +
-                                     " of history " + to_string(my_.history) + " goes on as history " +
-                                     to_string(next.history) + ", which shares everything up to position " +
-                                     std::to_string(my_.committed()) +
-                                     (names.empty() ? ", alone" : ", together with " + names) +
-                                     "; a node with more of the old one needs a full state transfer");
+  out_.say(told, "forced primary: view " + std::to_string(my_.views.newest->number) + " of history " +
+                     to_string(my_.history) + " goes on as history " + to_string(next.history) +
+                     ", which shares everything up to position " + std::to_string(my_.committed()) +
+                     (names.empty() ? ", alone" : ", together with " + names) +
+                     "; a node with more of the old one needs a full state transfer");
   found(std::move(next), my_.epoch + forced_step);
   return {};
 }

@@ -50,8 +50,8 @@ class reforming {
   /// Says what this member knows, while it is in no live group, and goes on with the others when all are
   /// there.
   void consider();
-  /// See `replica::force_primary`.
-  result<void> force();
+  /// See `replica::force_primary`. `told`: of the line in the log.
+  result<void> force(base::level told = base::level::warning);
   /// Starts a history with this view, in which this member is alone.
   void found(view first, epoch_t epoch);
 

@@ -342,10 +342,17 @@ void stream_reader::lose_notes() {
 void stream_reader::watch_half(const view& now) {
   constexpr std::uint64_t forced_step = std::uint64_t{1} << 31U;
   const std::uint64_t before = std::exchange(view_number_, now.number);
+  if (before == 0 && ignores_split_brain(*from_))
+    of_.host.log(log_level::warning,
+                 split_brain_warning(now,
+                                     "half of the cluster will go on by itself. After a cut of the network "
+                                     "both halves do, and the commits of one are lost. The safe way is a "
+                                     "third server, or an arbitrator"));
   if (before != 0 && now.number >= before + forced_step && ignores_split_brain(*from_)) {
     of_.host.log(log_level::warning,
-                 "half of the cluster goes on without the other half (pc.ignore_sb). If that one runs, too, "
-                 "there are two clusters now");
+                 split_brain_warning(now,
+                                     "half of the cluster goes on without the other half. If that one "
+                                     "runs, too, there are two clusters now"));
     of_.keep([weight = of_.weight.load()](folder_state& data) { return data.begin_half(weight); });
   } else {
     of_.keep([weight = weight_of(now)](folder_state& data) { return data.weigh(weight); });

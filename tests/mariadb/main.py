@@ -5,7 +5,7 @@ import faults, faults.absence, faults.copying, faults.divergence, faults.fragmen
 import faults.conflicts
 import faults.gtids
 import faults.positions
-from chaos import command as chaos
+from chaos import command as chaos, cuts
 from client import Lost, SqlError
 from cluster import Cluster
 from option_lines import OWN_LIST, check_options
@@ -41,6 +41,7 @@ def options():
         one.add_argument(f"--{name}", type=int, help=help)
     one.add_argument("--older", help="another provider, for `mixed` and `older-folders`")
     chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
+    cuts.add_arguments(commands.add_parser("cuts", help="hiccups of the network, and halves that go on"))
     return parser.parse_args()
 
 
@@ -78,6 +79,7 @@ def run_faults(given):
 def main():
     given = options()
     if given.command == "chaos": sys.exit(chaos.main(given))
+    if given.command == "cuts": sys.exit(cuts.main(given))
     if given.command == "story": return run(given, tell_story)
     if given.command == "switch": return run(given, lambda cluster: tell_switch(cluster, given.galera))
     if given.command == "tools": return run(given, check_tools)

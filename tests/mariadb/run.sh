@@ -4,7 +4,7 @@
 set -euo pipefail
 packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
-if [[ " $* " == *" chaos "* ]]; then
+if [[ " $* " == *" chaos "* || " $* " == *" cuts "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
   "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4
 fi

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator
 
 from .checker import HARMLESS, Finding
 from .faults import FAULTS
-from .site import SERVERS, Shape, Site, is_galera
+from .site import DRAWN, SERVERS, Shape, Site, is_galera
 from .system import Broken, withdraw
 from .trial import Trial
 from .work import OPTIONAL
@@ -67,7 +67,7 @@ def seeds(first: str) -> Iterator[str]:
 
 def shape_of(seed: str, given: argparse.Namespace) -> Shape:
     dice = random.Random(f"{seed} shape")
-    layout = dice.choices(list(SERVERS), (2, 1, 1))[0]
+    layout = dice.choices(DRAWN, (2, 1, 1))[0]
     log_bin = dice.choice(["yes", "no"])
     method = dice.choices(["rsync", "mariabackup"], (5, 1))[0]
     return Shape(given.layout or layout, (given.log_bin or log_bin) == "yes",

@@ -13,7 +13,8 @@ from .network import Network
 from .service import Service
 from .system import call
 
-SERVERS = {"three": 3, "five": 5, "arbitrator": 2}
+DRAWN = ("three", "five", "arbitrator")
+SERVERS = {"three": 3, "five": 5, "arbitrator": 2, "two": 2}
 SUSPECTED, REMOVED = 1, 3  # seconds of silence, for both providers
 OPTIONS = (f"evs.suspect_timeout=PT{SUSPECTED}S;"
            f"evs.inactive_timeout=PT{REMOVED}S")
@@ -58,12 +59,14 @@ class Site(Cluster):
     server_type = Database
     servers: list[Database]
 
-    def __init__(self, given: argparse.Namespace, shape: Shape) -> None:
+    def __init__(self, given: argparse.Namespace, shape: Shape,
+                 own_options: str = OPTIONS) -> None:
         self.shape, self.tool = shape, given.tool
         self.is_galera = is_galera(given.provider)
         self.network = Network()
         self.members: list[Service] = []
-        options = [OPTIONS, GALERA_OPTIONS * self.is_galera, given.options]
+        options = [own_options, GALERA_OPTIONS * self.is_galera,
+                   given.options]
         super().__init__(
             given.provider, SERVERS[shape.layout], tls=not given.plain,
             method=shape.method, options=";".join(filter(None, options)),

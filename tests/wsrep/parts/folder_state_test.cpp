@@ -99,6 +99,17 @@ TEST_F(FolderState, nothing_may_be_applied_while_the_file_names_a_position) {
   EXPECT_FALSE(state.run());
 }
 
+TEST_F(FolderState, commits_of_a_half_are_remembered_until_most_of_the_weight_is_back) {
+  folder_state state = run();
+  ASSERT_TRUE(state.begin_half(4));
+  EXPECT_TRUE(start(5).is_half());
+  EXPECT_FALSE(start(5).has_lone_commits());
+  ASSERT_TRUE(state.commit_in_half() && state.weigh(2) && state.stop(9, 9, true));
+  EXPECT_TRUE(start(9).has_lone_commits());
+  ASSERT_TRUE(start(9).weigh(3));
+  EXPECT_FALSE(start(9).is_half() || start(9).has_lone_commits());
+}
+
 // As the first release wrote them. Its tables took no note of refused transactions, so they may have less.
 TEST_F(FolderState, files_of_the_first_release_open) {
   const auto put = [&](const std::string& seqno) {

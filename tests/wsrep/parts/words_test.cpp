@@ -134,6 +134,21 @@ TEST(Votes, of_servers_that_are_gone_excuse_a_failure_and_without_any_nobody_kno
   EXPECT_EQ(one.ask(6, 1050), votes::tally::unknown);
 }
 
+TEST(Votes, a_ballot_that_went_with_the_quorum_is_cast_again) {
+  std::vector<position_t> cast;
+  const auto send = [&](position_t at, std::uint32_t) {
+    cast.push_back(at);
+    return true;
+  };
+  votes one({send, [](position_t) {}, [](bool) {}, [](const std::string&, position_t, std::uint32_t) {}});
+  one.begin(three(), true);
+  for (const position_t at : {5U, 6U}) one.count("a", at, 1050, 6);
+  one.note_counted(5);
+  one.lose_sent();
+  one.pay(6);
+  EXPECT_EQ(cast, (std::vector<position_t>{5, 6, 6}));
+}
+
 TEST(Votes, the_last_error_code_counts) {
   EXPECT_EQ(error_code_of("a, Error_code: 1; b, Error_code: 1050;"), 1050U);
   EXPECT_EQ(error_code_of("no number"), 1U);
