@@ -67,7 +67,9 @@ verdict set_host(std::string& to, const std::string& text) {
   return good();
 }
 
-verdict set_node_address(draft& to, const std::string& text) {
+verdict set_node_address(draft& to, const std::string& written) {
+  const bool bare_v6 = std::ranges::count(written, ':') > 1 && written.find_first_of("[/") == written.npos;
+  const std::string text = bare_v6 ? '[' + written + ']' : written;
   const auto address = grammar::parse_address(text);
   if (!text.empty() && (!address || address->host.empty() || address->host == "*")) return not_allowed();
   to.node_address = text;

@@ -463,6 +463,12 @@ bool byte_stream::is_broken() const {
   return broken_.has_value() && !end_;
 }
 
+bool byte_stream::move_to(net::connection_id other) {
+  const turn hold(*this);
+  if (!end_) id_ = other;
+  return !end_;
+}
+
 std::optional<net::connection_id> byte_stream::go_on(net::connection_id over) {
   const turn hold(*this);
   // The connection that it had may still seem to work here.

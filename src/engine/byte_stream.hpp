@@ -93,7 +93,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   void set_rate(std::uint64_t bytes_per_second);
   void close(const std::string& why);
 
-  std::string address;  ///< of the other side, for the strand alone
+  std::vector<std::string> addresses;  ///< of the other side, for the strand alone
   /// From the strand, before the application has it: it asks for the state, and this is what it gets.
   void set_state(recovered_position at, std::string view = {});
   /// The same: it brings what was committed up to there.
@@ -115,6 +115,8 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   [[nodiscard]] bool is_broken() const;
   /// It has another connection, which is not up yet; it gives back the one before. Nothing: it has ended.
   std::optional<net::connection_id> go_on(net::connection_id over);
+  /// The connection that it was to have did not come up, and another is dialled. False: it has ended.
+  bool move_to(net::connection_id other);
 
  private:
   using lock = std::unique_lock<std::mutex>;

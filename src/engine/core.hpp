@@ -33,6 +33,7 @@
 #include "engine/numbers.hpp"
 #include "engine/own_broadcasts.hpp"
 #include "engine/policy_steps.hpp"
+#include "engine/reminders.hpp"
 #include "engine/revocations.hpp"
 #include "engine/sending.hpp"
 #include "engine/state_copies.hpp"
@@ -182,6 +183,7 @@ class core final : private net::handler {
   sending sending_;
   connections connections_;
   link_log link_log_;
+  reminders reminders_;
   revocations revocations_;
   matrix matrix_;
   disputes disputes_;

@@ -47,7 +47,11 @@ bool core::drain_replica() {
 
 void core::carry_out(mesh::dial& one) {
   founding_.note_dial(one.token, one.address);
-  strand_.transport->dial(one.token, std::move(one.address), one.prepared);
+  strand_.transport->dial(one.token, std::move(one.address),
+                          [prepared = one.prepared, expects = std::move(one.expects)](link::settings& how) {
+                            how.dials_prepared = prepared;
+                            how.expects = expects;
+                          });
 }
 
 void core::carry_out(mesh::close_link& one) {

@@ -172,7 +172,7 @@ void core::note_address(replica::join& asks) const {
   const auto here = mesh::split_address(seen), told = mesh::split_address(asks.address);
   if (!here) return;
   const bool is_told = told && !mesh::is_wildcard(told->host);
-  if (!is_told || !(here->host.starts_with("127.") || here->host == "::1")) asks.address = seen;
+  if (!is_told || !mesh::is_loopback(here->host)) asks.address = seen;
 }
 
 // Ordered with what the replica says, so that it comes on the link that the peer knows us by.
@@ -239,6 +239,7 @@ void core::handle(dial_failed& one) {
 void core::handle_time() {
   founding_.decide();
   connections_.handle_time();
+  reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
   revocations_.handle_time();
   past_.to_replica.handle_time();
@@ -315,13 +316,13 @@ void core::publish_state() {
 // system call for each run.
 void core::set_alarm() {
   if (strand_.is_out) return;
-  const base::time_point next =
-      std::min({strand_.replica->next_deadline(), strand_.mesh->next_deadline(), connections_.next_deadline(),
-                files_.next_deadline(), revocations_.next_deadline(), anchors_.next_deadline(),
-                founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
-                past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline(),
-                past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
-                kept_.looks_at(disk_patience(tuned_))});
+  const base::time_point next = std::min(
+      {strand_.replica->next_deadline(), strand_.mesh->next_deadline(), connections_.next_deadline(),
+       files_.next_deadline(), revocations_.next_deadline(), anchors_.next_deadline(),
+       founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
+       reminders_.next_deadline(), past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline(),
+       past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
+       kept_.looks_at(disk_patience(tuned_))});
   if (next >= alarm_) return;
   alarm_ = next;
   strand_.transport->set_alarm(next, [this] {

@@ -55,6 +55,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
                      if (!is_ended_) delivery_.stage(std::move(one));
                    }),
       link_log_(settings, strand, numbers),
+      reminders_(settings, strand, kept_),
       revocations_(settings, strand, guard, links_, connections_, link_log_),
       flapping_(settings.losses_max),
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),

@@ -112,12 +112,15 @@ bool stream_links::hear_down(net::connection_id id, link::down& why) {
   if (!table_.remove(id, one)) return false;
   // Other errors are this side's own word: a certificate, an admission, a frame that may not be.
   const bool is_break = !why.told_by_peer && (!why.was_up || why.why.code == errc::closed);
+  if (!why.was_up) {
+    strand_.post([this, one, id, why = std::move(why.why), is_break] { dial_next(one, id, why, !is_break); });
+    return true;
+  }
   if (one) hear_end(one, id, std::move(why.why), !is_break);
-  if (why.was_up)
-    strand_.post([this, id] {
-      open_.erase(id);
-      connections_.remove(id);
-    });
+  strand_.post([this, id] {
+    open_.erase(id);
+    connections_.remove(id);
+  });
   return true;
 }
 
@@ -125,7 +128,9 @@ bool stream_links::hear_dial_failed(std::uint64_t dial, net::dial_failure why, c
   stream_ptr stream;
   const net::connection_id id = mesh::id_of_dial(dial);
   if (!table_.remove(id, stream)) return false;
-  if (stream) hear_end(stream, id, error(errc::closed, text), why == net::dial_failure::refused);
+  strand_.post([this, stream, id, text, is_final = why == net::dial_failure::refused] {
+    dial_next(stream, id, error(errc::closed, text), is_final);
+  });
   return true;
 }
 
@@ -157,22 +162,44 @@ void stream_links::dial(const stream_ptr& one, const request& wanted, bool goes_
   };
   if (strand_.is_out) return fail(errc::closed, "this node has left the group");
   // Who is gone for good refuses, where there was no link any more.
-  if (const auto to = strand_.mesh->find(one->peer())) one->address = to->address;
-  if (one->address.empty()) return fail(errc::bad_option, "there is no link with a member of that name");
-  strand_.transport->dial(streams::token_of(id), one->address,
-                          [purpose = one->purpose(), key = one->key(), goes_on, wanted,
-                           has = settings_.guest_has](link::settings& how) {
-                            how.mine.is_stream = true;
-                            how.mine.asks_state = wanted.asks_state;
-                            if (wanted.asks_state) how.mine.has = has;
-                            how.mine.asks_past = wanted.asks_past;
-                            how.mine.purpose = purpose;
-                            how.mine.stream = key;
-                            how.mine.goes_on = goes_on;
-                            // An older node would take it for an ordinary link, or for one of its
-                            // application's streams.
-                            how.mine.protocol_min = wanted.asks_past ? protocol_past : protocol_streams;
-                          });
+  if (auto known = strand_.mesh->addresses_of(one->peer()); !known.empty()) one->addresses = std::move(known);
+  if (one->addresses.empty()) return fail(errc::bad_option, "there is no link with a member of that name");
+  dial(one, {wanted, goes_on, one->addresses});
+}
+
+/// The connection `failed` did not come up. The stream hears of that when all addresses have been tried.
+void stream_links::dial_next(const stream_ptr& one, net::connection_id failed, const error& why,
+                             bool is_final) {
+  auto tried = dials_.extract(failed);
+  if (!one || !tried) return;
+  attempt& next = tried.mapped();
+  next.failure = next.failure ? error(errc::closed, next.failure->text + "; " + why.text) : why;
+  next.is_final = next.is_final && is_final;
+  next.addresses.erase(next.addresses.begin());
+  if (next.addresses.empty() || strand_.is_out || !table_.dial_elsewhere(one))
+    return hear_end(one, failed, *next.failure, next.is_final);
+  dial(one, std::move(next));
+}
+
+void stream_links::dial(const stream_ptr& one, attempt next) {
+  const net::connection_id id = one->id();
+  const attempt& now = dials_[id] = std::move(next);
+  strand_.transport->dial(
+      streams::token_of(id), now.addresses.front(),
+      [name = one->peer(), purpose = one->purpose(), key = one->key(), goes_on = now.goes_on,
+       wanted = now.wanted, has = settings_.guest_has](link::settings& how) {
+        how.expects = name;
+        how.mine.is_stream = true;
+        how.mine.asks_state = wanted.asks_state;
+        if (wanted.asks_state) how.mine.has = has;
+        how.mine.asks_past = wanted.asks_past;
+        how.mine.purpose = purpose;
+        how.mine.stream = key;
+        how.mine.goes_on = goes_on;
+        // An older node would take it for an ordinary link, or for one of its
+        // application's streams.
+        how.mine.protocol_min = wanted.asks_past ? protocol_past : protocol_streams;
+      });
 }
 
 /// `offered` to this node's application, unless that has opened it. `goes_on`: over another connection,
@@ -182,6 +209,8 @@ void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offer
   const auto refuse = [&](errc code, const std::string& text) {
     strand_.transport->close(id, error(code, text));
   };
+  if (const auto dialled = dials_.extract(id))
+    strand_.mesh->note_reached(strand_.now, peer.process, dialled.mapped().addresses.front());
   if (strand_.is_out) return refuse(errc::closed, "node " + settings_.name + " has left the group");
   if (const auto view = strand_.replica->current_view(); view && view->find_ban(peer.name) != nullptr)
     return refuse(errc::evicted, peer.name + " was evicted: a member has to allow that name before");

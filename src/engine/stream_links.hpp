@@ -83,6 +83,16 @@ class stream_links {
   void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
             const request& wanted, const answer_t& answer);
   void dial(const stream_ptr& one, const request& wanted, bool goes_on);
+  /// The dials for one connection of a stream: one address of its peer after the other.
+  struct attempt {
+    request wanted;
+    bool goes_on = false;
+    std::vector<std::string> addresses;  ///< the first is being dialled
+    std::optional<error> failure{};      ///< of those before
+    bool is_final = true;                ///< none of those is worth another try
+  };
+  void dial(const stream_ptr& one, attempt next);
+  void dial_next(const stream_ptr& one, net::connection_id failed, const error& why, bool is_final);
   void begin(net::connection_id id, link::up& with, stream_ptr offered, bool goes_on);
   void end_those(const error& why, const std::function<bool(const peer&)>& which);
   [[nodiscard]] result<void> can_give_state() const;
@@ -93,8 +103,9 @@ class stream_links {
   connections& connections_;
   const std::function<void(item)> offer_;
   const past_server serve_past_;
-  streams table_;                            // any thread
-  std::map<net::connection_id, peer> open_;  // the strand's
+  streams table_;                                // any thread
+  std::map<net::connection_id, peer> open_;      // the strand's
+  std::map<net::connection_id, attempt> dials_;  // the strand's
 };
 
 }  // namespace hauberk::engine

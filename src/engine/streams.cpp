@@ -48,14 +48,17 @@ result<std::shared_ptr<byte_stream>> streams::open(const std::string& peer, cons
   return made;
 }
 
-bool streams::dial_again(const std::shared_ptr<byte_stream>& one) {
+bool streams::dial_again(const std::shared_ptr<byte_stream>& one) { return renumber(one, true); }
+bool streams::dial_elsewhere(const std::shared_ptr<byte_stream>& one) { return renumber(one, false); }
+
+bool streams::renumber(const std::shared_ptr<byte_stream>& one, bool has_broken) {
   net::connection_id id = 0;
   {
     const std::lock_guard hold(mutex_);
     if (is_over_) return false;
     id = mesh::id_of_dial(++last_token_);
   }
-  if (!one->go_on(id)) return false;  // it may call the application
+  if (has_broken ? !one->go_on(id) : !one->move_to(id)) return false;  // it may call the application
   const std::lock_guard hold(mutex_);
   if (is_over_) return false;
   open_[id] = one;

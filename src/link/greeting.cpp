@@ -89,6 +89,12 @@ std::string policy_difference(std::string_view here, std::string_view there) {
   return text;
 }
 
+refusal other_node(const std::string& expected, const mesh::hello& theirs) {
+  const std::string words =
+      quoted(theirs.name) + " is " + std::string(mesh::words_other_node) + ", " + quoted(expected);
+  return {errc::closed, words, words, tls::check::other};
+}
+
 std::string policy_tag(const mesh::hello& mine) {
   constexpr std::size_t digits = 16;
   return "hauberk/1 " + mine.policy_digest.substr(0, digits);

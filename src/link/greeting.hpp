@@ -29,6 +29,9 @@ struct channel {
 [[nodiscard]] std::optional<refusal> check_hello(const mesh::hello& mine, const mesh::hello& theirs,
                                                  const channel& through);
 
+/// For a dial that was meant for the node `expected`, and that another one has answered.
+[[nodiscard]] refusal other_node(const std::string& expected, const mesh::hello& theirs);
+
 /// The lines in which two policies differ, for people: "key is X here and Y there; …", at most four of them
 /// and then how many more. Empty: in none.
 [[nodiscard]] std::string policy_difference(std::string_view here, std::string_view there);

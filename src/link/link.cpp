@@ -17,8 +17,11 @@
 #include <utility>
 
 #include "base/assert.hpp"
+#include "link/faces.hpp"
 #include "link/greeting.hpp"
 #include "link/outbox.hpp"
+#include "link/silence.hpp"
+#include "tls/galera.hpp"
 
 namespace hauberk::link {
 namespace {
@@ -29,21 +32,6 @@ constexpr std::size_t greeting_block_bytes = 8 * 1024;
 constexpr std::size_t events_kept = 64;
 
 enum class state { securing, greeting, up, down };
-
-tls::choice choice_of(const face& by) { return {by.security, policy_tag(by.mine)}; }
-
-const face& first_face(const settings& how, tls::role as) {
-  return as == tls::role::client && how.dials_prepared && how.prepared ? *how.prepared : how;
-}
-
-/// The accepting side always waits for the first bytes, so a silent connection costs no TLS state.
-tls::pipe make_pipe(const settings& how, tls::role as) {
-  if (as == tls::role::server && how.prepared) return tls::pipe({choice_of(how), choice_of(*how.prepared)});
-  const face& by = first_face(how, as);
-  if (!by.security) return {};
-  return as == tls::role::server ? tls::pipe({choice_of(by)})
-                                 : tls::pipe(*by.security, as, policy_tag(by.mine));
-}
 
 errc code_of(std::uint32_t reason) {
   return reason <= static_cast<std::uint32_t>(errc::internal) ? static_cast<errc>(reason) : errc::refused;
@@ -96,7 +84,9 @@ struct link::machine {
   [[nodiscard]] std::string where() const {
     return (as == tls::role::client ? "link to " : "link from ") + remote + ": ";
   }
-  [[nodiscard]] std::string missing() const;
+  [[nodiscard]] silence heard_so_far() const;
+  [[nodiscard]] std::string missing() const { return now_in == state::up ? "" : words_for(heard_so_far()); }
+  void go_down_cut(const std::string& words);
 
   const settings how;
   std::optional<settings> newest;  ///< certificates that were loaded after this link was begun
@@ -116,6 +106,7 @@ struct link::machine {
   std::string called;  // the name in its hello, believed or not
   std::string suspicion;
   bool has_heard = false;       ///< any byte
+  bool has_read = false;        ///< any byte behind the TLS handshake
   mesh::told_policy theirs_is;  // the policy in its hello, if that was not accepted
   std::vector<event> events;    ///< from `next_event` on; its memory is kept
   std::size_t next_event = 0;
@@ -151,18 +142,20 @@ void link::machine::advance() {
 
 void link::machine::read_frames() {
   while (now_in != state::down) {
-    const auto got = pipe.read(reader.space());
+    const auto space = reader.space();
+    const auto got = pipe.read(space);
     if (!got) {
       const auto& why = got.error();
       if (why.code == errc::closed) {
-        is_cut = true;
-        go_down({errc::closed, where() + why.text + " without a goodbye" + missing()}, false);
+        go_down_cut(why.text + " without a goodbye");
       } else {
         go_down({why.code, where() + why.text}, pipe.told_by_peer(), pipe.failed_check());
       }
       return;
     }
     if (*got == 0) return;
+    if (!std::exchange(has_read, true) && tls::is_of_galera(space.first(*got)))
+      return fail(errc::refused, tls::galera_words(), tls::check::foreign);
     reader.filled(*got);
     take_frames();
   }
@@ -214,6 +207,7 @@ void link::machine::greet(const mesh::hello& theirs) {
     theirs_is = {theirs.policy_text, theirs.anchors, theirs.is_member};
     return refuse(*why);
   }
+  if (!how.expects.empty() && theirs.name != how.expects) return refuse(other_node(how.expects, theirs));
   if (const auto why = ask(theirs, through.peer)) return refuse(*why);
   peer = theirs;
   if (newest) review();
@@ -380,21 +374,23 @@ void link::machine::refuse(const refusal& why) {
   say(last);
 }
 
-/// What the greeting still waits for, for the error text.
-std::string link::machine::missing() const {
-  if (now_in != state::up && !suspicion.empty()) return ": " + suspicion;
-  const bool has_only_looked = is_cut && as == tls::role::server && !has_heard;
-  const std::string hint = has_only_looked ? " (it said nothing: a port scan or a health check?)"
-                                           : " (is socket.ssl the same there?)";
-  switch (now_in) {
-    case state::securing:
-      return ", in the TLS handshake" + hint;
-    case state::greeting:
-      if (peer) return ", before its welcome came";
-      return ", before its hello came" + (pipe.is_encrypted() ? "" : hint);
-    default:
-      return "";
-  }
+silence link::machine::heard_so_far() const {
+  return {as == tls::role::server,
+          now_in == state::securing,
+          pipe.is_encrypted(),
+          has_heard,
+          has_read,
+          peer.has_value(),
+          is_cut,
+          latest - (deadline - how.handshake_timeout),
+          suspicion};
+}
+
+void link::machine::go_down_cut(const std::string& words) {
+  is_cut = true;
+  const bool is_foreign = now_in != state::up && is_like_galera(heard_so_far());
+  go_down({errc::closed, where() + words + missing()}, false,
+          is_foreign ? tls::check::foreign : tls::check::other);
 }
 
 // ---- the face ----
@@ -419,15 +415,14 @@ void link::handle_input(time_point now, std::size_t bytes) {
 
 void link::handle_end(std::string reason) {
   machine& my = *machine_;
-  my.is_cut = true;
   if (my.now_in == state::down) {
+    my.is_cut = true;
     my.queue.clear();
     my.staged.clear();
     return;
   }
-  const std::string how =
-      reason.empty() ? "the peer closed the connection without a goodbye" : "the connection broke: " + reason;
-  my.go_down({errc::closed, my.where() + how + my.missing()}, false);
+  my.go_down_cut(reason.empty() ? "the peer closed the connection without a goodbye"
+                                : "the connection broke: " + reason);
 }
 
 void link::suspect(std::string cause) { machine_->suspicion = std::move(cause); }

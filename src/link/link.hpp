@@ -37,6 +37,7 @@ struct face {
 struct settings : face {
   std::optional<face> prepared{};
   bool dials_prepared = false;  ///< of a link that is dialled: by `prepared`, where there is one
+  std::string expects{};        ///< of a link that is dialled: the name that has to answer; empty = any
   base::duration handshake_timeout = std::chrono::seconds(5);  ///< for TLS and hellos together
   std::size_t output_bytes = 256 * 1024;                       ///< ciphertext gathered for one write
   /// Asked about a peer that passed the checks above, with its address. Nothing = accepted, or the reason why

@@ -44,14 +44,25 @@ bool is_wildcard(std::string_view host) {
   return host.empty() || host == "*" || host == "0.0.0.0" || host == "::";
 }
 
-std::string reachable_address(std::string_view told, std::string_view remote) {
-  const auto parts = split_address(told);
-  if (!parts || parts->port == 0) return {};
-  const std::string_view host = is_wildcard(parts->host) ? remote : std::string_view(parts->host);
-  if (is_wildcard(host)) return {};
+bool is_loopback(std::string_view host) {
+  const bool is_number = host.find_first_not_of("0123456789.") == std::string_view::npos;
+  return host == "localhost" || host == "::1" || (is_number && host.starts_with("127."));
+}
+
+std::string at_host(std::string_view address, std::string_view host) {
+  const auto parts = split_address(address);
+  if (!parts || parts->port == 0 || is_wildcard(host)) return {};
   std::string whole = join_address(host, parts->port);
   if (!split_address(whole)) return {};  // the socket's host made it too long or odd
   return whole;
+}
+
+std::string reachable_address(std::string_view told, std::string_view remote) {
+  const auto parts = split_address(told);
+  if (!parts) return {};
+  const bool is_elsewhere = !remote.empty() && !is_loopback(remote);
+  const bool is_local = is_loopback(parts->host) || parts->host.starts_with("fe80:");
+  return at_host(told, is_wildcard(parts->host) || (is_local && is_elsewhere) ? remote : parts->host);
 }
 
 }  // namespace hauberk::mesh

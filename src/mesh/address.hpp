@@ -24,7 +24,15 @@ struct host_port {
 /// True for hosts that only mean "as you see me": empty, 0.0.0.0, ::, *.
 [[nodiscard]] bool is_wildcard(std::string_view host);
 
+/// True for localhost, 127.0.0.0/8 and ::1.
+[[nodiscard]] bool is_loopback(std::string_view host);
+
+/// The port of `address` at `host`; empty = nowhere.
+[[nodiscard]] std::string at_host(std::string_view address, std::string_view host);
+
 /// Where a peer can be dialled that says it listens at `told` and is seen at host `remote`; empty = nowhere.
+/// `remote` replaces a host that has another meaning here: a wildcard, a link-local address, or the loopback
+/// address of another machine.
 [[nodiscard]] std::string reachable_address(std::string_view told, std::string_view remote);
 
 }  // namespace hauberk::mesh

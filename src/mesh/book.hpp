@@ -23,6 +23,8 @@ inline constexpr std::size_t addresses_max = base::limits::members_max * 4;
 struct book_entry {
   bool is_seed = false;          ///< from the options: never dropped
   bool is_announced = false;     ///< its owner (or a peer of it) said that it listens here
+  bool is_guess = false;         ///< only seen on a link: no node but its owner is accepted here
+  bool is_unreachable = false;   ///< the last dial made no connection
   bool is_self = false;          ///< it turned out to be this very process: never dialled again
   uuid owner;                    ///< the process that answers here, as far as we know
   std::uint64_t pending = 0;     ///< token of the dial under way, 0 = none

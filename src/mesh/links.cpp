@@ -188,10 +188,14 @@ void mesh::machine::renew(time_point now) {
 void mesh::machine::dial_again(const uuid& owner, process_state& process) {
   auto& all = addresses.all();
   auto best = all.end();
+  const auto order = [this](const book::entries::value_type& one) {  // unreachable ones take turns
+    return std::pair(one.second.is_unreachable ? one.second.due : time_point{},
+                     preference(one.first, one.second));
+  };
   for (auto at = all.begin(); at != all.end(); ++at) {
     if (at->second.owner != owner || at->second.is_self) continue;
     if (at->second.pending != 0) return;  // a dial to it is under way
-    if (best == all.end() || (at->second.is_announced && !best->second.is_announced)) best = at;
+    if (best == all.end() || order(*at) < order(*best)) best = at;
   }
   if (best != all.end()) {
     begin_dial(best->first, best->second, false);
@@ -208,7 +212,9 @@ void mesh::machine::begin_dial(const std::string& address, book_entry& entry, bo
   const bool falls_back = std::exchange(entry.falls_back, false) && may_fall_back;
   entry.is_prepared = allowed && allowed->prepared && !falls_back;
   const std::uint64_t token = addresses.begin(address, entry);
-  effects.emplace_back(dial{token, address, entry.is_prepared});
+  const auto owner = entry.is_guess ? processes.find(entry.owner) : processes.end();
+  effects.emplace_back(
+      dial{token, address, entry.is_prepared, owner == processes.end() ? "" : owner->second.name});
 }
 
 // The link in use ended: go on with another one, or dial again.

@@ -1,5 +1,5 @@
-// What the parts of the mesh share: mesh.cpp has the public calls and the addresses, and links.cpp chooses
-// and replaces links.
+// What the parts of the mesh share: mesh.cpp has the public calls, whereabouts.cpp learns addresses and
+// dials them, and links.cpp chooses and replaces links.
 #pragma once
 
 #include <deque>
@@ -15,6 +15,7 @@ namespace hauberk::mesh {
 
 struct link_state {
   uuid process;
+  std::string remote;  ///< the peer's host as the socket sees it
   bool dialled = false;
   bool is_closing = false;
   bool was_used = false;  ///< announced to the replica, now or before: never again
@@ -28,7 +29,9 @@ struct link_state {
 
 struct process_state {
   std::string name;
-  std::string address;  ///< where it listens, as far as it told; may be empty
+  std::string address;      ///< where it listens, as far as it told; may be empty
+  std::string seen;         ///< where its link came from or led to; may be empty
+  bool is_reached = false;  ///< a dial of this node found it at `seen`
   std::optional<connection_id> used;
   bool is_displaced = false;          ///< another process answers at its address now
   bool is_forgotten = false;          ///< no member any more: not dialled once its link ends
@@ -91,7 +94,11 @@ struct mesh::machine {
   void dial_again(const uuid& owner, process_state& process);
   void begin_dial(const std::string& address, book_entry& entry, bool may_fall_back);
   void lost(time_point now, const uuid& process, const link_state& link, const hauberk::error& why);
-  void learn(time_point now, const peer_address& told);
+  void learn(time_point now, const peer_address& told, const std::string& teller_host);
+  void learn_seen(time_point now, const uuid& process, const std::string& address, bool is_reached);
+  void guess(time_point due, const uuid& process, const std::string& address);
+  /// Orders the addresses of one process: the lowest is dialled first.
+  [[nodiscard]] unsigned preference(const std::string& address, const book_entry& entry) const;
   void drop_addresses(time_point now, const uuid& process);
   void tidy_process(const uuid& process);
   void note(const std::string& address, book_entry& entry, const std::string& text);

@@ -1,5 +1,5 @@
 // The state machine behind mesh.hpp. What is known about addresses is in the book; what is known about
-// processes and the links to them is here. `schedule` is the one place that decides to dial.
+// processes and the links to them is here.
 #include "mesh/mesh.hpp"
 
 #include <algorithm>
@@ -19,112 +19,6 @@ constexpr base::duration given_up_max = std::chrono::seconds(10);
 std::string short_name(const uuid& process) { return to_string(process).substr(0, 8); }
 
 }  // namespace
-
-void mesh::machine::seed(time_point now, const std::vector<std::string>& seeds) {
-  for (const std::string& address : seeds) {
-    book_entry* entry = obtain(address, now);
-    if (entry == nullptr) {
-      words(base::level::warning, "mesh: too many addresses are known, " + address + " is left out");
-      continue;
-    }
-    entry->is_seed = true;
-  }
-}
-
-// A dial to `address` was answered by the sender of this hello.
-void mesh::machine::answered(const std::string& address, book_entry& entry, const hello& peer) {
-  const uuid old = entry.owner;
-  entry.trouble.clear();
-  entry.trouble_prepared.clear();
-  if (old == peer.process) return;
-  const bool was_its_own = entry.is_announced && !old.is_nil();
-  entry.owner = peer.process;
-  entry.is_announced = false;
-  if (was_its_own) {
-    displace(old, peer.process, address);
-  } else if (!old.is_nil()) {
-    tidy_process(old);
-  }
-}
-
-// The hello says where its sender listens. An address of another process changes its owner only if both have
-// the same name, which the certificate proves. Otherwise a dial will show whose it is.
-void mesh::machine::learn_hello(time_point now, const std::string& address, const hello& peer) {
-  process_state& process = processes[peer.process];
-  process.name = peer.name;
-  process.is_forgotten = false;
-  if (address.empty()) return;
-  process.address = address;
-  book_entry* entry = obtain(address, now);
-  if (entry == nullptr || entry->is_self) return;
-  const uuid old = entry->owner;
-  if (old != peer.process && !old.is_nil()) {
-    const auto known = processes.find(old);
-    if (known != processes.end() && known->second.name != peer.name) return;
-    entry->owner = peer.process;
-    if (entry->is_announced) displace(old, peer.process, address);
-  }
-  entry->owner = peer.process;
-  entry->is_announced = true;
-}
-
-// `old` listened at `address`, where `by` answers now: it is dead. Seeds that led to it lead to its
-// successor.
-void mesh::machine::displace(const uuid& old, const uuid& by, const std::string& address) {
-  auto& all = addresses.all();
-  for (auto at = all.begin(); at != all.end();) {
-    book_entry& entry = at->second;
-    if (entry.owner == old && at->first != address && !entry.is_seed) {
-      at = all.erase(at);
-      continue;
-    }
-    if (entry.owner == old) {
-      entry.owner = by;
-      entry.is_announced = false;
-    }
-    ++at;
-  }
-  if (is_linked(old)) {
-    processes[old].is_displaced = true;  // its link is about to break: say so then
-    return;
-  }
-  effects.emplace_back(peer_refused{old});
-  tidy_process(old);
-}
-
-// What peers tell adds addresses, and owners where none is known. It never overrides what this node saw
-// itself.
-void mesh::machine::learn(time_point now, const peer_address& told) {
-  if (told.process == how.self || told.process.is_nil() || is_linked(told.process)) return;
-  const std::string address = reachable_address(told.address, {});
-  if (address.empty()) return;
-  book_entry* entry = addresses.find(address);
-  if (entry == nullptr) {
-    entry = obtain(address, decides(told.process) ? now : now + addresses.courtesy());
-  }
-  if (entry == nullptr || entry->is_self || !entry->owner.is_nil()) return;
-  entry->owner = told.process;
-  entry->is_announced = true;
-  process_state& process = processes[told.process];
-  if (process.name.empty()) process.name = told.name.substr(0, base::limits::name_bytes_max);
-}
-
-void mesh::machine::drop_addresses(time_point now, const uuid& process) {
-  auto& all = addresses.all();
-  for (auto at = all.begin(); at != all.end();) {
-    book_entry& entry = at->second;
-    if (entry.owner == process && !entry.is_seed) {
-      at = all.erase(at);
-      continue;
-    }
-    if (entry.owner == process) {
-      entry.owner = {};
-      entry.is_announced = false;
-      entry.due = std::max(entry.due, now);
-    }
-    ++at;
-  }
-}
 
 // A certificate proves a name, not a process id, and all members hear these ids. So a process that greets
 // with this id may have taken it from another one. Returns the reason for both sides, if so.
@@ -166,7 +60,8 @@ peers mesh::machine::known() const {
   peers all;
   for (const auto& [process, state] : processes) {
     if (state.used && !state.address.empty()) {
-      all.known.push_back(peer_address{process, state.name, state.address});
+      all.known.push_back(
+          peer_address{process, state.name, state.address, state.seen == state.address ? "" : state.seen});
     }
   }
   return all;
@@ -177,27 +72,6 @@ void mesh::machine::tell_all() {
   for (const auto& [process, state] : processes) {
     if (state.used) effects.emplace_back(tell{*state.used, all});
   }
-}
-
-// One dial at a time to one process: its addresses are alternatives.
-bool mesh::machine::may_dial(const book_entry& entry) const {
-  if (entry.is_self || entry.pending != 0) return false;
-  if (entry.owner.is_nil()) return true;
-  if (is_linked(entry.owner)) return false;
-  return std::ranges::none_of(addresses.all(), [&](const auto& at) {
-    return at.second.pending != 0 && at.second.owner == entry.owner;
-  });
-}
-
-void mesh::machine::schedule(time_point now) {
-  if (!is_started) return;
-  for (const bool announced : {true, false}) {  // an announced address can prove a death: it goes first
-    for (auto& [address, entry] : addresses.all()) {
-      if (entry.is_announced != announced || entry.due > now || !may_dial(entry)) continue;
-      begin_dial(address, entry, true);
-    }
-  }
-  renew(now);
 }
 
 mesh::mesh(settings how, std::uint64_t seed, base::logger words)
@@ -258,12 +132,14 @@ void mesh::handle_up(time_point now, connection_id id, bool dialled, const std::
   }
   link_state& made = m.links[id];
   made.process = peer.process;
+  made.remote = remote;
   made.policy = peer.policy_digest;
   made.dialled = dialled;
   made.since = now;
   made.material = material;
   if (entry != nullptr) m.answered(*address, *entry, peer);
   m.learn_hello(now, reachable_address(peer.address, remote), peer);
+  m.learn_seen(now, peer.process, at_host(address.value_or(peer.address), remote), address.has_value());
   m.words(base::level::info,
           "mesh: linked to " + peer.name + " (" + short_name(peer.process) + ", " +
               (dialled ? "dialled" : "accepted") + ")",
@@ -302,8 +178,13 @@ void mesh::handle_down(time_point now, connection_id id, const hauberk::error& w
 void mesh::handle_dial_failed(time_point now, std::uint64_t token, failure why, const std::string& text) {
   machine& m = *machine_;
   const auto address = m.addresses.finish(token);
-  if (address) {
+  if (address && m.addresses.find(*address)->is_guess && text.find(words_other_node) != std::string::npos) {
+    const uuid owner = m.addresses.find(*address)->owner;
+    m.addresses.all().erase(*address);
+    m.tidy_process(owner);
+  } else if (address) {
     book_entry& entry = *m.addresses.find(*address);
+    entry.is_unreachable = why != failure::rejected;
     const bool is_self = why == failure::rejected && text.find(words_itself) != std::string::npos;
     if (is_self)
       m.words(base::level::debug, "mesh: " + *address + " is this node itself");
@@ -313,6 +194,7 @@ void mesh::handle_dial_failed(time_point now, std::uint64_t token, failure why, 
     entry.due = now + (entry.falls_back ? m.addresses.courtesy() : m.addresses.pause(entry));
     if (is_self) {
       entry.is_self = true;
+      entry.is_guess = false;
       entry.owner = {};
     } else if (why == failure::refused && entry.is_announced && !entry.owner.is_nil()) {
       if (m.is_linked(entry.owner)) {
@@ -330,7 +212,7 @@ void mesh::handle_peers(time_point now, connection_id id, const peers& told) {
   if (!m.links.contains(id)) return;
   m.follow(now, id);
   const std::size_t count = std::min(told.known.size(), addresses_max);
-  for (std::size_t i = 0; i < count; ++i) m.learn(now, told.known[i]);
+  for (std::size_t i = 0; i < count; ++i) m.learn(now, told.known[i], m.links.at(id).remote);
   m.schedule(now);
 }
 
@@ -451,7 +333,9 @@ bool mesh::is_linked_by(const uuid& process, const std::string& policy) const {
 
 std::string mesh::address_of(const uuid& process) const {
   const auto at = machine_->processes.find(process);
-  return at == machine_->processes.end() ? std::string() : at->second.address;
+  if (at == machine_->processes.end()) return {};
+  const book_entry* announced = machine_->addresses.find(at->second.address);
+  return announced != nullptr && announced->is_self ? at->second.seen : at->second.address;
 }
 
 std::string mesh::trouble_with(const uuid& process) const {

@@ -1,6 +1,9 @@
 // The full mesh between the processes of a group: which addresses to dial, and which links may stay. It has
 // no I/O, clock or thread. Addresses come from the option `gmcast.peers` and from linked peers.
 //
+// The address that a process announces is only a hint: it may be that of a wrong network card, or lie behind
+// NAT. So the mesh also keeps the address that the link came from or led to, and tells both to its peers.
+//
 // One link stays between any two processes. If both have dialled each other, it is the one that the smaller
 // process id dialled. Of two in the same direction it is the newer. The process with the smaller id decides
 // and closes the other link. Its `peers`, the first frame on the link that it uses, tells the other process.
@@ -37,6 +40,7 @@ inline constexpr std::uint64_t foreign_tokens = std::uint64_t{1} << 62;
 
 // Texts with which one side closes a link and which the other side's mesh understands.
 inline constexpr std::string_view words_itself = "this node itself";
+inline constexpr std::string_view words_other_node = "another node than the one that was dialled";
 inline constexpr std::string_view words_duplicate = "duplicate link";
 
 struct settings {
@@ -62,6 +66,7 @@ struct dial {
   std::uint64_t token = 0;
   std::string address;
   bool prepared = false;  ///< by the policy that is prepared, not by the one in force
+  std::string expects{};  ///< the name that has to answer; empty = any
 };
 struct close_link {
   connection_id id = 0;
@@ -132,6 +137,10 @@ class mesh {
   [[nodiscard]] std::optional<uuid> process_of(connection_id id) const;
   /// The linked process with that name, and where it listens.
   [[nodiscard]] std::optional<peer_address> find(std::string_view name) const;
+  /// Where the linked process with that name may be dialled, the most promising address first.
+  [[nodiscard]] std::vector<std::string> addresses_of(std::string_view name) const;
+  /// Another caller's dial to `address` was answered by `process`.
+  void note_reached(time_point now, const uuid& process, const std::string& address);
   /// The names of all linked processes.
   [[nodiscard]] std::vector<std::string> names() const;
   /// The link in use to `process` was made by the policy with this digest.

@@ -105,6 +105,7 @@ struct peer_address {
   uuid process;
   std::string name;
   std::string address;
+  std::string seen{};  ///< where the sender's link with it came from or led to, if that is another address
 
   bool operator==(const peer_address&) const = default;
 };

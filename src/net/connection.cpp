@@ -186,6 +186,7 @@ boost::system::error_code connection::read(int turns) {
 
 void connection::ended(const boost::system::error_code& why) {
   peer_is_gone_ = true;
+  if (!link_.is_up() && !link_.is_down()) link_.handle_time(transport::now());  // how long it was silent
   if (!link_.is_down()) link_.handle_end(why == asio::error::eof ? std::string() : why.message());
 }
 

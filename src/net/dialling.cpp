@@ -79,6 +79,10 @@ void dialling::try_next() {
   while (next_ < endpoints_.size()) {
     const base::time_point now = transport::now();
     const tcp::endpoint& to = endpoints_[next_];
+    if (const std::string flaw = flaw_of(to); !flaw.empty()) {
+      pass_over(flaw);
+      continue;
+    }
     // Of several addresses one may be our own: the others are members.
     const bool is_own = endpoints_.size() > 1 && to.port() == hub_.port && is_of_this_host(to.address());
     const boost::system::error_code problem =
@@ -87,6 +91,7 @@ void dialling::try_next() {
       note(problem, false);
       continue;
     }
+    bind_source(socket_, to.address(), hub_.listening);
     is_late_ = false;
     const auto share = (deadline_ - now) / static_cast<std::int64_t>(endpoints_.size() - next_);
     set(timer_, now + std::max<base::duration>(share, std::chrono::milliseconds(10)));
@@ -127,7 +132,6 @@ void dialling::on_connected(const boost::system::error_code& problem) {
 }
 
 void dialling::note(const boost::system::error_code& problem, bool late) {
-  const tcp::endpoint& to = endpoints_[next_++];
   boost::system::error_code ignored;
   socket_.close(ignored);
   late = late || problem == asio::error::timed_out;
@@ -138,8 +142,12 @@ void dialling::note(const boost::system::error_code& problem, bool late) {
   } else if (!is_local(problem)) {
     saw_distant_trouble_ = true;
   }
+  pass_over(late ? std::string("no answer") : problem.message());
+}
+
+void dialling::pass_over(const std::string& reason) {
   if (!reasons_.empty()) reasons_ += "; ";
-  reasons_ += host_of(to) + ": " + (late ? std::string("no answer") : problem.message());
+  reasons_ += host_of(endpoints_[next_++]) + ": " + reason;
 }
 
 void dialling::succeed() {

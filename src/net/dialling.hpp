@@ -23,6 +23,7 @@ class dialling : public std::enable_shared_from_this<dialling> {
   void on_connected(const boost::system::error_code& problem);
   void on_timer();
   void note(const boost::system::error_code& problem, bool late);
+  void pass_over(const std::string& reason);
   void succeed();
   void fail();
   void fail(dial_failure why, const std::string& reason);

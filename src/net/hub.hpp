@@ -38,6 +38,7 @@ class hub {
   cutter cut;
   std::atomic<base::duration> dial_timeout, silence_max;  ///< as they are by now
   std::atomic<std::uint16_t> port{0};                     ///< where we listen; 0 = not yet
+  std::vector<asio::ip::address> listening;               ///< written before the threads start
   lookups names;
   pool threads;
 

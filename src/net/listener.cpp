@@ -34,6 +34,7 @@ result<void> listener::open(const tcp::endpoint& at, const std::string& written,
   const auto failed = [&](errc code, const std::string& why) {
     return hauberk::error(code, "cannot listen on " + written + ": " + why);
   };
+  if (const std::string flaw = flaw_of(at); !flaw.empty()) return failed(errc::bad_address, flaw);
   const int fd = ::socket(at.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_TCP);
   if (fd < 0) return failed(errc::bad_address, std::system_category().message(errno));
   boost::system::error_code problem;

@@ -4,6 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/asio/ip/udp.hpp>
 
 #include "mesh/address.hpp"
@@ -50,6 +51,35 @@ asio::ip::address source_towards(const asio::ip::address& there) {
   asked.open(to.protocol(), problem);
   if (!problem) asked.connect(to, problem);
   return problem ? asio::ip::address() : asked.local_endpoint(problem).address();
+}
+
+void bind_source(socket& made, const asio::ip::address& to, const std::vector<asio::ip::address>& listening) {
+  const auto is_link_local = [](const asio::ip::address& one) {
+    return one.is_v6() && one.to_v6().is_link_local();
+  };
+  std::vector<asio::ip::address> fitting;
+  for (const asio::ip::address& one : listening) {
+    if (one.is_v4() != to.is_v4()) continue;
+    if (one.is_unspecified()) return;
+    const bool leads_there = one.is_loopback() ? to.is_loopback() || is_of_this_host(to) : !to.is_loopback();
+    if (leads_there && is_link_local(one) == is_link_local(to)) fitting.push_back(one);
+  }
+  if (fitting.empty()) return;
+  if (fitting.size() > 1 && std::ranges::find(fitting, source_towards(to)) != fitting.end()) return;
+  const int late_port = 1;  // chosen by connect, so that it takes none that a server is about to listen on
+  ::setsockopt(made.native_handle(), IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, &late_port, sizeof late_port);
+  boost::system::error_code ignored;  // the address has moved to another machine: the kernel chooses
+  made.bind({fitting.front(), 0}, ignored);
+}
+
+std::string flaw_of(const tcp::endpoint& at) {
+  if (at.address().is_multicast())
+    return "a multicast address cannot be used: give the address of one machine";
+  if (!at.address().is_v6()) return {};
+  const asio::ip::address_v6 address = at.address().to_v6();
+  if (!address.is_link_local() || address.scope_id() != 0) return {};
+  return "a link-local IPv6 address needs the name of one of this machine's network interfaces, as in " +
+         mesh::join_address(address.to_string() + "%eth0", at.port());
 }
 
 void prepare(socket& connected) {

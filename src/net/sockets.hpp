@@ -32,6 +32,11 @@ using timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 [[nodiscard]] inline bool is_of_this_host(const asio::ip::address& there) {
   return source_towards(there) == there;
 }
+/// Lets the connection to `to` go out from one of the addresses `listening`, where one fits: firewalls and
+/// peers know this node by them.
+void bind_source(socket& made, const asio::ip::address& to, const std::vector<asio::ip::address>& listening);
+/// Why no socket can use this address, and how it is written instead; empty = nothing is wrong with it.
+[[nodiscard]] std::string flaw_of(const tcp::endpoint& at);
 /// What every established connection wants: no delay, no blocking, no long queue in the kernel.
 void prepare(socket& connected);
 

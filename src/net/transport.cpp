@@ -68,6 +68,7 @@ result<void> transport::inside::listen(const std::string& written) {
     auto made = bind(at, written);
     if (!made) return made.error();
     if (port == 0) shared.port = port = (*made)->port();
+    shared.listening.push_back(at.address());
     listeners.push_back(std::move(*made));
   }
   return {};

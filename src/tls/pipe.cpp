@@ -7,6 +7,7 @@
 #include "base/assert.hpp"
 #include "tls/alerts.hpp"
 #include "tls/algorithms.hpp"
+#include "tls/galera.hpp"
 #include "tls/hello_tag.hpp"
 #include "tls/records.hpp"
 #include "tls/spans.hpp"
@@ -254,6 +255,7 @@ void pipe::machine::choose(std::size_t index) {
 result<void> pipe::machine::recognise() {
   const auto unread = bytes.in.unread();
   if (recognised || unread.empty()) return {};
+  if (is_of_galera(unread)) return fail(check::foreign, error{errc::refused, galera_words()});
   const first_bytes first = ours ? recognise_tls(unread) : recognise_plain(unread);
   recognised = first.is == guess::expected;
   if (first.is != guess::foreign) return {};

@@ -210,6 +210,7 @@ void put(Frame& frame, const mesh::peers& what) {
     put(made.mutable_process(), peer.process);
     put_name(made.mutable_name(), peer.name);
     put_address(made.mutable_address(), peer.address);
+    if (!peer.seen.empty()) put_address(made.mutable_seen(), peer.seen);
   }
 }
 
@@ -253,7 +254,8 @@ mesh::goodbye take(taker& with, const Goodbye& from) {
 
 mesh::peers take(taker& with, const Peers& from) {
   return {with.list("the number of peers", from.known(), peers_max, [&](const Peer& one) {
-    return mesh::peer_address{with.id(one.process()), with.name(one.name()), with.address(one.address())};
+    return mesh::peer_address{with.id(one.process()), with.name(one.name()), with.address(one.address()),
+                              with.address(one.seen())};
   })};
 }
 

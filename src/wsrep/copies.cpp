@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "wsrep/advice.hpp"
+#include "wsrep/shutdown.hpp"
 #include "wsrep/tunnel.hpp"
 
 namespace hauberk::wsrep {
@@ -44,6 +45,8 @@ result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel&
   const auto begun = clock::now();
   auto told = begun;
   for (;;) {
+    // Once the joiner's script has ended the server opens its tables, and then takes the signal itself.
+    if (needs_other && is_stop_signal_pending() && has_child_process()) end_for_stop_signal(of_.host);
     {
       std::unique_lock hold(mutex_);
       changed_.wait_for(hold, 100ms, [&] { return is_stopping_ || end; });

@@ -11,6 +11,8 @@
 
 #include "wsrep/advice.hpp"
 #include "wsrep/allow_list.hpp"
+#include "wsrep/member_name.hpp"
+#include "wsrep/shutdown.hpp"
 #include "wsrep/stream_reader.hpp"
 
 namespace hauberk::wsrep {
@@ -65,15 +67,19 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
                    "wsrep_cluster_address: " + why + ": expected gcomm://host:port,host:port");
     return abi::node_failed;
   }
-  const std::string settings = unique_name(settings_text(node_.host, to), node_.host);
-  const auto how = config::parse(settings);
+  const std::string settings = settings_text(node_.host, to);
+  const auto how = config::parse(unique_name(settings, node_.host));
   if (!how) {
     node_.host.log(log_level::error, how.error().text);
     return abi::node_failed;
   }
   if (!node_.folder.is_usable()) return abi::node_failed;
   // Tools write back what they read, and nobody is to found a group by that.
-  if (const auto shown = config::parse(settings + "pc.bootstrap=no\n")) options_.expect(shown->text());
+  const auto show_options = [&] {
+    const auto shown = config::parse(unique_name(settings, node_.host) + "pc.bootstrap=no\n");
+    if (shown) options_.expect(shown->text());
+  };
+  show_options();
   at_start_ = *how;
   node_.is_optimistic = is_true(*how->get("cert.optimistic_pa"));
   stop_ = std::stop_source();
@@ -88,6 +94,21 @@ abi::status provider::connect(const cluster_address& to, std::vector<std::string
     bool needs_copy = run(settings, founds, node_.folder.with(&folder_state::here), donors);
     while (needs_copy) needs_copy = run(settings + "pc.bootstrap=no\n", false, std::nullopt, donors);
   });
+  const abi::status status = wait_for_connect(std::move(answer));
+  show_options();  // its name may be another one by now
+  return status;
+}
+
+abi::status provider::wait_for_connect(std::future<abi::status> answer) {
+  while (answer.wait_for(100ms) != std::future_status::ready) {
+    const bool is_pending = is_stop_signal_pending();
+    if (!is_pending && !is_shutting_down()) continue;
+    node_.is_leaving = true;
+    stop_.request_stop();
+    if (!is_pending) break;
+    answer.wait_for(1s);  // its links say goodbye
+    end_for_stop_signal(node_.host);
+  }
   return answer.get();
 }
 
@@ -138,7 +159,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     end_connect(abi::node_failed);
     return false;
   }
-  auto joined = group::join(how, std::optional(here), hooks);
+  auto joined = join_with_unique_name(settings, node_.host, here, hooks);
   if (!joined && !kept.empty()) {
     give_up(error(errc::closed, kept), false);
     return false;
@@ -184,7 +205,7 @@ void provider::give_up(const error& why, bool founds) {
                                      node_.folder.file.path() + " and start this one again"
                                : why.text;
   if (!connected_) return node_.fail(text);
-  node_.host.log(log_level::error, text);
+  node_.host.log(node_.is_leaving ? log_level::info : log_level::error, text);
   end_connect(abi::node_failed);
 }
 

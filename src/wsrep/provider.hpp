@@ -65,6 +65,8 @@ class provider {
   /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
   bool run(const std::string& settings, bool founds, std::optional<recovered_position> here,
            const std::vector<std::string>& donors);
+  /// Gives up, or ends the process, if the server is told to stop meanwhile.
+  abi::status wait_for_connect(std::future<abi::status> answer);
   /// Has `connect` return, if it has not.
   void end_connect(abi::status how);
   void give_up(const error& why, bool founds);

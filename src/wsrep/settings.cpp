@@ -1,7 +1,5 @@
 #include "wsrep/settings.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -68,17 +66,6 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += option_line("gcache.name", "hauberk.galera.cache");  // copying scripts leave it where it is
   if (to.founds) made += option_line("pc.bootstrap", "yes");
   return made;
-}
-
-std::string unique_name(std::string settings, const server& from) {
-  std::array<char, 256> host{};
-  ::gethostname(host.data(), host.size() - 1);
-  const auto how = config::parse(settings);
-  if (!how || from.card.name != host.data()) return settings;
-  const auto listens = how->get("gmcast.listen_addr");
-  if (!listens || listens->ends_with(":4567")) return settings;
-  const std::string& place = from.address.empty() ? *listens : from.address;
-  return std::move(settings) + option_line("node.name", from.card.name + "@" + place);
 }
 
 std::vector<std::string> split_names(std::string_view text) {

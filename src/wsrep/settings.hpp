@@ -19,8 +19,6 @@ struct cluster_address {
 [[nodiscard]] std::string option_line(std::string_view key, std::string_view value);
 /// For `config::parse`. What the server's own option line says counts more than our defaults.
 [[nodiscard]] std::string settings_text(const server& from, const cluster_address& to);
-/// Several servers on one machine have its name where nobody gave them one: then the address is part of it.
-[[nodiscard]] std::string unique_name(std::string settings, const server& from);
 
 /// Names with commas between them, as `wsrep_sst_donor` has them.
 [[nodiscard]] std::vector<std::string> split_names(std::string_view text);

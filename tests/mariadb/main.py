@@ -8,6 +8,7 @@ import faults.positions
 from chaos import command as chaos, cuts
 from client import Lost, SqlError
 from cluster import Cluster
+from machines import command as machines
 from option_lines import OWN_LIST, check_options
 from steps import Failed, tell
 from story import tell_story
@@ -42,6 +43,7 @@ def options():
     one.add_argument("--older", help="another provider, for `mixed` and `older-folders`")
     chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
     cuts.add_arguments(commands.add_parser("cuts", help="hiccups of the network, and halves that go on"))
+    machines.add_arguments(commands.add_parser("machines", help="how a cluster comes up on Debian machines in network namespaces"))
     return parser.parse_args()
 
 
@@ -80,6 +82,7 @@ def main():
     given = options()
     if given.command == "chaos": sys.exit(chaos.main(given))
     if given.command == "cuts": sys.exit(cuts.main(given))
+    if given.command == "machines": return machines.main(given)
     if given.command == "story": return run(given, tell_story)
     if given.command == "switch": return run(given, lambda cluster: tell_switch(cluster, given.galera))
     if given.command == "tools": return run(given, check_tools)

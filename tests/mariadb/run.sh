@@ -4,9 +4,9 @@
 set -euo pipefail
 packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
-if [[ " $* " == *" chaos "* || " $* " == *" cuts "* ]]; then
+if [[ " $* " == *" chaos "* || " $* " == *" cuts "* || " $* " == *" machines "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
-  "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4
+  "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4 dpkg-dev file
 fi
 "$(dirname "$0")/../../cmake/install-deps.sh" "${packages[@]}"
 exec python3 -B "$(dirname "$0")/main.py" "$@"

@@ -37,6 +37,20 @@ TEST(Dial, ANameOfWhichNoAddressListens) {
   EXPECT_TRUE(has(failed.text, "localhost:" + port) && has(failed.text, "127.0.0.1: ")) << failed.text;
 }
 
+TEST(Dial, ALinkLocalAddressWithoutItsInterfaceIsExplained) {
+  party a(plain_member("db1"));
+  a.wire().dial(9, "[fe80::5]:4567");
+  const auto failed = a.wait_for_failure(9);
+  EXPECT_TRUE(has(failed.text, "[fe80::5%eth0]:4567")) << failed.text;
+}
+
+TEST(Dial, GoesOutFromTheListeningAddress) {
+  character who = plain_member("db1");
+  who.how.listen = {"127.0.0.7:0"};
+  party a(who), b(plain_member("db2"));
+  EXPECT_EQ(b.look(link_up(a, b).second).remote, "127.0.0.7");
+}
+
 TEST(Dial, NobodyAnswers) {
   const dead_end nobody;
   character who = plain_member("db1");

@@ -95,6 +95,26 @@ TEST_F(GroupStream, BytesGoBothWaysAndEndWell) {
   expect_both_ways(*on, 30'000'000, 7'000'001, [] {});
 }
 
+// Nobody listens at the address that db2 announces.
+TEST_F(GroupStream, APeerIsReachedWhereItsLinkCameFrom) {
+  const auto first = start("db1");
+  const auto second = start("db2", "node.address=127.0.0.9:0");
+  const auto third = start("db3", "gmcast.peers=127.0.0.1:" + std::to_string((*first)->port()));
+  for (node* from : {first.get(), third.get()}) {
+    auto on = connect(*from, *second, "db2");
+    ASSERT_TRUE(on);
+    expect_both_ways(*on, 1000, 1000, [] {});
+  }
+}
+
+TEST_F(GroupStream, NoStreamGoesToAnotherNodeAtTheAnnouncedAddress) {
+  const auto first = start("db1"), second = start("db2");
+  const auto third = start("db3", "node.address=127.0.0.1:" + std::to_string((*second)->port()));
+  const auto opened = (*first)->open_stream("db3", "copy", 2s);
+  ASSERT_FALSE(opened);
+  EXPECT_THAT(opened.error().text, HasSubstr("'db2' is another node than the one that was dialled"));
+}
+
 /// Of this process's established connections: how many have a kernel that asks for the other end, and how
 /// many have none.
 std::pair<int, int> watched_connections() {

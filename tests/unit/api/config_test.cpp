@@ -134,6 +134,7 @@ TEST(Config, Addresses) {
 
   EXPECT_EQ(parsed(std::string(plain) + "node.address=db1").inside().address, "db1:4567");
   EXPECT_EQ(parsed(std::string(plain) + "node.address=[::5]:8").inside().address, "[::5]:8");
+  EXPECT_EQ(parsed(std::string(plain) + "node.address=::1").inside().address, "[::1]:4567");
   EXPECT_EQ(parsed(std::string(plain) + "base_host=::5").inside().address, "[::5]:4567");
 
   for (const char* bad :

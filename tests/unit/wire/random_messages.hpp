@@ -291,7 +291,7 @@ class message_maker {
       case 2:
         return mesh::goodbye{small(), text(base::limits::reason_bytes_max)};
       case 3:
-        return mesh::peers{list(100, [&] { return mesh::peer_address{id(), name(), address()}; })};
+        return mesh::peers{list(100, [&] { return mesh::peer_address{id(), name(), address(), address()}; })};
       case 4:
         return mesh::visitor_request{text(20'000), flag(), flag(), flag()};
       case 5:

@@ -1,0 +1,83 @@
+#include "engine/reminders.hpp"
+
+#include <algorithm>
+#include <vector>
+
+#include "link/greeting.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+constexpr base::duration look_period = std::chrono::seconds(1);
+constexpr std::size_t reasons_max = 9;  // in one line
+
+std::string listed(const std::vector<std::string>& all, const std::string& between) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(all.size(), reasons_max); ++i)
+    text += (i == 0 ? "" : between) + link::printable(all[i]);
+  if (all.size() > reasons_max) text += between + "and " + std::to_string(all.size() - reasons_max) + " more";
+  return text;
+}
+
+}  // namespace
+
+void reminders::handle_time(bool is_catching_up) {
+  if (strand_.now < looks_at_) return;
+  looks_at_ = strand_.now + look_period;
+  const replica::role role = strand_.replica->current().as;
+  const bool is_outside = role == replica::role::idle || role == replica::role::joiner;
+  const std::string missing = is_outside ? "" : missing_members();
+  const bool waits = is_outside ? !is_catching_up : !strand_.is_primary || !missing.empty();
+  if (!waits || settings_.is_guest) {  // `state_copies` speaks for a guest
+    since_ = says_at_ = base::never;
+    return;
+  }
+  if (since_ == base::never) {
+    since_ = strand_.now;
+    says_at_ = since_ + period;
+  }
+  if (strand_.now < says_at_) return;
+  says_at_ = strand_.now + period;
+  const std::string waited =
+      "has waited " + std::to_string((strand_.now - since_) / std::chrono::seconds(1)) + " s for ";
+  if (is_outside)
+    return settings_.log(base::level::warning, waited + "group " + settings_.group + ": " + why_no_group());
+  // The loss itself has been a warning.
+  settings_.log(base::level::info,
+                waited + (strand_.is_primary ? "links with all members" : "a quorum") + ": " +
+                    (missing.empty() ? "all members are linked, but too few of them answer. See their logs"
+                                     : missing + ". Start those that do not run. For the others check the "
+                                                 "firewall, and their gmcast.listen_addr and node.address"));
+}
+
+std::string reminders::why_no_group() const {
+  if (strand_.transport->is_isolated()) return "this node is cut off. Set gmcast.isolate=0";
+  const std::vector<std::string> linked = strand_.mesh->names(), troubles = strand_.mesh->troubles();
+  std::string text = linked.empty()
+                         ? "it has no link with another node"
+                         : "it has links with " + listed(linked, ", ") + ", and is not admitted yet";
+  if (!troubles.empty()) text += "; " + listed(troubles, "; ");
+  text += troubles.empty() && !linked.empty()
+              ? ". Earlier lines of this log or of theirs say why"
+              : ". Check that the other nodes run, that gmcast.peers has the addresses at which they listen "
+                "(gmcast.listen_addr), and that no firewall is in the way";
+  // At a node with data this advice could lose newer data of others.
+  const bool is_new = kept_.saved().known.is_empty() && !settings_.recovered && !settings_.arbitrator;
+  if (is_new && !settings_.bootstrap)
+    text += ". If the group is new, start its first node with pc.bootstrap=yes";
+  return text;
+}
+
+std::string reminders::missing_members() const {
+  const replica::view_ptr view = strand_.replica->newest_view();
+  if (!view) return {};
+  std::vector<std::string> all;
+  for (const replica::member& one : view->members) {
+    if (one.seat.process == settings_.meshing.self || strand_.mesh->connection_of(one.seat.process)) continue;
+    const std::string why = strand_.mesh->trouble_with(one.seat.process);
+    all.push_back("no link with " + one.name + (why.empty() ? "" : " (" + why + ")"));
+  }
+  return listed(all, "; ");
+}
+
+}  // namespace hauberk::engine

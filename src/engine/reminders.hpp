@@ -1,0 +1,37 @@
+// A node that waits says so every ten seconds: for its group, or for links with members. The lines have the
+// reason for each address, and the settings that help. For the strand only.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+#include "engine/kept_state.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class reminders {
+ public:
+  static constexpr base::duration period = std::chrono::seconds(10);
+
+  reminders(const settings& settings, const strand& strand, const kept_state& kept)
+      : settings_(settings), strand_(strand), kept_(kept) {}
+
+  /// `is_catching_up`: history is arriving, so this node does not wait though it is no member yet.
+  void handle_time(bool is_catching_up);
+  [[nodiscard]] base::time_point next_deadline() const { return looks_at_; }
+
+ private:
+  [[nodiscard]] std::string why_no_group() const;
+  /// The members without a link to this node, each with its reason; empty if there is none.
+  [[nodiscard]] std::string missing_members() const;
+
+  const settings& settings_;
+  const strand& strand_;
+  const kept_state& kept_;
+  base::time_point looks_at_{};
+  base::time_point since_ = base::never;  // the wait began
+  base::time_point says_at_ = base::never;
+};
+
+}  // namespace hauberk::engine

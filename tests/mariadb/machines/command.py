@@ -1,0 +1,47 @@
+# The command `machines` of tests/mariadb/run.sh.
+import signal
+import sys
+
+from chaos.system import Broken, withdraw
+from client import Lost, SqlError
+from steps import Failed
+
+from . import addresses, waiting
+from .machine import Site
+from .readme import follow_readme
+
+TESTS = {"readme": follow_readme, "loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
+         "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
+         "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
+         "galera": waiting.galera}
+
+
+def add_arguments(parser):
+    parser.add_argument("provider", help="`readme` builds its own")
+    parser.add_argument("--only", nargs="+", choices=TESTS, default=list(TESTS))
+
+
+def passes(test, given):
+    site = Site(given.provider, given.keep)
+    try:
+        test(site)
+        return True
+    except (Failed, Broken, Lost, SqlError) as error:
+        for machine in site.machines:
+            lines = [line for line in machine.log().splitlines() if not line.startswith(("\t", " ", "="))]
+            print(f"--- the log of {machine.name} ends so:", *lines[-25:], sep="\n", file=sys.stderr)
+        print(f"FAILED: {error}", file=sys.stderr, flush=True)
+        return False
+    finally:
+        site.close()
+
+
+def main(given):
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # the machines are closed then, too
+    withdraw()
+    results = {}
+    for name in given.only:
+        print(f"=== {name}: {TESTS[name].__doc__}", flush=True)
+        results[name] = passes(TESTS[name], given)
+    print("===", *(f"{'passed' if ok else 'FAILED'}  {name}" for name, ok in results.items()), sep="\n")
+    return all(results.values())
