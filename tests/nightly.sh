@@ -145,7 +145,7 @@ step_mariadb() {
   try tests/mariadb/run.sh switch $provider
   try tests/mariadb/run.sh tools $provider
   try tests/mariadb/run.sh options $provider
-  try tests/mariadb/suites.sh $provider all
+  for suites in all three big; do try tests/mariadb/suites.sh $provider $suites; done
   [ ${#failed[@]} -eq 0 ] || { printf 'FAILED: %s\n' "${failed[@]}"; return 1; }
 }
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # MariaDB's own test suites for its clusters, with a provider of ours, compared with what Galera's gets on such a machine
 # (suites/reference.tsv: test, result, milliseconds).
-#   tests/mariadb/suites.sh PROVIDER quick | all | TEST…      for example  … galera.galera_bf_abort
+#   tests/mariadb/suites.sh PROVIDER quick | all | three | big | TEST…      for example  … galera.galera_bf_abort
+# `all`: those with two servers; `three`: with three or more; `big`: the long ones (suites/big.tsv).
 # `quick` is what continuous integration runs: suites/quick.txt. Fails if a test fails that passes with Galera's,
 # unless suites/differs.tsv says why it has to.
 # The table is that of MariaDB 10.11. For another version set REFERENCE to Galera's provider: the tests then run with that one first.
@@ -11,9 +12,14 @@ provider=$(realpath "${1:?the provider, a .so}")
 shift
 suites=$PWD/tests/mariadb/suites
 cmake/install-deps.sh mariadb-server mariadb-test mariadb-backup galera-4 rsync socat lsof stunnel4
+reference=$suites/reference.tsv
 case ${1:-all} in
   quick) mapfile -t tests < "$suites/quick.txt" ;;
   all) tests=(--suite=galera,galera_sr) ;;
+  three) tests=("--suite=galera_3nodes,galera_3nodes_sr") ;;
+  big)
+    reference=$suites/big.tsv
+    mapfile -t tests < <(echo --big-test; cut -f 1 "$reference" | cut -d @ -f 1 | sort -u) ;;
   *) tests=("$@") ;;
 esac
 
@@ -35,7 +41,6 @@ run() {  # PROVIDER LOG
      --force --retry=0 --max-test-fail=0 --parallel="${MTR_JOBS:-2}" --build-thread="${MTR_THREAD:-620}" \
      --testcase-timeout=4 --suite-timeout=600 "${tests[@]}" </dev/null) >"$2" 2>&1 || true
 }
-reference=$suites/reference.tsv
 if [ -n "${REFERENCE:-}" ]; then
   reference=$work/reference.log
   run "$REFERENCE" "$reference"
