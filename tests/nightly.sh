@@ -141,7 +141,7 @@ step_mariadb() {
   try tests/mariadb/run.sh fault all $provider "${older[@]}"
   try tests/mariadb/run.sh chaos $provider --rounds 24 --cluster-rounds 6 "${older[@]}"
   try tests/mariadb/run.sh cuts $provider
-  try tests/mariadb/run.sh machines $provider
+  try tests/mariadb/run.sh machines $provider "${older[@]}"
   try tests/mariadb/run.sh switch $provider
   try tests/mariadb/run.sh tools $provider
   try tests/mariadb/run.sh options $provider

@@ -1,7 +1,17 @@
 # Servers whose own idea of their address is of no use to the others.
+import shutil
+
 from steps import demand, step
 
-from .machine import form_cluster
+from .machine import check_replication, form_cluster
+
+
+def name_of(machine):
+    return machine.query("SELECT @@wsrep_provider_options")[0][0].split("node.name = ")[1].split(";")[0]
+
+
+def count_copies(machines):
+    return sum(machine.log().count("takes a copy of the state from") for machine in machines)
 
 
 def join_through_first(machines, *lines):
@@ -86,9 +96,6 @@ def bare_ipv6(site):
 
 def namesakes(site):
     """servers with one host name form a cluster, and each keeps its name"""
-    def name_of(machine):
-        return machine.query("SELECT @@wsrep_provider_options")[0][0].split("node.name = ")[1].split(";")[0]
-
     machines = [machine.configure() for machine in site.servers(4, host_name="mariadb")]
     first, second, third, fourth = machines
     with step("three form a cluster"):
@@ -110,8 +117,7 @@ def namesakes(site):
         for machine in machines:
             machine.wait_synced(4)
         demand("the names are the same", [name_of(machine) for machine in machines[:3]] == names)
-        copies = sum(machine.log().count("takes a copy of the state from") for machine in machines)
-        demand(f"only the three new servers took a copy, not {copies}", copies == 3)
+        demand("only the three new servers took a copy", count_copies(machines) == 3)
     with step("a machine that was cloned with its data joins beside its original"):
         second.stop()
         third.stop()
@@ -119,3 +125,22 @@ def namesakes(site):
         second.start().wait_synced(3)
         third.start().wait_synced(4)
         demand("the original keeps its name", name_of(second) == names[1])
+
+
+def upgrade(site):
+    """an older provider is replaced server by server, with the same names and without a copy"""
+    machines = site.servers(3)
+    for n, machine in enumerate(machines, 1):  # at another port the address is part of the name
+        machine.configure(f"wsrep_node_address=10.7.0.{n}", peers="db1,db2,db3:5567", provider=site.older,
+                          options="gmcast.listen_addr=tcp://0.0.0.0:5567" if n == 3 else "")
+    with step("three older servers form a cluster"):
+        form_cluster(machines)
+        names = [name_of(machine) for machine in machines]
+    for machine in machines:
+        with step(f"{machine.name} is upgraded"):
+            machine.stop()
+            shutil.copy(site.provider, machine.path("/usr/lib/provider.so"))
+            machine.start().wait_synced(3)
+            check_replication(machines)
+    demand(f"the names are still {names}", [name_of(machine) for machine in machines] == names)
+    demand("only the two new servers took a copy", count_copies(machines) == 2)

@@ -13,16 +13,17 @@ from .readme import follow_readme
 TESTS = {"readme": follow_readme, "loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
          "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
          "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
-         "galera": waiting.galera}
+         "galera": waiting.galera, "upgrade": addresses.upgrade}
 
 
 def add_arguments(parser):
     parser.add_argument("provider", help="`readme` builds its own")
+    parser.add_argument("--older", help="an older provider, for `upgrade`")
     parser.add_argument("--only", nargs="+", choices=TESTS, default=list(TESTS))
 
 
 def passes(test, given):
-    site = Site(given.provider, given.keep)
+    site = Site(given.provider, given.older, given.keep)
     try:
         test(site)
         return True
@@ -41,6 +42,9 @@ def main(given):
     withdraw()
     results = {}
     for name in given.only:
+        if name == "upgrade" and not given.older:
+            print("upgrade is left out: no --older names the other provider", flush=True)
+            continue
         print(f"=== {name}: {TESTS[name].__doc__}", flush=True)
         results[name] = passes(TESTS[name], given)
     print("===", *(f"{'passed' if ok else 'FAILED'}  {name}" for name, ok in results.items()), sep="\n")

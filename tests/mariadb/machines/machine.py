@@ -151,8 +151,8 @@ class Machine:
 class Site:
     """Machines at one switch, in the namespaces of this process (`chaos.system.withdraw`)."""
 
-    def __init__(self, provider, keep):
-        self.provider, self.keep, self.machines = provider, keep, []
+    def __init__(self, provider, older, keep):
+        self.provider, self.older, self.keep, self.machines = provider, older, keep, []
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="hauberk-machines."))
         self.folder.chmod(0o755)
         call("ip", "link", "add", "switch", "up", "type", "bridge")
