@@ -19,6 +19,7 @@
 #include "api/option_file.hpp"
 #include "api/option_remarks.hpp"
 #include "api/option_table.hpp"
+#include "api/server_profile.hpp"
 #include "api/values.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
@@ -42,6 +43,7 @@ class parser {
  public:
   result<draft> run(const std::vector<grammar::assignment>& all, const std::string& file) {
     for (const auto& one : options::rows()) to_.in_force.emplace(one.key, one.fallback);
+    if (options::has_server_profile(all)) use_server_profile();
     // As at the server, the last line counts alone.
     const auto is_nested = [](const auto& one) { return one.key == grammar::provider_options; };
     const auto last = std::find_if(all.rbegin(), all.rend(), is_nested);
@@ -55,6 +57,7 @@ class parser {
         return done.error();
     }
     note_given();
+    if (to_.is_server && !to_.wants_tls && !asks_for_tls()) to_.wants_tls = false;  // as with Galera
     for (const auto step : {&parser::check_names, &parser::work_out_addresses, &parser::check_timing,
                             &parser::check_windows, &parser::check_security})
       if (auto done = (this->*step)(); !done)
@@ -64,6 +67,22 @@ class parser {
   }
 
  private:
+  void use_server_profile() {
+    to_.is_server = to_.security.allows_open_key = true;
+    for (const auto& [key, value] : options::server_defaults()) set_default(key, std::string(value));
+  }
+
+  void set_default(std::string_view key, const std::string& value) {
+    options::find(key)->apply(to_, value);
+    to_.in_force[std::string(key)] = value;
+  }
+
+  /// For a server: `value` takes the place of one that does not fit another option.
+  void replace(const std::string& key, const std::string& value) {
+    remarks_.set_note(key, options::replacement_note(key, to_.in_force.at(key), value));
+    set_default(key, value);
+  }
+
   result<void> assign_nested(const grammar::assignment& line) {
     const auto read = grammar::parse_provider_options(line);
     if (!read) return line.file.empty() ? read.error() : bad(line.file + ": " + read.error().text);
@@ -82,13 +101,15 @@ class parser {
 
   result<void> assign(const grammar::assignment& one) {
     const std::string key = options::key_of(one.key);
-    const std::string& value = one.value;
     const options::row* row = options::find(key);
     if (row == nullptr) return pass_over(one);
+    const auto nearest = to_.is_server ? options::nearest_allowed(key, one.value) : std::nullopt;
+    const std::string& value = nearest ? *nearest : one.value;
     if (row->key == "gmcast.peers" && value.find("://") != std::string::npos && is_cluster_url(value))
       return assign_url(key, value);
     const verdict outcome = row->apply(to_, value);
     remarks_.forget(row->key);
+    if (nearest) remarks_.set_note(row->key, options::replacement_note(key, one.value, value));
     switch (outcome.what) {
       case verdict::kind::good:
         break;
@@ -103,6 +124,9 @@ class parser {
       case verdict::kind::doubtful:
         remarks_.set_warning(row->key, "option " + key + ": " + outcome.words);
         break;
+      case verdict::kind::withheld:
+        remarks_.set_caution(row->key, "option " + key + "=" + value + " is ignored: " + outcome.words);
+        return {};
     }
     given_.insert(row->key);
     to_.in_force[std::string(row->key)] = value;
@@ -117,6 +141,8 @@ class parser {
       remarks_.set_note(key, "'" + key + "' is ignored: " + one.value);
       return {};
     }
+    if (one.is_shared && key == grammar::data_folder) return {};
+    if (to_.is_server && key == "repl.causal_read_timeout") return {};  // the provider reads it
     if (options::is_galera_key(key)) {
       remarks_.add_unneeded(key);
       return {};
@@ -127,7 +153,7 @@ class parser {
     if (options::has_galera_prefix(key)) {
       remarks_.add_unknown(key);
     } else if (one.is_shared || key.starts_with("wsrep_")) {
-      remarks_.add_unneeded(key);
+      if (!to_.is_server) remarks_.add_unneeded(key);  // a server needs its own lines
     } else {
       return bad("unknown option '" + key + "': did you mean '" + std::string(options::nearest(key)) + "'?");
     }
@@ -185,7 +211,24 @@ class parser {
         one = grammar::join_address(address->host, base_port());
   }
 
+  /// Anybody who reaches a plaintext port can join. A cluster on one machine needs no port that others reach.
+  void close_to_other_machines() {
+    if (!to_.is_server || to_.wants_tls != false || !options::is_on_one_machine(to_.node_address, to_.peers))
+      return;
+    const auto is_wildcard = [](const std::string& one) {
+      return one.starts_with("0.0.0.0") || one.starts_with("[::]");
+    };
+    if (to_.listen.empty()) {
+      const auto own = grammar::parse_address(to_.node_address);
+      const std::string host = !own ? "::1" : own->host == "localhost" ? "127.0.0.1" : own->host;
+      set_default("gmcast.listen_addr", grammar::join_address(host, base_port()));
+    } else if (std::ranges::any_of(to_.listen, is_wildcard) && !given_.contains("gmcast.allowed")) {
+      set_default("gmcast.allowed", "127.0.0.0/8,::1");
+    }
+  }
+
   result<void> work_out_addresses() {
+    close_to_other_machines();
     if (to_.listen.empty()) {
       to_.listen = {"[::]"};
       to_.in_force["gmcast.listen_addr"] = grammar::join_address("::", base_port());
@@ -213,7 +256,7 @@ class parser {
     to_.address = grammar::join_address(host, port);
     to_.in_force["node.address"] = to_.address;
     if (to_.address.size() > base::limits::address_bytes_max)
-      return bad("option node.address=" + to_.address + " is too long");
+      return bad("the address (node.address) is too long: " + to_.address);
     return {};
   }
 
@@ -231,10 +274,19 @@ class parser {
     auto& how = to_.replication;
     how.peer_timeout = to_.sockets.dial_timeout;
     to_.meshing.retry_min = std::min(to_.meshing.retry_min, to_.meshing.retry_max);
+    const auto is_given = [&](std::string_view key) { return given_.contains(key); };
+    if (to_.is_server && !is_given("evs.keepalive_period") && !is_given("evs.suspect_timeout") &&
+        !is_given("evs.inactive_timeout"))
+      set_default("evs.inactive_timeout", std::string(options::server_inactive_timeout));
     const bool has_followed = follow("evs.suspect_timeout", how.suspect_timeout, 3 * how.keepalive_period,
                                      5 * how.keepalive_period);
     follow("evs.inactive_timeout", how.inactive_timeout, (has_followed ? 3 : 1) * how.suspect_timeout,
            3 * how.suspect_timeout);
+    if (to_.is_server && how.suspect_timeout >= options::galera_suspect_least &&
+        how.suspect_timeout < 3 * how.keepalive_period)
+      replace("evs.keepalive_period", grammar::text_of(how.suspect_timeout / 3));
+    if (to_.is_server && how.inactive_timeout < how.suspect_timeout)
+      replace("evs.inactive_timeout", grammar::text_of(how.suspect_timeout));
     if (how.suspect_timeout < 3 * how.keepalive_period)
       return bad("option " + shown("evs.suspect_timeout") + " is not allowed: at least three times " +
                  shown("evs.keepalive_period"));
@@ -251,6 +303,7 @@ class parser {
     to_.in_force["gcache.dir"] = to_.history_dir;
     if (!given_.contains("gcache.name") && to_.state_file != engine::default_state_file)
       to_.history_name = "history." + to_.state_file;
+    if (to_.is_server) to_.history_name = options::server_history_name;
     to_.in_force["gcache.name"] = to_.history_name;
     if (to_.history_dir.empty()) {
       struct sysinfo machine {};
@@ -271,6 +324,8 @@ class parser {
   result<void> check_windows() {
     auto& how = to_.replication;
     place_history();
+    if (to_.is_server && to_.send_window && *to_.send_window > how.window_bytes)
+      replace("evs.send_window", std::to_string(how.window_bytes));
     if (to_.send_window && *to_.send_window > how.window_bytes)
       return bad("option " + shown("evs.send_window") + " is not allowed: at most " +
                  (how.window_bytes < to_.history_bytes
@@ -283,6 +338,14 @@ class parser {
                                             ? std::to_string(how.send_window_bytes)
                                             : std::string(options::find("evs.send_window")->fallback);
     return {};
+  }
+
+  /// Whether an option was given that makes sense only with TLS.
+  [[nodiscard]] bool asks_for_tls() const {
+    return std::ranges::any_of(given_, [&](std::string_view key) {
+      return key.starts_with("socket.ssl_") && key != "socket.ssl_compression" &&
+             key != "socket.ssl_reload" && !to_.in_force.find(key)->second.empty();
+    });
   }
 
   result<void> check_security() {

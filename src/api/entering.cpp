@@ -11,6 +11,7 @@
 #include "api/option_change.hpp"
 #include "api/stream.hpp"
 #include "api/values.hpp"
+#include "base/limits.hpp"
 
 namespace hauberk {
 namespace {
@@ -53,6 +54,10 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.watches_files = from.watches_files;
   made.entry = {from.sockets.door, from.handshake_timeout};
   made.replication = from.replication;
+  made.follows_timing = from.is_server;
+  if (from.is_server)
+    made.broadcast_bytes_max =
+        std::exchange(made.replication.payload_bytes_max, base::limits::payload_bytes_max);
   made.meshing = from.meshing;
   made.sockets = from.sockets;
   made.sockets.threads = {std::move(hooks.thread_begins), std::move(hooks.thread_ends),

@@ -5,6 +5,7 @@
 
 #include "api/config_reader.hpp"
 #include "api/entering.hpp"
+#include "api/server_profile.hpp"
 #include "base/options.hpp"
 #include "engine/members.hpp"
 
@@ -69,15 +70,35 @@ bool has_no_effect(const row& of, const std::string& value) {
   return of.change == change_kind::refused && of.apply(unused, value).what == verdict::kind::no_effect;
 }
 
+/// A server's longer period of heartbeats takes the suspect timeout along, as it does at the start.
+void follow_keepalive(engine::wish& changes, const texts& wanted) {
+  const auto has = [&](std::string_view key) {
+    return std::ranges::any_of(changes, [&](const auto& one) { return one.first == key; });
+  };
+  const auto period = base::options::parse_duration(wanted.at("evs.keepalive_period"));
+  const auto timeout = base::options::parse_duration(wanted.at("evs.suspect_timeout"));
+  if (!period || !timeout || *timeout < galera_suspect_least || *period <= *timeout / 3 ||
+      *period > std::chrono::hours(1))
+    return;
+  if (has("evs.suspect_timeout"))
+    changes.emplace_back("evs.keepalive_period", base::options::text_of(*timeout / 3));
+  else
+    changes.emplace_back("evs.suspect_timeout", base::options::text_of(std::min<base::duration>(
+                                                    5 * *period, std::chrono::hours(1))));
+}
+
 }  // namespace
 
 result<engine::wish> live_options::changes_in(std::string_view text, const engine::engine& of) const {
-  const auto all = assignments_in(text);
+  auto all = assignments_in(text);
   if (!all) return all.error();
   texts now = in_force(of);
   engine::wish made;
-  for (const auto& one : *all) {
+  const bool is_server = base::options::lower(now.at(std::string(profile_key))) == server_profile;
+  for (auto& one : *all) {
     const std::string key = key_of(one.key);
+    if (const auto nearest = is_server ? nearest_allowed(key, one.value) : std::nullopt)
+      words_(base::level::info, replacement_note(key, std::exchange(one.value, *nearest), *nearest));
     const row* const ours = find(key);
     if (ours != nullptr && std::exchange(now[std::string(ours->key)], one.value) == one.value) continue;
     if (ours != nullptr && !has_no_effect(*ours, one.value)) {
@@ -88,6 +109,7 @@ result<engine::wish> live_options::changes_in(std::string_view text, const engin
     if (!alone) return alone.error();
     alone->inside().tell(words_);
   }
+  if (is_server) follow_keepalive(made, now);
   return made;
 }
 

@@ -44,6 +44,7 @@ result<void> add(sorted_changes& to, const std::string& key, const std::string& 
   to.kinds.insert(of.change);
   switch (of.change) {
     case change_kind::refused:
+      if (outcome.what == verdict::kind::withheld) return refusal(" is refused: " + outcome.words);
       if (outcome.what == verdict::kind::no_effect)
         return refusal(" has no effect here" + (outcome.words.empty() ? "" : ": " + outcome.words));
       return refusal(": cannot be changed while the node runs: set it at the next start");

@@ -19,7 +19,7 @@ void remarks::named::add(const std::string& key) {
 }
 
 void remarks::forget(std::string_view key) {
-  for (auto* lines : {&notes_, &warnings_})
+  for (auto* lines : {&notes_, &warnings_, &cautions_})
     if (const auto at = lines->find(key); at != lines->end()) lines->erase(at);
 }
 
@@ -30,6 +30,8 @@ void remarks::write(config::values& to) const {
   if (unknown_.all.size() > unknown_max)
     to.notes.push_back(std::to_string(unknown_.all.size() - unknown_max) + " more unknown options, ignored");
   for (const auto& [key, line] : warnings_) to.notes.push_back(line);
+  to.mistakes = to.notes.size();
+  for (const auto& [key, line] : cautions_) to.notes.push_back(line);
   to.warnings = to.notes.size();
   for (const auto& [key, line] : notes_) to.notes.push_back(line);
   if (unneeded_.first.empty()) return;

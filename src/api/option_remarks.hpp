@@ -21,6 +21,8 @@ class remarks {
   /// About the value in force of `key`: one that comes later makes it void.
   void set_note(std::string_view key, std::string line) { notes_[std::string(key)] = std::move(line); }
   void set_warning(std::string_view key, std::string line) { warnings_[std::string(key)] = std::move(line); }
+  /// A warning about a value that is no mistake.
+  void set_caution(std::string_view key, std::string line) { cautions_[std::string(key)] = std::move(line); }
   void forget(std::string_view key);
 
   /// Puts the lines into `to`, the warnings first.
@@ -34,7 +36,7 @@ class remarks {
     void add(const std::string& key);
   };
   named unneeded_, unknown_;
-  std::map<std::string, std::string, std::less<>> notes_, warnings_;
+  std::map<std::string, std::string, std::less<>> notes_, warnings_, cautions_;
 };
 
 }  // namespace hauberk::options

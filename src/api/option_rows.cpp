@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/option_setters.hpp"
+#include "api/server_profile.hpp"
 #include "base/limits.hpp"
 #include "base/names.hpp"
 #include "base/options.hpp"
@@ -23,6 +24,12 @@ verdict set_name(std::string& to, const std::string& text) {
   if (text.empty() || text.size() > base::limits::name_bytes_max) return not_allowed();
   to = text;
   return doubtful(base::as_utf8(text) == text ? "" : "the name is not UTF-8: save the file as UTF-8");
+}
+
+// `config::parse` has looked at it before all other options.
+verdict check_profile(draft&, const std::string& text) {
+  const std::string small = grammar::lower(text);
+  return small == "program" || small == server_profile ? good() : not_allowed();
 }
 
 verdict set_listen(draft& to, const std::string& text) {
@@ -126,12 +133,12 @@ verdict set_bootstrap(draft& to, const std::string& text) {
   return good();
 }
 
-// Two servers with Galera are often started with it, so that one goes on when the other dies. Here it is safe
-// to pass over: who wants more than there is finds out by a server that waits, not by two histories.
-verdict set_ignore_sb(draft&, const std::string& text) {
+// The provider for MariaDB reads it. For a program it is safe to pass over: who wants more than there is
+// finds out by a node that waits, not by two histories.
+verdict set_ignore_sb(draft& to, const std::string& text) {
   const auto read = grammar::parse_boolean(text);
   if (!read) return not_allowed();
-  return *read ? no_effect("no effect: half of a group never goes on by itself") : good();
+  return *read && !to.is_server ? no_effect("no effect: half of a group never goes on by itself") : good();
 }
 
 /// For an option that the provider for MariaDB reads.
@@ -200,6 +207,8 @@ std::vector<row> node_rows() {
        "1 to 255 bytes", [](draft& v, auto& t) { return set_name(v.name, t); }},
       {"group.name", "the same at all nodes of a group; others are refused", "", "1 to 255 bytes",
        [](draft& v, auto& t) { return set_name(v.group, t); }},
+      {profile_key, "mariadb: the defaults of the provider for MariaDB, which sets it", "program",
+       "program or mariadb", check_profile},
       {"gmcast.listen_addr", "address that this node listens on. Default: all addresses, with base_port", "",
        addresses, set_listen},
       {"gmcast.peers", "members that this node connects to first; they tell it of the others", "", addresses,
@@ -226,8 +235,8 @@ std::vector<row> node_rows() {
       {"pc.wait_prim_timeout", "how long pc.wait_prim blocks at most", "PT30S",
        "a duration of 1ms to 24h, such as PT30S",
        duration_at(1ms, 24h, [](draft& v) { return &v.wait_prim_timeout; })},
-      {"pc.ignore_sb", "no effect: half of a group never goes on by itself", "no", yes_or_no, set_ignore_sb,
-       change_kind::node},
+      {"pc.ignore_sb", "at a MariaDB server: half of a cluster goes on, and commits can be lost", "no",
+       yes_or_no, set_ignore_sb, change_kind::node},
       {"pc.ignore_quorum", "refused: no part of a group goes on without a quorum", "no", "no",
        refuse_split_brain},
       {"node.state_dir", "folder of the state file. Without it a restarted node is a new one", "", "a folder",
@@ -278,8 +287,8 @@ std::vector<row> timing_and_flow_rows() {
        size_at(1U << 10U, base::limits::frame_payload_bytes_max,
                [](draft& v) { return &v.replication.chunk_bytes; }),
        change_kind::node},
-      {"repl.max_ws_size", "largest payload. While running: of this node, up to the value at its start",
-       "2147483647", "a size of 1 to 2147483647 bytes",
+      {"repl.max_ws_size", "largest payload. A MariaDB server: largest that it sends", "2147483647",
+       "a size of 1 to 2147483647 bytes",
        size_at(1, base::limits::payload_bytes_max, [](draft& v) { return &v.replication.payload_bytes_max; }),
        change_kind::node},
       {"io.threads", "threads that encrypt in parallel under load. Default: one a peer, fewer than cores", "",

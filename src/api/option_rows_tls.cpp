@@ -26,9 +26,27 @@ verdict set_tls(draft& to, const std::string& text) {
   return good();
 }
 
-verdict set_dynamic(draft&, const std::string& text) {
+// Percona's provider encrypts what it keeps on disk.
+verdict withhold_encryption(draft&, const std::string& text) {
+  if (text.empty() || grammar::parse_boolean(text) == false) return no_effect("no effect");
+  return withheld(
+      "it gives no protection here, the history file has the newest transactions in clear text: put "
+      "gcache.dir on an encrypted volume");
+}
+
+verdict withhold_freeze(draft&, const std::string& text) {
+  if (text.empty() || text == "-1") return no_effect("no effect");
+  return withheld("the history cannot be frozen here: make gcache.size large enough at the next start");
+}
+
+// Managers of MariaDB clusters set it by default, beside certificates.
+verdict set_dynamic(draft& to, const std::string& text) {
   const auto read = grammar::parse_boolean(text);
   if (!read) return not_allowed();
+  if (*read && to.is_server)
+    return withheld(
+        "a server never accepts both TLS and plaintext. With certificates all its links have TLS, and a "
+        "server without any cannot join");
   if (*read) return refused("a node alone cannot accept both TLS and plaintext: use socket.ssl=yes or no");
   return good();
 }
@@ -218,6 +236,11 @@ std::vector<row> security_rows() {
        duration_at(1ms, 1h, [](draft& v) { return &v.handshake_timeout; }), change_kind::entry},
       {"handshake.pending_max", "most connections whose handshake is not over", "64", "1 to 65535",
        set_pending, change_kind::entry},
+      {"gcache.encryption", "not offered: the history file is not encrypted", "", "no", withhold_encryption},
+      {"allocator.disk_pages_encryption", "not offered: the history file is not encrypted", "", "no",
+       withhold_encryption},
+      {"gcache.freeze_purge_at_seqno", "not offered: the history is the newest gcache.size", "", "-1",
+       withhold_freeze},
       {"gmcast.mcast_addr", "no effect: all links are unicast", "", "", ignored("all links are unicast TLS")},
       {"gmcast.mcast_ttl", "no effect: all links are unicast", "", "", ignored("all links are unicast TLS")},
       {"gmcast.version", "no effect: links agree on a protocol version themselves", "", "",

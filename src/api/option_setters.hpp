@@ -27,6 +27,8 @@ inline verdict good() { return {}; }
 inline verdict not_allowed() { return {verdict::kind::not_allowed}; }
 inline verdict refused(std::string words) { return {verdict::kind::refused, std::move(words)}; }
 inline verdict no_effect(std::string words = {}) { return {verdict::kind::no_effect, std::move(words)}; }
+/// It asks for what is not offered. The start warns and keeps the default; a running node refuses it.
+inline verdict withheld(std::string words) { return {verdict::kind::withheld, std::move(words)}; }
 /// Taken as it is, with a warning; nothing to say = good.
 inline verdict doubtful(std::string words) {
   return {words.empty() ? verdict::kind::good : verdict::kind::doubtful, std::move(words)};

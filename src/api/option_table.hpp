@@ -24,10 +24,10 @@ struct draft : config::values {
 
 /// What became of a value.
 struct verdict {
-  enum class kind { good, not_allowed, refused, no_effect, doubtful };
+  enum class kind { good, not_allowed, refused, no_effect, doubtful, withheld };
   kind what = kind::good;
-  std::string words =
-      {};  ///< refused: the whole reason; no_effect: why, or empty; doubtful: what cannot be meant
+  /// refused, withheld: the whole reason; no_effect: why, or empty; doubtful: what cannot be meant
+  std::string words = {};
 };
 
 using setter = std::function<verdict(draft&, const std::string&)>;

@@ -24,6 +24,7 @@
 namespace hauberk {
 
 struct config::values {
+  bool is_server = false;           ///< node.profile=mariadb: see server_profile.hpp
   std::string group;                ///< group.name
   std::string name;                 ///< node.name
   std::string address;              ///< host:port that others dial; empty host = "as you see me"
@@ -58,6 +59,7 @@ struct config::values {
   std::string given;                                         ///< see `config::given`
   std::vector<std::string> notes;  ///< for the log: what was accepted can hardly be meant,
   std::size_t warnings = 0;        ///< so many of them; the others have no effect
+  std::size_t mistakes = 0;        ///< the first of the warnings: the others only ask for what is not offered
 
   /// Puts the notes into the log, but for those that are in `told`.
   void tell(const base::logger& words, const std::vector<std::string>& told = {}) const {

@@ -68,6 +68,21 @@ bool is_shared(std::string_view text) {
   return false;
 }
 
+/// Variables of a server that are no options of ours. They may lack a value, and a value may have any
+/// character: it ends with its line.
+bool is_server_variable(std::string_view key) {
+  if (key == data_folder) return true;
+  return key.starts_with("wsrep_") && !key.starts_with("wsrep_cluster_") &&
+         !key.starts_with("wsrep_provider_") && key != "wsrep_node_name" && key != "wsrep_node_address";
+}
+
+std::string value_of_variable(std::string_view text) {
+  text = trim(text);
+  const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
+  if (is_quoted) return std::string(text.substr(1, text.find(text.front(), 1) - 1));
+  return std::string(trim(text.substr(0, text.find('#'))));
+}
+
 /// What a text is, which decides what a `;` at the beginning of a line means.
 enum class kind { string, file, provider_options };
 
@@ -140,6 +155,19 @@ class scanner {
     return equals == line.npos || (key.find('.') == key.npos && !key.starts_with("base_"));
   }
 
+  /// Takes the line that begins here, if it is one.
+  bool take_server_variable() {
+    if (section_ != section::server) return false;
+    const std::string_view line = rest_of_line();
+    const std::size_t end = std::min(line.find_first_of("=#"), line.size());
+    std::string key = plain_key(trim(line.substr(0, end)));
+    if (!is_server_variable(key) || !std::ranges::all_of(key, is_key_character)) return false;
+    const bool has_value = line.substr(end).starts_with('=');
+    found_.push_back({std::move(key), has_value ? value_of_variable(line.substr(end + 1)) : "", line_, true});
+    skip_line();
+    return true;
+  }
+
   /// False at the end of the text.
   result<bool> find_assignment() {
     while (!at_end()) {
@@ -161,7 +189,7 @@ class scanner {
         begins_line_ = false;
       } else if (begins_line_ && (peek() == '[' || peek() == '!')) {
         if (auto done = peek() == '[' ? enter_section() : include(); !done) return done.error();
-      } else {
+      } else if (!begins_line_ || !take_server_variable()) {
         if (!begins_line_ || !is_foreign()) {
           begins_line_ = false;
           return true;
@@ -287,12 +315,24 @@ class scanner {
     one.value += "\\\n";
   }
 
+  /// A server reads \n, \r, \t and \s in its file as white space.
+  [[nodiscard]] bool is_escaped_space() const {
+    return section_ == section::server && rest().size() > 1 && peek() == '\\' &&
+           std::string_view("nrts").find(rest()[1]) != std::string_view::npos;
+  }
+  void keep_escaped_space(assignment& one) {
+    one.value += rest()[1] == 'n' ? '\n' : ' ';
+    at_ += 2;
+  }
+
   result<void> read_quoted(assignment& one) {
     const std::size_t opened = line_;
     const char quote = take();
     while (!at_end() && peek() != quote) {
       if (one.key == provider_options && is_join())
         keep_join(one);
+      else if (one.key == provider_options && is_escaped_space())
+        keep_escaped_space(one);
       else if (auto read = read_character(one); !read)
         return read.error();
     }

@@ -9,8 +9,8 @@
 // `\` makes the next character an ordinary one, inside quotes too; before a newline it joins the lines.
 // In a file, a line that begins with `;` is a comment, too.
 //
-// A database server's my.cnf is read as well: of sections such as [mysqld] the wsrep_ keys and those with a
-// dot, of its other programs' sections nothing. Other section lines are headings.
+// A database server's my.cnf is read as well: of sections such as [mysqld] the wsrep_ keys, datadir and
+// keys with a dot, of its other programs' sections nothing. Other section lines are headings.
 #pragma once
 
 #include <cstdint>
@@ -46,6 +46,9 @@ struct assignment {
 using includer = std::function<result<std::vector<assignment>>(const std::string& line)>;
 /// The same for the text of an option file.
 [[nodiscard]] result<std::vector<assignment>> parse_file(std::string text, const includer& files);
+
+/// The one line of a server that is read although it is not about replication.
+inline constexpr std::string_view data_folder = "datadir";
 
 /// The key whose value holds options itself.
 inline constexpr std::string_view provider_options = "wsrep_provider_options";

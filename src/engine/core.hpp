@@ -39,6 +39,7 @@
 #include "engine/state_copies.hpp"
 #include "engine/stream_links.hpp"
 #include "engine/ticket_ends.hpp"
+#include "engine/timing_proposal.hpp"
 #include "engine/visitors.hpp"
 #include "engine/waits.hpp"
 
@@ -176,6 +177,7 @@ class core final : private net::handler {
   founding founding_;
   certificate_files files_;
   anchor_proposals anchors_;
+  timing_proposal timing_{settings_, strand_, changes_};
   policy_steps policy_;
   greetings greetings_;
 

@@ -17,7 +17,8 @@ error only_votes() {
 engine::engine(settings of)
     : settings_(std::move(of)),
       worker_(settings_.sockets.threads, "hauberk-work"),
-      submissions_(settings_.replication.send_window_bytes, settings_.replication.payload_bytes_max),
+      submissions_(settings_.replication.send_window_bytes,
+                   settings_.broadcast_bytes_max.value_or(settings_.replication.payload_bytes_max)),
       delivery_(settings_.delivery_entries_max, settings_.delivery_bytes_max) {}
 
 result<std::unique_ptr<engine>> engine::start(settings of) {

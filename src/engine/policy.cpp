@@ -88,7 +88,8 @@ result<common_settings> with_policy(common_settings local, std::string_view text
     const auto line = wanted->extract(std::string(key));
     if (line.empty()) continue;
     const auto read = base::options::parse_duration(line.mapped());
-    if (!read) return bad("has " + std::string(key) + "=" + line.mapped());
+    if (!read || *read < std::chrono::milliseconds(1) || *read > std::chrono::hours(1))
+      return bad("has " + std::string(key) + "=" + line.mapped());
     local.timing.*which = *read;
   }
   if (!local.is_encrypted) {
@@ -130,6 +131,16 @@ std::string with_anchors(std::string_view text, std::string_view from) {
   if (!made || !other) return std::string(text);
   if (const auto at = other->find(anchors_key); at != other->end())
     made->insert_or_assign(at->first, at->second);
+  return tls::policy_text_of(*made);
+}
+
+std::string with_timing(std::string_view text, std::string_view from) {
+  auto made = tls::read_policy(text), other = tls::read_policy(from);
+  if (!made || !other) return std::string(text);
+  for (const auto& [key, which] : timing_keys) {
+    made->erase(std::string(key));
+    made->insert(other->extract(std::string(key)));
+  }
   return tls::policy_text_of(*made);
 }
 

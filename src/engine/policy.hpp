@@ -61,6 +61,8 @@ using wish = std::vector<std::pair<std::string, std::string>>;
 [[nodiscard]] std::string with_edits(std::string_view known, std::string_view before, std::string_view now);
 /// `text` with the trust anchors of `from`, if that has any.
 [[nodiscard]] std::string with_anchors(std::string_view text, std::string_view from);
+/// `text` with the timeouts of `from`.
+[[nodiscard]] std::string with_timing(std::string_view text, std::string_view from);
 /// Fingerprints, as they stand in a policy.
 [[nodiscard]] std::vector<std::string> anchors_of(std::string_view text);
 /// `text` with these in the place of its trust anchors.

@@ -11,7 +11,11 @@ namespace hauberk::engine {
 result<void> policy_steps::begin(replica::identity& who) {
   const std::string configured = guard_.current()->policy_text;
   const replica::group_policy known = kept_.saved().known.policy();
-  const std::string before = kept_.exchange_configured(without_anchors(configured));
+  std::string before = kept_.exchange_configured(without_anchors(configured));
+  is_timing_edited_ = !before.empty() && with_timing(before, configured) != before;
+  // They are proposed once it has joined: with its own it would have no link, not even to re-form the group.
+  if (is_timing_edited_ && settings_.follows_timing && !settings_.bootstrap)
+    before = with_timing(before, configured);
   guard_.know_anchors(kept_.saved().anchors, kept_.saved().dropped);
   followed_ = known.text;
   who.policy.number = std::max<std::uint64_t>(known.number, 1);

@@ -101,14 +101,20 @@ void policy_steps::prove() {
 }
 
 // A node that is outside goes by the group's anchors, as far as its own files have them: that makes it trust
-// nobody whom it did not trust before.
+// nobody whom it did not trust before. With `follows_timing` it also goes by the group's timeouts, and by
+// nothing else of a peer's policy.
 void policy_steps::hear(const mesh::told_policy& told) {
   const protection_ptr now = guard_.current();
-  if (wanted_ || strand_.is_out || is_loading_ || !now->security || !is_encrypted(told.text)) return;
+  if (wanted_ || strand_.is_out || is_loading_) return;
+  const std::string own = settings_.follows_timing && told.is_member
+                              ? with_timing(now->policy_text, told.text)
+                              : now->policy_text;
+  const bool has_other_timing = own != now->policy_text;
+  if (!has_other_timing && (!now->security || !is_encrypted(told.text))) return;
   const bool is_of_old_version = told.anchors.empty();
   if (!told.is_member && !is_of_old_version) return;
   if (told.text == now->policy_text || told.text == declined_ ||
-      without_anchors(told.text) != without_anchors(now->policy_text))
+      without_anchors(told.text) != without_anchors(own))
     return;
   is_loading_ = true;
   strand_.work_beside(
@@ -119,22 +125,28 @@ void policy_steps::hear(const mesh::told_policy& told) {
         guard_.settle_lists();
         return result<void>();
       },
-      [this, text = told.text](const result<void>& done) { hear_adopted(text, done); });
+      [this, text = told.text, has_other_timing](const result<void>& done) {
+        hear_adopted(text, has_other_timing, done);
+      });
 }
 
-void policy_steps::hear_adopted(const std::string& text, const result<void>& done) {
+void policy_steps::hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done) {
   is_loading_ = false;
   if (strand_.is_out) return;
   if (done) {
     strand_.material = std::max(strand_.material, guard_.current()->number);
     then_.use_policies();
-    settings_.log(base::level::info,
-                  "the group's trust anchors are in force here; others in socket.ssl_ca come into force "
-                  "once all members have them");
+    settings_.log(
+        base::level::info,
+        has_other_timing
+            ? "this node takes over the group's timeouts, and connects again"
+            : "the group's trust anchors are in force here; others in socket.ssl_ca come into force "
+              "once all members have them");
   } else {
     declined_ = text;
-    settings_.log(base::level::warning,
-                  "this node cannot use the group's trust anchors: " + done.error().text);
+    settings_.log(base::level::warning, std::string("this node cannot use the group's ") +
+                                            (has_other_timing ? "timeouts: " : "trust anchors: ") +
+                                            done.error().text);
   }
   follow();
 }

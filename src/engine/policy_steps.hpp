@@ -53,6 +53,8 @@ class policy_steps {
   /// All policies, certificates and files are new: what was said of them does not count any more.
   void forget_proof() { said_proof_.reset(); }
   void forget_declined() { declined_.clear(); }
+  /// The options have other timeouts than at the node's last start.
+  [[nodiscard]] bool is_timing_edited() const { return is_timing_edited_; }
 
  private:
   result<void> go_on_with(const replica::group_policy& known, const std::string& before,
@@ -60,7 +62,7 @@ class policy_steps {
   void follow();
   void load(std::uint64_t prepared_in, const std::string& text);
   void hear_loaded(std::uint64_t prepared_in, result<void> done);
-  void hear_adopted(const std::string& text, const result<void>& done);
+  void hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done);
   void enter();
   void follow_anchors();
 
@@ -77,6 +79,7 @@ class policy_steps {
   std::optional<std::string> said_proof_;  // what was missing; empty = nothing
   std::string followed_;                   // the group's policy when this node was last in it
   std::string declined_;                   // a policy that was told, and is of no use here
+  bool is_timing_edited_ = false;
 };
 
 }  // namespace hauberk::engine

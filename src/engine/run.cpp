@@ -99,6 +99,7 @@ void core::run() {
     handle_time();
     policy_.prove();
     anchors_.ask();
+    timing_.ask(policy_.is_timing_edited());
     tell_links();
   }
   settle();
@@ -319,7 +320,7 @@ void core::set_alarm() {
   const base::time_point next = std::min(
       {strand_.replica->next_deadline(), strand_.mesh->next_deadline(), connections_.next_deadline(),
        files_.next_deadline(), revocations_.next_deadline(), anchors_.next_deadline(),
-       founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
+       timing_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
        reminders_.next_deadline(), past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline(),
        past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
        kept_.looks_at(disk_patience(tuned_))});

@@ -52,6 +52,10 @@ struct settings {
   common_settings common;      ///< as configured
   bool watches_files = false;  ///< reload when one of its files changes, once there is encryption
   entry_rules entry;
+  bool follows_timing =
+      false;  ///< joins with the group's timeouts, whatever its own are: see timing_proposal
+  /// Of this node's broadcasts, if it takes larger ones from others (`replication.payload_bytes_max`).
+  std::optional<std::uint64_t> broadcast_bytes_max;
 
   replica::settings replication;  ///< `policy` is filled by the engine
   mesh::settings meshing;         ///< `self` is drawn by the engine

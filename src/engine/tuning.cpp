@@ -97,7 +97,8 @@ void core::use(const settings& wanted) {
   past_.own.use(tuned_.batch_delay);
   flapping_.set_losses_max(wanted.losses_max);
   strand_.transport->set_dial_timeout(wanted.sockets.dial_timeout);
-  submissions_.set_limits(wanted.replication.send_window_bytes, wanted.replication.payload_bytes_max);
+  submissions_.set_limits(wanted.replication.send_window_bytes,
+                          wanted.broadcast_bytes_max.value_or(wanted.replication.payload_bytes_max));
 }
 
 }  // namespace hauberk::engine

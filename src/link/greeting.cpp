@@ -46,7 +46,7 @@ std::string policy_mismatch(const mesh::hello& here, const mesh::hello& there) {
 std::string quoted(const std::string& name) { return "'" + printable(name, 255) + "'"; }
 
 std::string group_difference(const mesh::hello& here, const mesh::hello& there) {
-  return "group.name is " + quoted(here.group) + " here and " + quoted(there.group) + " there";
+  return "group.name is '" + printable(here.group, 255) + "' here and " + quoted(there.group) + " there";
 }
 
 std::string versions_of(const mesh::hello& of) {

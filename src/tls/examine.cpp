@@ -112,7 +112,7 @@ void examination::examine_mode(const char* option, const std::string& path, bool
                 "chmod o-w " + path + ", or anybody here can choose whom this node trusts"});
   }
   if ((about.st_mode & 0077U) == 0) return add(good("file", what + ", " + mode));
-  const bool is_open = (about.st_mode & 0007U) != 0 && path == from_.key_file;
+  const bool is_open = (about.st_mode & 0007U) != 0 && path == from_.key_file && !from_.allows_open_key;
   add({is_open ? grade::bad : grade::warning, "file", what + " with mode 0600 or less", mode,
        "chmod 600 " + path + (is_open ? "; a node does not start with a key that is open to all" : "")});
 }

@@ -99,7 +99,7 @@ secret_text ask_host(const settings& from) {
 result<key_ptr> read_key(const settings& from, const passphrase_source& passphrase,
                          const base::logger& words) {
   const source where{"socket.ssl_key", from.key_file};
-  auto file = read_file(where, guard::closed, words);
+  auto file = read_file(where, from.allows_open_key ? guard::warned : guard::closed, words);
   if (!file) return file.error();
   auto key = key_of(file->text, from.key_file, passphrase);
   if (!key) return where.wrong(key.error().text);

@@ -52,6 +52,7 @@ struct settings {
       anchors_known{};                     ///< says which anchors fingerprints mean that are not at hand
   std::string anchors_kept{};              ///< PEM: anchors to choose from beside those of the bundle
   std::vector<base::buffer> lists_told{};  ///< revocation lists, DER: they count beside those in `crl_file`
+  bool allows_open_key = false;            ///< a key that all users can read is a warning, not an error
 };
 
 }  // namespace hauberk::tls

@@ -100,28 +100,27 @@ finding examine_clock(std::int64_t now) {
 }
 
 /// The group's policy, where the state file has it, goes before the options.
-void examine_policy(const own_policy& by, report& into) {
+void examine_policy(const own_policy& by, const std::string& folder, report& into) {
   if (!by.unread.empty())
     into.add(report::here, {grade::warning, "state", "to read the group's policy from the state file",
                             by.unread, "run this as the node's user"});
   if (by.number == 0) return;
-  const std::string whose = "the group's, number " + std::to_string(by.number);
+  const std::string whose = "the group's, number " + std::to_string(by.number) + ", from " + folder;
   if (by.problem)
-    return into.add(report::here, {grade::bad, "policy", whose + ", from node.state_dir", by.problem->text,
+    return into.add(report::here, {grade::bad, "policy", whose, by.problem->text,
                                    "correct that, or set the options that it names at all nodes"});
   into.add(report::here,
            {grade::good,
             "policy",
             {},
-            whose + ", from node.state_dir" +
-                (by.difference.empty()
-                     ? ""
-                     : "; the options differ from it ('there' is the group): " + by.difference)});
+            whose + (by.difference.empty()
+                         ? ""
+                         : "; the options differ from it ('there' is the group): " + by.difference)});
 }
 
 void examine_options(const config::values& values, report& into) {
   for (std::size_t i = 0; i < values.notes.size(); ++i) {
-    if (i < values.warnings)
+    if (i < values.mistakes)
       into.add(report::here, {grade::bad, "options", {}, values.notes[i], "correct it"}, false);
     else
       into.add(report::here,
@@ -131,7 +130,7 @@ void examine_options(const config::values& values, report& into) {
 
 void examine_here(const config& options, const own_policy& by, std::int64_t now, report& into) {
   const config::values& values = options.inside();
-  examine_policy(by, into);
+  examine_policy(by, values.is_server ? values.state_dir : "node.state_dir", into);
   if (!by.common.is_encrypted) {
     into.add(report::here, {grade::warning, "encryption", "socket.ssl=yes",
                             "socket.ssl=no: everybody on the network path can read and change messages",

@@ -254,8 +254,10 @@ int run_node(const node_request& what) {
        {SIGHUP, [&] { state.wants_reload = true; }},
        {SIGUSR2, [&] { state.wants_force = !waiting.run(log); }}});
 
-  const auto options = read_options(what.config_file, what.options, what.bootstrap ? "pc.bootstrap=yes" : "");
+  const auto options =
+      read_options(what.config_file, what.options, what.bootstrap ? "pc.bootstrap=yes" : "", purpose::run);
   if (!options) return failed(options.error());
+  if (const auto allowed = check_beside_server(*options); !allowed) return failed(allowed.error());
   auto input = open_source(what, *options);
   if (!input) return failed(input.error());
   state.input = input->get();

@@ -11,12 +11,13 @@
 namespace hauberk::tool {
 
 result<config> read_options(const std::string& config_file, const std::vector<std::string>& options,
-                            const std::string& last) {
+                            const std::string& last, purpose use) {
   std::vector<base::options::assignment> all;
   if (!config_file.empty()) {
     auto file = options::read_option_file(config_file);
     if (!file) return file.error();
     all = std::move(*file);
+    adapt_server_file(all, use);
   }
   std::vector<std::string> texts = options;
   texts.push_back(last);

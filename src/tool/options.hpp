@@ -5,12 +5,13 @@
 #include <vector>
 
 #include "hauberk/config.hpp"
+#include "tool/server_file.hpp"
 
 namespace hauberk::tool {
 
 /// `last` counts after all the others. Errors: bad_file, bad_option.
 [[nodiscard]] result<config> read_options(const std::string& config_file,
                                           const std::vector<std::string>& options,
-                                          const std::string& last = {});
+                                          const std::string& last = {}, purpose use = purpose::look);
 
 }  // namespace hauberk::tool

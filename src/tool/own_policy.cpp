@@ -32,8 +32,12 @@ own_policy own_policy_of(const config& options, const std::string& state_dir) {
     if (!known.text.empty()) {
       made.number = known.number;
       by.know_anchors((*saved)->anchors, (*saved)->dropped);
+      // A server joins with the group's timeouts, also if its own were edited.
+      const std::string& before = (*saved)->configured;
       if (known.text != text)
-        if (const auto now = engine::load_known(by, known.text, (*saved)->configured, text); !now)
+        if (const auto now = engine::load_known(
+                by, known.text, values.is_server ? engine::with_timing(before, text) : before, text);
+            !now)
           return failed(now.error());
       made.common = by.in_force();
     }

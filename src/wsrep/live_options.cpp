@@ -58,6 +58,9 @@ struct unit_of_time {
   double seconds;
 };
 constexpr std::array iso_units{unit_of_time{"H", 3600}, unit_of_time{"M", 60}, unit_of_time{"S", 1}};
+constexpr std::array iso_days{unit_of_time{"Y", 365 * 86400}, unit_of_time{"M", 30 * 86400},
+                              unit_of_time{"D", 86400}, unit_of_time{"H", 3600},
+                              unit_of_time{"S", 1}};  // before the T
 constexpr std::array plain_units{unit_of_time{"", 1}, unit_of_time{"ms", 0.001}, unit_of_time{"s", 1},
                                  unit_of_time{"m", 60}, unit_of_time{"h", 3600}};
 
@@ -65,9 +68,26 @@ constexpr std::array plain_units{unit_of_time{"", 1}, unit_of_time{"ms", 0.001},
 result<void> check_own(const std::string& key, const std::string& value) {
   if (key == read_timeout_key && !duration_of(value))
     return error(errc::bad_option, key + "=" + value + " is not allowed: expected a duration, such as PT30S");
-  const auto read = config::parse("group.name=any;socket.ssl=no;" + option_line(key, value));
+  const auto read = config::parse(profile_line + option_line(key, value));
   if (!read) return error(errc::bad_option, "Unknown parameter '" + key + "': " + read.error().text);
+  // A start goes on without such an option. Here it would be shown as if it were in force.
+  for (const std::string& note : read->notes())
+    if (note.starts_with("unknown option"))
+      return error(errc::bad_option, "Unknown parameter '" + key + "': " + note);
   return {};
+}
+
+/// The server's line without the switches that it turns on in vain, such as gcache.encryption.
+std::string without_withheld(std::string_view line) {
+  std::string shown;
+  while (!line.empty()) {
+    const std::string_view option = line.substr(0, end_of_option(line) + 1);
+    line.remove_prefix(option.size());
+    const auto read = config::parse(profile_line + std::string(option));
+    const auto is_withheld = [](const std::string& note) { return note.find(" is ignored: ") != note.npos; };
+    if (!read || std::ranges::none_of(read->notes(), is_withheld)) shown += option;
+  }
+  return shown;
 }
 
 }  // namespace
@@ -86,11 +106,15 @@ std::vector<std::pair<std::string, std::string>> split_options(std::string_view 
 }
 
 std::optional<std::chrono::milliseconds> duration_of(std::string_view text) {
-  const bool is_iso = text.starts_with("PT");
-  const std::span<const unit_of_time> units = is_iso ? std::span<const unit_of_time>(iso_units) : plain_units;
-  if (is_iso) text.remove_prefix(2);
+  const bool is_iso = text.starts_with('P');
+  std::span<const unit_of_time> units = is_iso ? std::span<const unit_of_time>(iso_days) : plain_units;
+  if (is_iso) text.remove_prefix(1);
   double seconds = 0;
   do {
+    if (is_iso && text.starts_with('T')) {
+      units = iso_units;
+      text.remove_prefix(1);
+    }
     double number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     if (read.ec != std::errc() || !(number >= 0)) return std::nullopt;
@@ -101,8 +125,7 @@ std::optional<std::chrono::milliseconds> duration_of(std::string_view text) {
     seconds += number * unit->seconds;
     text.remove_prefix(name.size());
   } while (!text.empty());
-  if (seconds > 24 * 3600) return std::nullopt;
-  return std::chrono::milliseconds(std::llround(seconds * 1000));
+  return std::chrono::milliseconds(std::llround(std::min(seconds, 24 * 3600.0) * 1000));
 }
 
 bool is_true(std::string_view text) {
@@ -112,7 +135,7 @@ bool is_true(std::string_view text) {
   return is_it("yes") || is_it("true") || is_it("on") || is_it("1");
 }
 
-live_options::live_options(std::string_view at_start) : at_start_(at_start) {
+live_options::live_options(std::string_view at_start) : at_start_(without_withheld(at_start)) {
   own_[read_timeout_key] = "PT30S";
   for (auto& [key, value] : split_options(at_start))
     if (key == read_timeout_key && duration_of(value)) own_[key] = value;

@@ -19,7 +19,7 @@ namespace hauberk::wsrep {
 /// `key = value; key=value`, in order.
 [[nodiscard]] std::vector<std::pair<std::string, std::string>> split_options(std::string_view text);
 
-/// Such as PT1M30S, 500ms, or 30 for seconds; nothing where it is none.
+/// Such as PT1M30S, 500ms, or 30 for seconds; at most a day. Nothing where it is none.
 [[nodiscard]] std::optional<std::chrono::milliseconds> duration_of(std::string_view text);
 
 /// Yes, true, on or 1, in capitals or not.

@@ -14,9 +14,12 @@ using names = std::initializer_list<const char*>;
 
 // The types are Galera's where our values fit them, so that statements written for it work. Durations are
 // seconds there. What only Galera has can be set, as in wsrep_provider_options, and does nothing.
-constexpr names fixed_texts = {"base_dir",
+constexpr names fixed_texts = {"allocator.disk_pages_encryption",
+                               "base_dir",
                                "base_host",
                                "gcache.dir",
+                               "gcache.encryption",
+                               "gcache.freeze_purge_at_seqno",
                                "gcache.name",
                                "gmcast.listen_addr",
                                "gmcast.mcast_addr",
@@ -24,6 +27,7 @@ constexpr names fixed_texts = {"base_dir",
                                "group.name",
                                "node.address",
                                "node.name",
+                               "node.profile",
                                "node.state_dir",
                                "node.state_file",
                                "socket.recv_buf_size",

@@ -8,6 +8,7 @@
 
 #include "proto/wsrep.pb.h"
 #include "wsrep/capabilities.hpp"
+#include "wsrep/server_words.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -128,11 +129,17 @@ void server::log(log_level level, std::string_view text) const {
                       : level == log_level::warning ? abi::log_warning
                       : level == log_level::info    ? abi::log_info
                                                     : abi::log_debug;
-  if (call_.log != nullptr) call_.log(native, std::string(text).c_str());
+  if (call_.log != nullptr) call_.log(native, in_server_words(text).c_str());
 }
 
 // Tools that read such logs know the loss of a quorum by the first words.
 void server::log(const log_line& line) const {
+  const auto is_of_policy = [](const log_field& one) { return one.key == "check" && one.value == "policy"; };
+  if (std::ranges::any_of(line.fields, is_of_policy))
+    return log(line.level, std::string(line.text) +
+                               ". Such an option is the same at all servers: to change it, run SET GLOBAL "
+                               "wsrep_provider_options='KEY=VALUE' at one running server, and edit the "
+                               "configurations afterwards");
   const auto is_loss = [](const log_field& one) { return one.key == "primary" && one.value == "no"; };
   if (std::ranges::none_of(line.fields, is_loss)) return log(line.level, line.text);
   log(line.level, "no nodes coming from prim view, prim not possible: " + std::string(line.text));

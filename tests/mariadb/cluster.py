@@ -19,6 +19,7 @@ class Cluster:
         self.provider, self.tls, self.method = pathlib.Path(provider).resolve(), tls, method
         self.config, self.options, self.keep = config, options, keep
         self.password = ""  # root's
+        self.tool = self.provider.parent / "bin/hauberk"  # of the same build, if the provider is ours
         demand(f"{provider} is there", self.provider.is_file())
         self.program = shutil.which("mariadbd", path=f"{os.environ['PATH']}:/usr/sbin")
         demand("mariadbd is installed", self.program)

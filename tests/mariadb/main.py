@@ -5,6 +5,7 @@ import faults, faults.absence, faults.copying, faults.divergence, faults.fragmen
 import faults.conflicts
 import faults.gtids
 import faults.positions
+import faults.settings
 from chaos import command as chaos, cuts
 from client import Lost, SqlError
 from cluster import Cluster

@@ -43,13 +43,13 @@ TEST_F(ProviderOptions, a_line_with_one_mistake_changes_nothing) {
     EXPECT_THAT(in_force(), testing::HasSubstr(one));
 }
 
-// Alone in its group it tells this address to nobody, and nobody dials it.
-TEST_F(ProviderOptions, plaintext_is_a_warning_unless_it_was_asked_for_or_stays_on_this_machine) {
+// Alone in its group it tells its address to nobody, and nobody dials it.
+TEST_F(ProviderOptions, plaintext_is_a_warning_unless_only_this_machine_can_connect) {
   using testing::AllOf, testing::HasSubstr;
-  EXPECT_THAT(warnings_with(";node.address=db1.invalid"),
+  EXPECT_THAT(warnings_with(";node.address=127.0.0.1;gmcast.listen_addr=0.0.0.0:0"),
               testing::ElementsAre(AllOf(HasSubstr("not encrypted"), HasSubstr("'socket.ssl=yes'"))));
-  EXPECT_THAT(warnings_with(";node.address=db1.invalid;socket.ssl=no"), testing::IsEmpty());
-  EXPECT_THAT(warnings_with(""), testing::IsEmpty());
+  EXPECT_THAT(warnings_with(";gmcast.listen_addr=0.0.0.0:0;gmcast.allowed=127.0.0.1"), testing::IsEmpty());
+  EXPECT_THAT(warnings_with(";node.address=db1.invalid"), testing::IsEmpty());
 }
 
 TEST_F(ProviderOptions, certificates_in_the_clusters_address_count) {

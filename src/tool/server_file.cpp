@@ -1,0 +1,83 @@
+#include "tool/server_file.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "api/server_profile.hpp"
+#include "api/values.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+namespace fs = std::filesystem;
+using file_line = base::options::assignment;
+
+std::string last_value(const std::vector<file_line>& lines, std::string_view key) {
+  const auto last = std::find_if(lines.rbegin(), lines.rend(), [&](auto& one) { return one.key == key; });
+  return last == lines.rend() ? "" : last->value;
+}
+
+/// Ours may have any file name. A program's file that still names Galera's keeps the program's defaults.
+bool loads_our_provider(const std::vector<file_line>& lines) {
+  const std::string named = last_value(lines, "wsrep_provider");
+  if (named.empty() || base::options::lower(named) == "none") return false;
+  std::error_code missing;
+  const fs::path target = fs::canonical(named, missing);
+  return (missing ? fs::path(named) : target).filename().string().find("galera_smm") == std::string::npos;
+}
+
+std::string data_folder_of(const std::vector<file_line>& lines) {
+  for (const char* key : {"wsrep_data_home_dir", "datadir"})
+    if (std::string folder = last_value(lines, key); !folder.empty()) return folder;
+  return "/var/lib/mysql";
+}
+
+/// The provider gets the server's variables first, and then wsrep_provider_options. Lines that only the tool
+/// reads come last.
+int rank_of(const file_line& line) {
+  return line.key == base::options::provider_options ? 1 : line.key.starts_with("wsrep_") ? 0 : 2;
+}
+
+/// An empty variable has its default, and a line such as wsrep_provider_gcache_size reaches no provider.
+bool is_void(const file_line& line) {
+  return rank_of(line) == 0 && (line.value.empty() || line.key.starts_with("wsrep_provider_"));
+}
+
+bool holds_database(const std::string& folder) {
+  std::error_code unknown;
+  return !folder.empty() &&
+         std::ranges::any_of(
+             std::initializer_list<const char*>{"grastate.dat", "ibdata1", "aria_log_control"},
+             [&](const char* name) { return fs::exists(fs::path(folder) / name, unknown); });
+}
+
+}  // namespace
+
+void adapt_server_file(std::vector<file_line>& lines, purpose use) {
+  if (!loads_our_provider(lines)) return;
+  const std::string data_folder = data_folder_of(lines);
+  std::erase_if(lines, is_void);
+  std::ranges::stable_sort(lines, {}, rank_of);
+  if (use == purpose::run)
+    lines.insert(std::ranges::find(lines, 2, rank_of), {{"node.state_dir", ""}, {"gcache.dir", ""}});
+  else
+    lines.insert(lines.begin(), {"node.state_dir", data_folder});
+  lines.insert(lines.begin(), {std::string(options::profile_key), std::string(options::server_profile)});
+}
+
+result<void> check_beside_server(const config& options) {
+  const config::values& node = options.inside();
+  if (node.is_server && !node.arbitrator)
+    return error(errc::bad_option,
+                 "these options are a MariaDB server's, and this command has no database: it can only be an "
+                 "arbitrator of such a cluster. Add --options pc.arbitrator=yes");
+  for (const auto& [key, folder] :
+       {std::pair{"node.state_dir", node.state_dir}, {"gcache.dir", node.history_dir}})
+    if (holds_database(folder))
+      return error(errc::bad_option, "option " + std::string(key) + "=" + folder +
+                                         " is not allowed: that is the data folder of a database server. "
+                                         "Give this node a folder of its own");
+  return {};
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,26 @@
+// A MariaDB server's my.cnf, read as its provider sees it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/options.hpp"
+#include "hauberk/config.hpp"
+
+namespace hauberk::tool {
+
+/// What a command does with the options.
+enum class purpose {
+  look,  ///< it speaks in the place of their node, and only reads that node's files
+  run    ///< it is a node of its own, and writes files
+};
+
+/// If these lines of a file load our provider (`wsrep_provider`), they get its defaults. For `look` the state
+/// folder is the server's data folder; for `run` no folder of the server is used. Other files stay as they
+/// are.
+void adapt_server_file(std::vector<base::options::assignment>& lines, purpose use);
+
+/// Refuses a node that would write into a database's folder, or pose as a MariaDB server. Errors: bad_option.
+[[nodiscard]] result<void> check_beside_server(const config& options);
+
+}  // namespace hauberk::tool
