@@ -32,6 +32,16 @@ struct peer {
   bool is_called = false;          ///< this node has opened the connection, not the peer
 };
 
+/// One request for a copy of the state: see `host::choose_donors`.
+struct donor_request {
+  std::string member;  ///< the name of the member to ask
+  /// At most 255 bytes. That member's application reads it as the `stream::purpose` of `state_request::to`,
+  /// and refuses if it cannot meet the conditions that the text names.
+  std::string purpose = "state";
+  /// The member only learns that this node needs a copy. If it offers one, that is not taken.
+  bool is_notice = false;
+};
+
 /// What a program gives to `group::join`. The library calls these functions from its own threads, several at
 /// the same time, unless said otherwise. They must not block.
 struct host {
@@ -109,6 +119,11 @@ struct host {
   /// for data that are missing, half copied or known to be wrong. A running group gives a copy in either
   /// case.
   bool has_unplaced_state = false;
+  /// Decides which members are asked for a copy of the state. It gets the names of the members in reach, in
+  /// the order in which they would be asked, and returns the requests to make. A member may be left out, or
+  /// be asked several times with weaker conditions. The first request that is accepted brings the copy. If
+  /// none is, the function is called again after half a second. It runs on the thread that called `join`.
+  std::function<std::vector<donor_request>(const std::vector<std::string>& members)> choose_donors{};
 };
 
 }  // namespace hauberk

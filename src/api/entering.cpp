@@ -1,7 +1,6 @@
 #include "api/entering.hpp"
 
 #include <memory>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -23,6 +22,20 @@ view view_at(const engine::byte_stream& source) {
   made.history = source.brings().history;
   made.primary = true;
   return made;
+}
+
+engine::donor_wishes wishes_of(const host& hooks) {
+  engine::donor_wishes wishes{hooks.donors, {}, {}};
+  if (!hooks.choose_donors) return wishes;
+  wishes.choose = [&hooks](const std::vector<std::string>& members) {
+    constexpr std::size_t text_max = 255;
+    std::vector<engine::state_question> round;
+    for (const donor_request& request : hooks.choose_donors(members))
+      round.push_back(
+          {request.member.substr(0, text_max), request.purpose.substr(0, text_max), request.is_notice});
+    return round;
+  };
+  return wishes;
 }
 
 }  // namespace
@@ -80,9 +93,9 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   if (!started) return started.error();
   const held_engine guest(std::move(*started));
   const auto patience = std::chrono::ceil<std::chrono::milliseconds>(from.wait_prim_timeout);
-  std::set<std::string> failed;
+  engine::donor_wishes wishes = wishes_of(hooks);
   for (int tries = 1;; ++tries) {
-    const auto source = guest->ask_for_state(hooks.donors, failed, timeout, patience);
+    const auto source = guest->ask_for_state(wishes, timeout, patience);
     if (!source) return source.error();
     const recovered_position at = (*source)->brings();
     const std::string what =
@@ -99,7 +112,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const bool is_last = tries == tries_max || hooks.stop.stop_requested();
     if (taken || !(*source)->has_failed() || is_last) return taken;
     words(base::level::warning, "could not copy " + what + ": " + taken.error().text);
-    failed.insert((*source)->peer());
+    wishes.failed.insert((*source)->peer());
   }
 }
 

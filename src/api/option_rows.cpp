@@ -121,7 +121,7 @@ verdict set_history_memory(draft& to, const std::string& text) {
 verdict set_segment(draft&, const std::string& text) {
   const auto read = grammar::parse_number(text);
   if (!read || *read > 255) return not_allowed();
-  return *read == 0 ? good() : no_effect("there are no segments, every payload goes from its sender to all");
+  return *read == 0 ? good() : no_effect("only a MariaDB server uses it, to choose its donor");
 }
 
 // `force` starts a history even where the state file says that others may be ahead.
@@ -218,7 +218,7 @@ std::vector<row> node_rows() {
       {"base_port", "port for addresses that have none", "4567", "a port, 1 to 65535", set_base_port},
       {"node.address", "address that other members connect to. Default: the host that they see", "",
        "host or host:port", set_node_address},
-      {"gmcast.segment", "no effect: there are no segments, every payload goes from its sender to all", "0",
+      {"gmcast.segment", "a MariaDB server prefers a donor of its own segment; no other effect", "0",
        "0 to 255", set_segment},
       {"gmcast.isolate", "1 closes all links and the port; 0 opens them again", "0", "0 or 1",
        boolean_at([](draft& v) { return &v.isolated; }), change_kind::isolation},

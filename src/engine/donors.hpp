@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -12,6 +13,21 @@ namespace hauberk::engine {
 struct donor {
   std::string name;
   std::uint64_t backlog = 0;  ///< bytes committed that its application has yet to take, by its newest beat
+};
+
+/// As `hauberk::donor_request`.
+struct state_question {
+  std::string member;
+  std::string purpose = "state";
+  bool is_notice = false;
+};
+
+/// What a joiner's application says about its donor.
+struct donor_wishes {
+  std::vector<std::string> preferred;
+  std::set<std::string> failed;
+  /// See `host::choose_donors`. Without it each member is asked once in a round.
+  std::function<std::vector<state_question>(const std::vector<std::string>&)> choose;
 };
 
 /// Those that have `failed` come last; then the host's preference counts, then who is most advanced. Names

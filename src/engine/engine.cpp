@@ -169,11 +169,10 @@ void engine::open_stream(const std::string& member, const std::string& purpose,
   core_.streams().open(member, purpose, timeout, answer);
 }
 
-result<std::shared_ptr<byte_stream>> engine::ask_for_state(const std::vector<std::string>& first,
-                                                           const std::set<std::string>& last,
+result<std::shared_ptr<byte_stream>> engine::ask_for_state(const donor_wishes& wishes,
                                                            std::chrono::milliseconds timeout,
                                                            std::chrono::milliseconds patience) {
-  return core_.copies().ask(first, last, timeout, patience);
+  return core_.copies().ask(wishes, timeout, patience);
 }
 
 result<void> engine::may_tune(const settings& wanted) const {

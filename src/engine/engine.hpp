@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "engine/core.hpp"
+#include "engine/donors.hpp"
 
 namespace hauberk::engine {
 
@@ -73,12 +74,10 @@ class engine {
   /// link with it), refused, timed_out, closed.
   result<std::shared_ptr<byte_stream>> open_stream(const std::string& member, const std::string& purpose,
                                                    std::chrono::milliseconds timeout);
-  /// A stream with a member that brings a copy of its application's state (`byte_stream::brings`). Those in
-  /// `first` are asked first, those in `last` only when nobody else is there; busy ones again and again: for
-  /// `timeout`, and for `patience` where a live group has answered. Errors: timed_out, with what each one
-  /// answered; closed.
-  result<std::shared_ptr<byte_stream>> ask_for_state(const std::vector<std::string>& first,
-                                                     const std::set<std::string>& last,
+  /// A stream with a member that brings a copy of its application's state (`byte_stream::brings`). Busy
+  /// members are asked again and again: for `timeout`, and for `patience` where a live group has answered.
+  /// Errors: timed_out, with what each one answered; closed.
+  result<std::shared_ptr<byte_stream>> ask_for_state(const donor_wishes& wishes,
                                                      std::chrono::milliseconds timeout,
                                                      std::chrono::milliseconds patience);
 

@@ -22,14 +22,14 @@ class state_copies {
       : settings_(settings), strand_(strand), waits_(waits), streams_(streams) {}
 
   /// See `engine::ask_for_state`; from a thread of the application.
-  result<stream_links::stream_ptr> ask(const std::vector<std::string>& first,
-                                       const std::set<std::string>& last, std::chrono::milliseconds timeout,
+  result<stream_links::stream_ptr> ask(const donor_wishes& wishes, std::chrono::milliseconds timeout,
                                        std::chrono::milliseconds patience);
   /// The strand: a guest is no member, but hears their beats.
   void hear(const uuid& process, const replica::envelope& said);
 
  private:
   [[nodiscard]] std::vector<donor> donors();
+  [[nodiscard]] std::vector<state_question> next_round(const donor_wishes& wishes);
 
   const settings& settings_;
   strand& strand_;

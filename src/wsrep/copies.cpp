@@ -1,12 +1,16 @@
 #include "wsrep/copies.hpp"
 
 #include <algorithm>
-#include <future>
+#include <charconv>
 #include <memory>
+#include <random>
 #include <system_error>
+#include <thread>
 #include <utility>
 
 #include "wsrep/advice.hpp"
+#include "wsrep/gtid_counter.hpp"
+#include "wsrep/live_options.hpp"
 #include "wsrep/shutdown.hpp"
 #include "wsrep/tunnel.hpp"
 
@@ -22,17 +26,38 @@ constexpr auto progress_period = 10s;
 constexpr auto request_patience = 900s;
 /// After 10 s the joiner asks another server.
 constexpr auto answer_patience = 8s;
+/// The links with the members come one after the other.
+constexpr auto first_choice_for = 1s;
+/// A donor whose copy has failed comes last for so long, and for ten times as long as it has tried.
+constexpr auto avoided_for = 1h;
+/// What a joiner tells its donor if its own script has failed: the donor's may be the cause.
+constexpr const char* failure_word = "failed";
 
-class held_schema {
- public:
-  explicit held_schema(schema_hold& of) : of_(of) { of_.begin_copy(); }
-  held_schema(const held_schema&) = delete;
-  held_schema& operator=(const held_schema&) = delete;
-  ~held_schema() { of_.end_copy(); }
+/// Ends a state when the last of its owners lets go.
+std::shared_ptr<void> at_end(std::function<void()> end) {
+  return {nullptr, [end = std::move(end)](void*) { end(); }};
+}
 
- private:
-  schema_hold& of_;
-};
+/// The interface tells the method only with a request, and that changes the server's state.
+std::string configured_method() {
+  const auto* method = static_cast<const char* const*>(gtid_counter::find_in_process("wsrep_sst_method"));
+  return method == nullptr || *method == nullptr ? "" : *method;
+}
+
+error skip_refused() {
+  return {
+      errc::bad_option,
+      "this server needs a copy of the state. With wsrep_sst_method=skip it would become Synced with other "
+      "data than the cluster's, so it does not join, and its data are unchanged. Set wsrep_sst_method to "
+      "mariabackup or rsync. If the data are a backup of this cluster, write the position of that backup "
+      "to grastate.dat instead"};
+}
+
+unsigned segment_of(const std::string& text) {
+  unsigned segment = 0;
+  std::from_chars(text.data(), text.data() + text.size(), segment);
+  return segment;
+}
 
 std::string size_of(std::uint64_t bytes) {
   return std::to_string(bytes >> 20U) + "." + std::to_string((bytes >> 10U) % 1024 * 10 / 1024) + " MiB";
@@ -53,7 +78,7 @@ result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel&
       if (end) return *std::exchange(end, std::nullopt);
       if (is_stopping_) return error(errc::interrupted, "the server stops");
     }
-    if (const auto word = way.heard(); !word && needs_other) return word.error();
+    if (const auto why = way.ended(); why && needs_other) return *why;
     if (clock::now() - told < progress_period) continue;
     told = clock::now();
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(told - begun).count();
@@ -74,14 +99,14 @@ void copies::taken(const std::optional<recovered_position>& upto, int code) {
 void copies::given(int code) { end_with(given_, {code, {}}); }
 
 void copies::stop() {
-  std::vector<std::thread> givers;
+  std::vector<std::future<void>> givers;
   {
     const std::lock_guard hold(mutex_);
     is_stopping_ = true;
     changed_.notify_all();
     givers.swap(givers_);
   }
-  for (std::thread& one : givers) one.join();
+  for (const std::future<void>& giver : givers) giver.wait();
 }
 
 bool copies::is_stopping() const {
@@ -92,9 +117,60 @@ bool copies::is_stopping() const {
 void copies::resume() {
   const std::lock_guard hold(mutex_);
   is_stopping_ = false;
+  is_connected_ = has_dump_ = false;
 }
 
 // ---- the joiner ----
+
+void copies::choose_donors(const donor_list& list, const config& options, host& hooks) const {
+  hooks.donors = list.names;
+  hooks.choose_donors = [this, list, segment = segment_of(*options.get("gmcast.segment")),
+                         linked = std::optional<clock::time_point>(),
+                         told = clock::now()](const std::vector<std::string>& members) mutable {
+    if (members.empty()) {
+      linked.reset();
+      return std::vector<donor_request>();
+    }
+    if (!linked) linked = clock::now();
+    if (!list.allows_others && clock::now() - told >= progress_period) {
+      told = clock::now();
+      std::string names;
+      for (const std::string& name : list.names) names += (names.empty() ? "" : ",") + name;
+      of_.host.log(log_level::warning,
+                   "this server waits for a copy of the state: wsrep_sst_donor=" + names +
+                       " allows no other donor, and no server with such a wsrep_node_name is Synced and in "
+                       "reach. Start one, or allow other donors with a comma at the end: wsrep_sst_donor=" +
+                       names + ",");
+    }
+    auto round = donor_requests(list, segment, members, std::random_device()());
+    return clock::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
+  };
+}
+
+std::optional<error> copies::refusal_to_take() {
+  return configured_method() == "skip" ? std::optional(skip_refused()) : std::nullopt;
+}
+
+bool copies::can_refill() const { return !of_.has_failed && configured_method() == "mysqldump"; }
+
+// At a last view the server drops the fragments of transactions that it has, and later reads those of the
+// dump. It is connected again at once: else it would not tell the provider when it is shut down.
+void copies::prepare_refill() {
+  of_.host.log(log_level::info, "this server takes a dump (wsrep_sst_method=mysqldump), and joins again");
+  of_.queue.push(of_.farewell_task(), false);
+  has_dump_ = false;
+  task one;
+  one.is_alone = true;
+  one.run = [this](void*, bool&) {
+    view_image image;
+    image.at = {of_.history(), 0};
+    image.members = {of_.host.card};
+    of_.creating = of_.parted_at = 0;
+    of_.state = local_state::joiner;
+    is_connected_ = of_.host.connected(image);
+  };
+  of_.queue.push(std::move(one), false);
+}
 
 void copies::expect(const view& group) {
   members_ = {of_.host.card};
@@ -110,12 +186,16 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
   auto answer = request->get_future();
   task one;
   one.is_alone = true;
-  one.run = [this, request, at, members = members_](void*, bool&) {
+  one.run = [this, request, at, members = members_](void* applier, bool&) {
+    // The history did not lead on from the dump before. See `prepare_refill`.
+    if (has_dump_.exchange(false) && !of_.host.show({{}, 0, abi::disconnected, {}}, applier))
+      return request->set_value(std::nullopt);
     view_image image;
     image.at = at;
     image.members = members;
     of_.state = local_state::joiner;
-    request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
+    const bool is_connected = is_connected_.exchange(false) || of_.host.connected(image);
+    request->set_value(is_connected ? of_.host.request_copy() : std::nullopt);
   };
   of_.queue.push(std::move(one));
   while (answer.wait_for(100ms) != std::future_status::ready) {
@@ -125,7 +205,21 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
   return answer.get();
 }
 
-void copies::lead(tunnel& way, const script_address& to) const {
+void copies::lead(tunnel& way, const std::string& request) const {
+  const std::string method = method_of(request);
+  const auto script = script_address::find(request);
+  if (!script)
+    return of_.host.log(level_of_risk(of_.host.address),
+                        "the script of wsrep_sst_method=" + method +
+                            " names an address of another shape than host:port. So the donor's script has to "
+                            "reach it by itself, and this provider does not encrypt the copy");
+  const script_address& to = *script;
+  if (method == "mysqldump")  // at another address another server may listen
+    return way.lead_to(
+        {to, false,
+         "with wsrep_sst_method=mysqldump, set wsrep_sst_receive_address to an address and port "
+         "at which this server takes clients from its own machine"});
+  tunnel::destination destination{to, true, "check wsrep_sst_receive_address, and the script's lines above"};
   const auto words = [port = std::to_string(to.port)](const std::string& where) {
     return "the script that takes the copy listens at " + where + ":" + port +
            ", where other machines can reach it. Only this provider needs to: set ";
@@ -134,11 +228,12 @@ void copies::lead(tunnel& way, const script_address& to) const {
     of_.host.log(log_level::warning, words(to.host) +
                                          "wsrep_sst_receive_address=127.0.0.1:" + std::to_string(to.port) +
                                          ", and for mariabackup sockopt=bind=127.0.0.1 in a section [sst]");
-    return way.lead_to(to, {});
+  } else {
+    destination.is_open = [this, words] {
+      of_.host.log(level_of_risk(of_.host.address), words("*") + "sockopt=bind=127.0.0.1 in a section [sst]");
+    };
   }
-  way.lead_to(to, [this, words] {
-    of_.host.log(level_of_risk(of_.host.address), words("*") + "sockopt=bind=127.0.0.1 in a section [sst]");
-  });
+  way.lead_to(std::move(destination));
 }
 
 result<recovered_position> copies::take(stream& from, const recovered_position& at) {
@@ -147,39 +242,65 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
     return error(errc::refused, "the server's request for a copy has failed: the reason is above");
   if (request->empty())
     return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
+  const std::string method = method_of(*request);
+  if (method == "trivial") return skip_refused();
   if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
     return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
   tunnel way(from);
-  if (const auto script = script_address::find(*request)) lead(way, *script);
+  lead(way, *request);
   way.run();
   const std::string what = "takes a copy of the state from " + from.peer();
   of_.host.log(log_level::info, what);
   if (auto sent = way.tell(*request); !sent) return sent.error();
   const auto end = watch(taken_, way, what, true);
   if (!end) return end.error();
-  if (end->code != 0 || !end->upto)
+  way.seal();  // a donor tries a dump up to three times
+  if (end->code != 0 || !end->upto) {
+    if (way.tell(failure_word)) way.drain(1s);
     return error(errc::refused, "the script that takes a copy of the state has failed, code " +
                                     std::to_string(end->code) + ": the reason is above");
+  }
+  way.drain(10s);
+  has_dump_ = method == "mysqldump";
   of_.state = local_state::joined;
-  // The server names the last transaction in its tables; the donor had applied all up to `at` before.
-  return end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
+  // The server names the last transaction in its tables; the donor had applied all up to `at` before. A
+  // custom script may have brought something older, such as a backup.
+  return is_stock_method(method) && end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
 }
 
 // ---- the donor ----
 
+bool copies::refuses(stream& to) const {
+  const auto group = of_.out.to();
+  const auto segment = group ? group->get_option("gmcast.segment") : error(errc::closed, "");
+  bool is_stateless = false;
+  for (const auto& [key, value] : split_options(of_.host.options))
+    if (key == "gcs.stateless") is_stateless = is_true(value);
+  const donor_state state{of_.state == local_state::synced && of_.holders() == 0,
+                          clock::now() < avoided_until_.load(), segment ? segment_of(*segment) : 0,
+                          is_stateless};
+  const auto refusal = refusal_to_donate(state, to.purpose());
+  if (refusal) to.close(*refusal);
+  return refusal.has_value();
+}
+
 void copies::give(state_request asked) {
+  if (refuses(asked.to)) return;
   const std::lock_guard hold(mutex_);
-  // A joiner that starts again has forgotten whose script failed. Refused once, it asks the others first.
-  if (is_stopping_ || has_failed_.exchange(false)) return;
-  if (asked.has)
+  if (is_stopping_) return;
+  if (asked.has)  // with the words that administrators search Galera's logs for
     of_.host.log(log_level::info, asked.to.peer() + " asks for a copy of the state: it has " +
                                       to_string(asked.has->history) + ":" +
                                       std::to_string(asked.has->position) +
-                                      ", and no history (gcache.size) leads from there to now");
+                                      ". What follows that is not found from cache, falling back to SST: no "
+                                      "history (gcache.size) leads from there to now");
+  std::erase_if(givers_, [](const auto& giver) { return giver.wait_for(0s) == std::future_status::ready; });
   try {
-    givers_.emplace_back([this, to = std::make_shared<stream>(std::move(asked.to)), at = asked.at.position] {
-      serve(*to, at);
-    });
+    givers_.push_back(std::async(std::launch::async,
+                                 [this, to = std::move(asked.to), at = asked.at.position]() mutable noexcept {
+                                   stream own = std::move(to);  // it ends with this call, not with the future
+                                   serve(own, at);
+                                 }));
   } catch (const std::system_error& why) {  // the joiner asks another server
     of_.host.log(log_level::warning,
                  std::string("no thread is left to give a copy of the state: ") + why.what());
@@ -192,29 +313,40 @@ void copies::serve(stream& to, position_t at) {
   for (const auto until = clock::now() + answer_patience;
        of_.applied.wait(at, nullptr, clock::now() + 100ms) != gate::end::passed;)
     if (is_stopping() || of_.has_failed || clock::now() > until) return;
+  if (refuses(to)) return;
   tunnel way(to);
   ++of_.givers;
-  const auto done = serve(way, to.peer());
+  const auto begun = clock::now();
+  const auto end = serve(way, to.peer());
+  // A joiner that has died is not this server's fault.
+  const auto note_failure = [&](bool has_script_failed) {
+    if (way.take_text() != failure_word && (!has_script_failed || way.ended() || !of_.has_quorum)) return;
+    const auto now = clock::now();
+    avoided_until_ = now + avoided_for + 10 * (now - begun);
+  };
+  const bool is_sent = end && end->code == 0;
+  if (is_sent) avoided_until_ = clock::time_point();
+  note_failure(!is_sent);
   of_.state = local_state::joined;
   --of_.givers;
   of_.queue_synced();
-  has_failed_ = !done;
-  if (!done)
+  if (!is_sent)
     return of_.host.log(log_level::warning,
-                        "State transfer to " + to.peer() + " failed: " + done.error().text);
+                        "State transfer to " + to.peer() + " failed: " +
+                            (end ? "the server's script has failed: the reason is above" : end.error().text));
   // What the script has sent may still be on its way: the joiner ends the stream.
-  while (way.heard() && !is_stopping()) std::this_thread::sleep_for(20ms);
+  while (!way.ended() && !is_stopping()) std::this_thread::sleep_for(20ms);
+  note_failure(false);
 }
 
-result<void> copies::serve(tunnel& way, const std::string& peer) {
+result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
   const auto port = way.listen([this](const std::string& line) { of_.host.log(log_level::warning, line); });
   if (!port) return port.error();
   way.run();
   std::string request;
   for (const auto until = clock::now() + request_patience; request.empty();) {
-    const auto word = way.heard();
-    if (!word) return word.error();
-    if (*word) request = **word;
+    if (const auto why = way.ended()) return *why;
+    request = way.take_text().value_or("");
     if (is_stopping()) return error(errc::interrupted, "the server stops");
     if (clock::now() > until) return error(errc::timed_out, "no request came");
     std::this_thread::sleep_for(5ms);
@@ -225,11 +357,21 @@ result<void> copies::serve(tunnel& way, const std::string& peer) {
     given_.reset();  // of an older one
   }
   const std::string what = "gives " + peer + " a copy of the state";
-  const auto hold = std::make_shared<std::optional<held_schema>>();  // until the script has ended
+  const bool is_dump = method_of(request) == "mysqldump";
+  // Custom scripts that are made from that of mariabackup keep the name of its module.
+  const bool is_backup =
+      !is_dump && (request.starts_with("mariabackup") || request.find("/xtrabackup_sst") != request.npos);
+  // A dump reads one table after the other without a lock: nothing may be committed meanwhile.
+  if (is_dump && !commits_.pause()) return error(errc::closed, "this server has left the group");
+  // Until the script has ended.
+  const auto hold = std::make_shared<std::shared_ptr<void>>(is_dump ? at_end(commits_.resume) : nullptr);
   task one;
   one.is_alone = true;
-  one.run = [this, request, what, hold](void* applier, bool&) {
-    if (request.starts_with("mariabackup")) hold->emplace(of_.schema);
+  one.run = [this, request, what, is_backup, hold](void* applier, bool&) {
+    if (is_backup) {
+      of_.schema.begin_copy();
+      *hold = at_end([this] { of_.schema.end_copy(); });
+    }
     of_.state = local_state::donor;
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
     if (!of_.has_quorum || !of_.host.give_copy(applier, request, of_.position())) given(-1);
@@ -237,10 +379,7 @@ result<void> copies::serve(tunnel& way, const std::string& peer) {
   of_.queue.push(std::move(one));
   // A server that gives a copy may be nothing else until its script has ended, which it soon does without the
   // joiner.
-  const auto end = watch(given_, way, what, false);
-  if (!end) return end.error();
-  if (end->code != 0) return error(errc::refused, "the server's script has failed: the reason is above");
-  return {};
+  return watch(given_, way, what, false);
 }
 
 }  // namespace hauberk::wsrep

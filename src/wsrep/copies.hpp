@@ -6,26 +6,41 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <functional>
+#include <future>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "hauberk/events.hpp"
+#include "wsrep/donor_choice.hpp"
 #include "wsrep/node.hpp"
 
 namespace hauberk::wsrep {
 
 class tunnel;
-struct script_address;
 
 class copies {
  public:
-  explicit copies(node& of) : of_(of) {}
+  /// `provider::pause`, false where that fails, and `provider::resume`.
+  struct brake {
+    std::function<bool()> pause;
+    std::function<void()> resume;
+  };
+  copies(node& of, brake commits) : of_(of), commits_(std::move(commits)) {}
   copies(const copies&) = delete;
   copies& operator=(const copies&) = delete;
   ~copies() { stop(); }
+
+  /// Sets `host::donors` and `host::choose_donors`.
+  void choose_donors(const donor_list& list, const config& options, host& hooks) const;
+  /// Why this server's `wsrep_sst_method` lets it take no copy.
+  [[nodiscard]] static std::optional<error> refusal_to_take();
+  /// Whether its method fills a server whose tables are open.
+  [[nodiscard]] bool can_refill() const;
+  /// The server is out of the group, and is to take a copy while it runs.
+  void prepare_refill();
 
   /// `host::before_copy`.
   void expect(const view& group);
@@ -53,19 +68,25 @@ class copies {
                            bool needs_other);
   void end_with(std::optional<script_end>& which, const script_end& how);
   std::optional<std::string> ask_server(const recovered_position& at);
-  /// Says so if other machines can reach that script.
-  void lead(tunnel& way, const script_address& to) const;
+  /// Says so if other machines can reach the script.
+  void lead(tunnel& way, const std::string& request) const;
+  /// Closes the stream with the reason, if this server does not meet its conditions.
+  bool refuses(stream& to) const;
   void serve(stream& to, position_t at);
-  result<void> serve(tunnel& way, const std::string& peer);
+  result<script_end> serve(tunnel& way, const std::string& peer);
 
   node& of_;
+  const brake commits_;
   std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::optional<script_end> taken_, given_;
   bool is_stopping_ = false;
-  std::atomic<bool> has_failed_{false};  // the last copy from here
-  std::vector<std::thread> givers_;
+  std::atomic<bool> is_connected_{false};  // the server was told so, and waits for a dump
+  std::atomic<bool> has_dump_{false};      // and has had no last view since
+  /// After a copy from here has failed, joiners prefer other servers until then.
+  std::atomic<std::chrono::steady_clock::time_point> avoided_until_{};
+  std::vector<std::future<void>> givers_;
 };
 
 }  // namespace hauberk::wsrep

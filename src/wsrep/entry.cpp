@@ -76,7 +76,7 @@ abi::status options_set(abi::provider* self, const char* text) {
 abi::status connect(abi::provider* self, const char* group, const char* address, const char* donors,
                     bool founds) {
   return guarded(self, abi::node_failed, [&](provider& p) {
-    return p.connect({text_of(group), text_of(address), founds}, split_names(text_of(donors)));
+    return p.connect({text_of(group), text_of(address), founds}, donor_list::parse(text_of(donors)));
   });
 }
 abi::status disconnect(abi::provider* self) {

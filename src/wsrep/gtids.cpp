@@ -78,6 +78,7 @@ void gtids::save(const memory& now) const {
 void gtids::expect_copy() {
   is_copied_ = true;
   remembered_.reset();
+  in_force_.reset();  // a dump may come while the server runs
   ::unlink(path_.c_str());
 }
 

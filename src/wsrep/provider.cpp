@@ -55,7 +55,7 @@ provider::~provider() {
   if (reader_.joinable()) reader_.join();
 }
 
-abi::status provider::connect(const cluster_address& to, std::vector<std::string> donors) {
+abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const std::lock_guard hold(coming_and_going_);
   if (reader_.joinable()) reader_.join();
   if (!to.address.empty() && !to.address.starts_with("gcomm://")) {
@@ -117,8 +117,8 @@ void provider::end_connect(abi::status how) {
 }
 
 bool provider::run(const std::string& settings, bool founds, std::optional<recovered_position> here,
-                   const std::vector<std::string>& donors) {
-  bool is_copied = false;
+                   const donor_list& donors) {
+  bool is_copied = false, is_older_copy = false;
   std::string broken, kept;
   host hooks;
   hooks.write = [this](log_line line) {
@@ -127,7 +127,6 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     node_.host.log(line);
   };
   hooks.stop = stop_.get_token();
-  hooks.donors = donors;
   hooks.card = node_.host.card.text();
   hooks.needs_copy = true;
   hooks.has_unplaced_state = node_.folder.with(&folder_state::is_unplaced);
@@ -135,8 +134,11 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     if (node_.folder.with(
-            [&](folder_state& data) { return data.has_lone_commits() && data.history() != at.history; })) {
+            [&](folder_state& data) { return data.has_lone_commits() && data.history() != at.history; }))
       kept = split_brain_words(node_.folder.file);
+    else if (const auto refusal = copies::refusal_to_take())
+      kept = refusal->text;
+    if (!kept.empty()) {
       stop_.request_stop();
       return error(errc::refused, "it keeps its own data");
     }
@@ -145,6 +147,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     auto taken = state.take(from, at);
     if (taken) {
       here = *taken;
+      is_older_copy = taken->history == at.history && taken->position < at.position;
       node_.folder.with([&](folder_state& data) { data.end_copy(*taken); });
     } else {  // the server's script does not begin again with another donor
       broken = taken.error().text;
@@ -153,6 +156,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     return taken;
   };
   const config how = *config::parse(settings);
+  state.choose_donors(donors, how, hooks);
   hooks.may_found = founds && is_chosen();
   if (const auto taken = take_over(how, founds, hooks); !taken) {
     node_.host.log(log_level::error, taken.error().text);
@@ -160,6 +164,9 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
     return false;
   }
   auto joined = join_with_unique_name(settings, node_.host, here, hooks);
+  // The group accepts no copy that is older than its donor. The history may lead on from there all the same.
+  if (!joined && is_older_copy)
+    joined = join_with_unique_name(settings + "pc.bootstrap=no\n", node_.host, here, hooks);
   if (!joined && !kept.empty()) {
     give_up(error(errc::closed, kept), false);
     return false;
@@ -187,7 +194,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   node_.begin_waits({});
   comes_from_galera_ = false;
 
-  stream_reader events(node_, [this](state_request asked) { state.give(std::move(asked)); });
+  stream_reader events(node_, state);
   const position_t begins_at = here ? here->position : 0;
   if (is_copied || node_.last_message == 0 || node_.last_message > begins_at) node_.last_message = begins_at;
   events.start(here, is_copied);

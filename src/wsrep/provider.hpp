@@ -31,7 +31,7 @@ class provider {
   ~provider();
 
   /// Returns once this server is in the group, or is about to get a copy of the state.
-  abi::status connect(const cluster_address& to, std::vector<std::string> donors);
+  abi::status connect(const cluster_address& to, donor_list donors);
   /// Returns once the group knows that it has left; its appliers show the server the last view.
   abi::status disconnect();
   /// The same, and waits for the appliers. False: some are still in the server, and come back here.
@@ -57,14 +57,14 @@ class provider {
   void isolate() noexcept;
 
   clients work{node_};
-  copies state{node_};
+  copies state{node_, {[this] { return pause() != abi::no_seqno; }, [this] { resume(); }}};
   [[nodiscard]] const node& inside() const noexcept { return node_; }
   void reset_counters();
 
  private:
   /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
   bool run(const std::string& settings, bool founds, std::optional<recovered_position> here,
-           const std::vector<std::string>& donors);
+           const donor_list& donors);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect(std::future<abi::status> answer);
   /// Has `connect` return, if it has not.

@@ -23,7 +23,7 @@ inline constexpr const char* profile_line = "node.profile=mariadb\n";
 /// For `config::parse`. What the server's own option line says counts more than our defaults.
 [[nodiscard]] std::string settings_text(const server& from, const cluster_address& to);
 
-/// Names with commas between them, as `wsrep_sst_donor` has them.
+/// Names with commas between them.
 [[nodiscard]] std::vector<std::string> split_names(std::string_view text);
 
 }  // namespace hauberk::wsrep

@@ -125,7 +125,7 @@ void stream_reader::take(event& one) {
   if (const auto* none = std::get_if<filler>(&one)) return order_.take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie, mine->result);
   if (auto* asked = std::get_if<state_request>(&one)) {
-    if (order_.take_request(asked->to.peer())) give_(std::move(*asked));
+    if (order_.take_request(asked->to.peer())) copies_.give(std::move(*asked));
     return;
   }
   if (const auto* last = std::get_if<farewell>(&one)) return end(*last);
@@ -154,12 +154,14 @@ void stream_reader::end(const farewell& last) {
   of_.errors.stop();
   const bool has_failed = last.reason && !of_.is_leaving;
   const bool needs_copy = has_failed && last.reason == errc::state_transfer_needed;
-  takes_copy_ = (takes_copy_ || needs_copy) && held_ && !of_.is_leaving;
-  if (takes_copy_) return;
-  release();
   // A service manager would start it at once, and no person would have decided about its data.
   const bool keeps_data =
       needs_copy && (last.is_overruled || of_.folder.with(&folder_state::has_lone_commits));
+  const bool can_take = held_ || (copies_.can_refill() && !keeps_data);
+  takes_copy_ = (takes_copy_ || (needs_copy && can_take)) && !of_.is_leaving;
+  if (takes_copy_ && !held_) copies_.prepare_refill();
+  if (takes_copy_) return;
+  release();
   if (needs_copy && !keeps_data) of_.must_restart = true;
   if (has_failed && !of_.has_failed)
     of_.host.log(
@@ -256,7 +258,8 @@ void stream_reader::set_apart(bool is_so) {
 }
 
 void stream_reader::need_copy(const std::string& why) {
-  takes_copy_ = held_.has_value();
+  takes_copy_ =
+      held_ || (copies_.can_refill() && of_.keep([](folder_state& data) { return data.set_apart(true); }));
   if (takes_copy_) {
     of_.host.log(log_level::info, why + ": this server takes a copy of the state");
   } else if (of_.keep([](folder_state& data) { return data.set_apart(true); })) {

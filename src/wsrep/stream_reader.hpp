@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "hauberk/events.hpp"
+#include "wsrep/copies.hpp"
 #include "wsrep/node.hpp"
 #include "wsrep/sequencer.hpp"
 #include "wsrep/write_set.hpp"
@@ -19,13 +19,12 @@ namespace hauberk::wsrep {
 
 class stream_reader final : private sequence_taker {
  public:
-  /// `give`: who asks for a copy of the state.
-  stream_reader(node& of, std::function<void(state_request)> give) : of_(of), give_(std::move(give)) {}
+  stream_reader(node& of, copies& state) : of_(of), copies_(state) {}
 
   /// Where the server's data are; nothing: the group begins with this server. `is_copy`: they have just come
   /// as one, and the server has opened them.
   void start(const std::optional<recovered_position>& here, bool is_copy);
-  /// Until the group has nothing more to tell. True: the server was shown nothing, and is to take a copy.
+  /// Until the group has nothing more to tell. True: the server is to take a copy, in this process.
   [[nodiscard]] bool run(group& from);
 
  private:
@@ -66,7 +65,7 @@ class stream_reader final : private sequence_taker {
 
   node& of_;
   const group* from_ = nullptr;
-  std::function<void(state_request)> give_;
+  copies& copies_;
   sequencer order_{*this, of_.out.refusals};
   received_set got_;
   std::map<std::string, abi::id, std::less<>> servers_;

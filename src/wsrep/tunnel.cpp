@@ -4,6 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <charconv>
@@ -21,6 +22,11 @@ using namespace std::chrono_literals;
 // A frame: the connection's number (0: a text), the length, and so many bytes. Without any, that direction
 // has ended.
 constexpr std::uint32_t text_id = 0;
+/// A text, before the number of a new connection: the joiner's side may speak first. Older versions connect
+/// at the first byte.
+constexpr std::string_view open_word = "open ";
+/// A script may say that it is ready before it listens, or listen again for its next part.
+constexpr auto listen_patience = 30s;
 constexpr std::size_t frame_bytes_max = 256U << 10U;
 constexpr std::size_t connections_max = 256;
 
@@ -55,21 +61,42 @@ bool write_all(int socket, std::span<const std::byte> bytes) {
   return true;
 }
 
-int connect_to(const script_address& to) {
+/// The first result of `use` that is not negative, of those for each address of this host.
+template <typename Use>
+int with_each_address(const std::string& host, std::uint16_t port, Use use) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
-  if (::getaddrinfo(to.host.c_str(), std::to_string(to.port).c_str(), &wanted, &found) != 0) return -1;
-  int socket = -1;
-  for (const addrinfo* one = found; one != nullptr && socket < 0; one = one->ai_next) {
-    socket = ::socket(one->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (socket >= 0 && ::connect(socket, one->ai_addr, one->ai_addrlen) != 0) {
-      ::close(socket);
-      socket = -1;
-    }
-  }
+  if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) return -1;
+  int outcome = -1;
+  for (const addrinfo* address = found; address != nullptr && outcome < 0; address = address->ai_next)
+    outcome = use(*address);
   ::freeaddrinfo(found);
-  return socket;
+  return outcome;
+}
+
+int connect_to(const std::string& host, std::uint16_t port) {
+  return with_each_address(host, port, [](const addrinfo& address) {
+    const int socket = ::socket(address.ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (socket < 0) return -1;
+    const timeval for_connect{2, 0}, for_ever{};
+    ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_connect, sizeof for_connect);
+    if (::connect(socket, address.ai_addr, address.ai_addrlen) == 0 &&
+        ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_ever, sizeof for_ever) == 0)
+      return socket;
+    ::close(socket);
+    return -1;
+  });
+}
+
+bool is_of_this_machine(const std::string& host) {
+  return with_each_address(host, 0, [](const addrinfo& address) {
+           const int socket = ::socket(address.ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+           if (socket < 0) return -1;
+           const int bound = ::bind(socket, address.ai_addr, address.ai_addrlen);
+           ::close(socket);
+           return bound;
+         }) == 0;
 }
 
 /// By the kernel's tables, which have the listening sockets first: `0: 00000000:115C 00000000:0000 0A …`.
@@ -88,47 +115,11 @@ bool is_listened_on_all_addresses(std::uint16_t port) {
 
 /// Whether the programs of this request's method wait for an answer. rsync connects once for each database.
 bool is_dialogue(const std::string& request) {
-  const std::string method = request.substr(0, request.find('\0'));
+  const std::string method = method_of(request);
   return method == "rsync" || method == "rsync_wan" || method == "mysqldump";
 }
 
 }  // namespace
-
-// ---- the request ----
-
-std::optional<script_address> script_address::find(const std::string& request) {
-  const std::size_t begin = request.find('\0');
-  if (begin == request.npos) return std::nullopt;
-  std::string text = request.substr(begin + 1);
-  if (const std::size_t end = text.find('\0'); end != text.npos) text.resize(end);
-  script_address made;
-  if (const std::size_t slash = text.find('/'); slash != text.npos) {
-    made.rest = text.substr(slash);
-    text.resize(slash);
-  }
-  if (const std::size_t at = text.rfind('@'); at != text.npos) {
-    made.before = text.substr(0, at + 1);
-    text.erase(0, at + 1);
-  }
-  const std::size_t colon = text.rfind(':');
-  if (colon == text.npos || colon == 0) return std::nullopt;
-  const auto read = std::from_chars(text.data() + colon + 1, text.data() + text.size(), made.port);
-  if (read.ec != std::errc() || read.ptr != text.data() + text.size() || made.port == 0) return std::nullopt;
-  made.host = text.substr(0, colon);
-  if (made.host.size() > 2 && made.host.front() == '[') made.host = made.host.substr(1, made.host.size() - 2);
-  return made;
-}
-
-bool script_address::is_loopback() const {
-  return host == "localhost" || host == "::1" || host.starts_with("127.");
-}
-
-std::string with_port(const std::string& request, const script_address& old, std::uint16_t port) {
-  return request.substr(0, request.find('\0') + 1) + old.before + "127.0.0.1:" + std::to_string(port) +
-         old.rest + '\0';
-}
-
-// ---- the tunnel ----
 
 tunnel::~tunnel() {
   is_stopping_ = true;
@@ -168,16 +159,17 @@ void tunnel::accept_all() {
   while (const auto socket = listener_->accept()) open(++id, *socket);
 }
 
-void tunnel::open(std::uint32_t id, int socket) {
+bool tunnel::open(std::uint32_t id, int socket) {
   const std::lock_guard hold(mutex_);
   close_ended();
   if (is_stopping_ || end_ || connections_.size() >= connections_max) {
     ::close(socket);
-    return;
+    return false;
   }
   connection& one = connections_[id];
   one.socket = socket;
   one.reader = std::thread([this, id, socket] { read_from(id, socket); });
+  return true;
 }
 
 // There may be one for each database.
@@ -195,6 +187,7 @@ void tunnel::close_ended() {
 }
 
 void tunnel::read_from(std::uint32_t id, int socket) {
+  if (listener_) static_cast<void>(tell(std::string(open_word) + std::to_string(id)));
   std::vector<std::byte> bytes(frame_bytes_max);
   for (;;) {
     const ssize_t got = ::recv(socket, bytes.data(), bytes.size(), 0);
@@ -222,12 +215,38 @@ int tunnel::find_or_connect(std::uint32_t id) {
     const std::lock_guard hold(mutex_);
     if (const auto at = connections_.find(id); at != connections_.end()) return at->second.socket;
   }
-  if (!leads_to_) return -1;
-  if (is_open_ && is_listened_on_all_addresses(leads_to_->port)) std::exchange(is_open_, nullptr)();
-  const int socket = connect_to(*leads_to_);
-  if (socket < 0) return -1;
-  open(id, socket);
-  return socket;
+  if (!leads_to_ || is_sealed_ || ended()) return -1;
+  const int socket = connect_to_script();
+  return socket >= 0 && open(id, socket) ? socket : -1;
+}
+
+int tunnel::connect_to_script() {
+  const script_address& address = leads_to_->address;
+  std::vector<std::string> hosts{address.host};
+  if (leads_to_->may_be_translated && !is_of_this_machine(address.host))
+    hosts.insert(hosts.begin(), {"127.0.0.1", "::1"});
+  for (const auto until = std::chrono::steady_clock::now() + listen_patience;
+       std::chrono::steady_clock::now() < until; std::this_thread::sleep_for(50ms)) {
+    if (is_stopping_ || is_sealed_) return -1;
+    if (leads_to_->is_open && is_listened_on_all_addresses(address.port))
+      std::exchange(leads_to_->is_open, nullptr)();
+    for (const std::string& host : hosts)
+      if (const int socket = connect_to(host, address.port); socket >= 0) return socket;
+  }
+  fail({errc::refused, "nothing accepts the copy at " + address.host + ", port " +
+                           std::to_string(address.port) + ": " + leads_to_->advice});
+  return -1;
+}
+
+void tunnel::handle_text(std::string text) {
+  if (std::uint32_t id = text_id; leads_to_ && text.starts_with(open_word)) {
+    std::from_chars(text.data() + open_word.size(), text.data() + text.size(), id);
+    if (id != text_id && find_or_connect(id) < 0) static_cast<void>(send(id, {}));
+    return;
+  }
+  if (listener_ && is_dialogue(text)) listener_->expect_dialogues();
+  const std::lock_guard hold(mutex_);
+  text_ = std::move(text);
 }
 
 void tunnel::read_frames() {
@@ -239,20 +258,17 @@ void tunnel::read_frames() {
     if (size > bytes.size()) return fail({errc::refused, "the other end sends what is no frame of a copy"});
     const std::span<std::byte> content(bytes.data(), size);
     if (const auto got = read_all(through_, content, is_stopping_); !got) return fail(got.error());
-    if (id == text_id) {
-      const std::lock_guard hold(mutex_);
-      text_.emplace(reinterpret_cast<const char*>(content.data()), content.size());
-      if (listener_ && is_dialogue(*text_)) listener_->expect_dialogues();
-      continue;
-    }
-    pass_on(id, content);
+    if (id == text_id)
+      handle_text({reinterpret_cast<const char*>(content.data()), content.size()});
+    else
+      pass_on(id, content);
   }
 }
 
 void tunnel::pass_on(std::uint32_t id, std::span<const std::byte> bytes) {
   const int socket = find_or_connect(id);
   if (socket < 0) {
-    static_cast<void>(send(id, {}));  // nobody listens: the other script sees its end
+    if (!bytes.empty()) static_cast<void>(send(id, {}));  // nobody listens: the other script sees its end
   } else if (!bytes.empty()) {
     if (write_all(socket, bytes)) bytes_.fetch_add(bytes.size(), std::memory_order_relaxed);
   } else {
@@ -264,7 +280,7 @@ void tunnel::pass_on(std::uint32_t id, std::span<const std::byte> bytes) {
 
 void tunnel::fail(const error& why) {
   const std::lock_guard hold(mutex_);
-  end_ = why;
+  if (!end_) end_ = why;
   for (auto& [id, one] : connections_) ::shutdown(one.socket, SHUT_RDWR);  // the script notices
 }
 
@@ -272,11 +288,26 @@ result<void> tunnel::tell(const std::string& text) {
   return send(text_id, std::as_bytes(std::span(text.data(), std::min(text.size(), frame_bytes_max))));
 }
 
-result<std::optional<std::string>> tunnel::heard() {
+std::optional<std::string> tunnel::take_text() {
   const std::lock_guard hold(mutex_);
-  if (text_) return std::exchange(text_, std::nullopt);
-  if (end_) return *end_;
-  return std::optional<std::string>();
+  return std::exchange(text_, std::nullopt);
+}
+
+std::optional<error> tunnel::ended() const {
+  const std::lock_guard hold(mutex_);
+  return end_;
+}
+
+void tunnel::drain(std::chrono::milliseconds patience) {
+  const auto is_quiet = [this] {
+    const std::lock_guard hold(mutex_);
+    return end_ ||
+           std::ranges::all_of(connections_, [](const auto& each) { return each.second.has_sent_end; });
+  };
+  for (const auto until = std::chrono::steady_clock::now() + patience;
+       !is_quiet() && std::chrono::steady_clock::now() < until;)
+    std::this_thread::sleep_for(5ms);
+  if (!ended()) static_cast<void>(through_.finish(patience));
 }
 
 }  // namespace hauberk::wsrep

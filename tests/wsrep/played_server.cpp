@@ -444,6 +444,7 @@ abi::status played_server::run_alone(const std::string& statement) {
 
 void played_server::give_copy(const std::string& joiner, const abi::gtid& at) {
   const std::lock_guard hold(mutex_);
+  ++copies_given;
   scripts_.emplace_back([this, joiner, at] {
     EXPECT_GE(provider.pause(&provider), at.position);
     const contents copy = state();

@@ -81,7 +81,7 @@ class played_server {
   abi::provider provider{};
   std::function<void(abi::seqno)> before_apply;  ///< called by appliers, without locks
   std::atomic<bool> refuses_rows{false};         ///< a whole transaction cannot be applied: a duplicate key
-  std::atomic<int> copies_taken{0};
+  std::atomic<int> copies_taken{0}, copies_given{0};
   std::atomic<int> appliers_to_end{0};  ///< so many end after their next transaction
 
  private:

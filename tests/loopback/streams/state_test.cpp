@@ -204,6 +204,32 @@ TEST_F(GroupState, AJoinerGoesOnWhereTheCopyEnds) {
   expect_equal();
 }
 
+TEST_F(GroupState, AProgramChoosesWhomItAsksAndWaitsForThem) {
+  begin(3);
+  all_[2]->gives_state = false;
+  ledger taken;
+  std::string giver;
+  int rounds = 0;
+  host hooks = words_.hooks("db4");
+  hooks.take_state = [&](stream& from, const recovered_position& at) {
+    giver = from.peer() + ": " + from.purpose();
+    return taker(taken)(from, at);
+  };
+  hooks.choose_donors = [&](const std::vector<std::string>& members) -> std::vector<donor_request> {
+    if (members.size() < 3) return {};
+    if (++rounds == 2) all_[2]->gives_state = true;
+    return {{"db1", "notice", true}, {"db3", "a condition"}};
+  };
+  auto joined = group::join(config::parse(options("db4", small_)).value(), std::nullopt, hooks);
+  ASSERT_TRUE(joined) << joined.error().text << words_.said();
+  EXPECT_EQ(giver, "db3: a condition");
+  EXPECT_EQ(all_[0]->asked, 2) << "its offers are not taken";
+  EXPECT_EQ(all_[1]->asked, 0);
+  all_.push_back(std::make_unique<accountant>(taken));
+  all_.back()->start(std::move(*joined));
+  expect_equal();
+}
+
 TEST_F(GroupState, WhoseApplicationIsBehindIsNotAskedFirst) {
   begin(3);
   all_[1]->is_paused = true;

@@ -1,0 +1,32 @@
+// A server's request for a copy: the name of the method, a zero byte, and what the joiner's script has named
+// as its address.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace hauberk::wsrep {
+
+/// `wsrep_sst_method`. The request of `skip` says "trivial".
+[[nodiscard]] std::string method_of(const std::string& request);
+/// Whether the scripts of this method come with the server.
+[[nodiscard]] bool is_stock_method(const std::string& method);
+
+/// An address of the shape `[secret@]host:port[/rest]`.
+struct script_address {
+  std::string before;  ///< what precedes the host
+  std::string host;    ///< without the brackets of IPv6
+  std::uint16_t port = 0;
+  std::string rest;
+
+  /// Nothing where the address has another shape, which only the script understands.
+  static std::optional<script_address> find(const std::string& request);
+  [[nodiscard]] bool is_loopback() const;
+};
+
+/// The request with this port on loopback in the place of its address.
+[[nodiscard]] std::string with_port(const std::string& request, const script_address& old,
+                                    std::uint16_t port);
+
+}  // namespace hauberk::wsrep
