@@ -170,7 +170,7 @@ class parser {
       return bad("option " + key + "=" + value +
                  " is not allowed: expected gcomm://host:port,host:port?key=value&key=value");
     if (auto done = assign({"gmcast.peers", url->hosts}); !done) return done.error();
-    if (url->hosts.empty())
+    if (url->hosts.empty() && !to_.is_server)  // a server bootstraps then
       remarks_.set_note("gmcast.peers", "option " + key + "=" + value +
                                             ": it names no peers. To begin a new group set pc.bootstrap=yes");
     for (const auto& one : url->options) {
@@ -228,6 +228,11 @@ class parser {
   }
 
   result<void> work_out_addresses() {
+    // As with Galera, a server listens at the port that it announces.
+    if (const auto own = grammar::parse_address(to_.node_address); to_.is_server && to_.listen.empty() &&
+                                                                   !given_.contains("base_port") && own &&
+                                                                   own->port.value_or(0) != 0)
+      set_default("base_port", std::to_string(*own->port));
     close_to_other_machines();
     if (to_.listen.empty()) {
       to_.listen = {"[::]"};

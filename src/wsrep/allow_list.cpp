@@ -44,10 +44,14 @@ class inquirer {
     std::unique_lock hold(mutex_);
     if (list_ == nullptr) return true;
     if (!thread_.joinable()) thread_ = std::thread([this, list = list_] { run(list); });
-    if (!is_busy_ && question_.empty()) {
+    const auto is_idle = [&] { return !is_busy_ && question_.empty(); };
+    // Several peers connect at once. Nobody waits behind a question that is overdue.
+    if (changed_.wait_until(hold, due_, is_idle)) {
       question_ = host;
+      due_ = std::chrono::steady_clock::now() + patience;
       changed_.notify_all();
-      changed_.wait_for(hold, patience, [&] { return !is_busy_ && question_.empty(); });
+      const std::uint64_t before = answered_;
+      changed_.wait_for(hold, patience, [&] { return answered_ != before; });
     }
     const auto known = answers_.find(host);  // where it stands still, its last word counts
     return known == answers_.end() ? std::nullopt : std::optional(known->second);
@@ -68,6 +72,7 @@ class inquirer {
       is_busy_ = false;
       if (answers_.size() >= hosts_max) answers_.clear();
       answers_[host] = is_allowed;
+      ++answered_;
       changed_.notify_all();
     }
   }
@@ -78,6 +83,8 @@ class inquirer {
   std::thread thread_;
   std::string question_;
   bool is_busy_ = false;
+  std::chrono::steady_clock::time_point due_;  // of the newest question
+  std::uint64_t answered_ = 0;
   std::map<std::string, bool> answers_;
 };
 

@@ -31,7 +31,6 @@ constexpr auto all_passages = std::to_array<passage>({
      "; to allow it again, run at a server of the cluster: SET GLOBAL wsrep_provider_options='evs.evict='"},
 
     // Bootstrap
-    {"To begin a new group set pc.bootstrap=yes", "Such a server bootstraps a new cluster"},
     {"start its first node with pc.bootstrap=yes (hauberk node --bootstrap, galera_new_cluster)",
      "start its first server with galera_new_cluster"},
     {"start its first node with pc.bootstrap=yes", "start its first server with galera_new_cluster"},

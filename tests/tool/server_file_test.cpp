@@ -39,7 +39,7 @@ class ServerFile : public testing::Test {
 };
 
 TEST_F(ServerFile, HasTheDefaultsOfTheProvider) {
-  const auto options = read("wsrep_on=ON\nwsrep_cluster_address=gcomm://db1,db2\nwsrep_node_name=\n");
+  const auto options = read("wsrep_on=ON\nwsrep_cluster_address=gcomm://\nwsrep_node_name=\n");
   for (const auto& [key, value] : {std::pair{"group.name", "my_wsrep_cluster"},
                                    {"socket.ssl", "no"},
                                    {"socket.ssl_identity", "ca"},
@@ -116,6 +116,12 @@ TEST_F(ServerFile, HarmlessValuesOfGaleraBecomeTheNearestOfOurs) {
   for (const char* wrong :
        {"gcache.size=plenty", "pc.weight=256", "evs.suspect_timeout=PT0.01S", "repl.max_ws_size=0"})
     EXPECT_FALSE(with(wrong)) << wrong;
+}
+
+TEST_F(ServerFile, AServerListensAtThePortThatItAnnounces) {
+  const std::string line = "wsrep_node_address=db1:5000\n";
+  EXPECT_EQ(value_of(read(line), "gmcast.listen_addr"), "[::]:5000");
+  EXPECT_EQ(value_of(read(line, "base_port=4567"), "gmcast.listen_addr"), "[::]:4567");
 }
 
 TEST_F(ServerFile, APlaintextClusterOnOneMachineIsClosedToOthers) {

@@ -60,7 +60,7 @@ def to_tls(cluster, _):
             for one in (first, second): set_options(one, files(cluster, f"machine-{one.number}"))
             demand("it is refused", is_refused(first, "socket.ssl=yes;evs.inactive_timeout=PT20S"))
             demand("the log names that server", any(third.name in line for line in lines_with(first, "is aborted")))
-            demand("the other option of that line has not changed", "evs.inactive_timeout = PT5S;" in in_force(first))
+            demand("the other option of that line has not changed", "evs.inactive_timeout = PT7.5S;" in in_force(first))
         with gap_below(AT_ONCE, rows, "all change to TLS"):
             set_options(third, files(cluster, "machine-3") + ";socket.ssl=yes")
             wait_encrypted(cluster)

@@ -76,6 +76,7 @@ bool is_option_text(const std::string& text) { return text.find(' ') == std::str
 constexpr auto never_logged = std::to_array<std::string_view>({
     "folder of the history file. Default: node.state_dir",  // for hauberk options
     "option group.name is missing",                         // a server has a default
+    ": it names no peers. To begin a new group",            // not said to a server
     "node.state_dir is not set",                            // the provider sets it
     "option pc.arbitrator=yes is not allowed with",         // a server is no arbitrator
     "host::card has more than",                             // the provider's is shorter

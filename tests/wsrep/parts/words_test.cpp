@@ -2,8 +2,10 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <future>
 #include <set>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "support/certificates.hpp"
@@ -169,6 +171,31 @@ TEST(AllowList, is_for_those_who_come) {
   EXPECT_NE(ask_allow_list(who), std::nullopt);
   who.is_called = true;
   EXPECT_EQ(ask_allow_list(who), std::nullopt) << "this server has called it";
+  use_allow_list(nullptr);
+}
+
+TEST(AllowList, answers_peers_that_come_at_once) {
+  static std::promise<void> first_is_asked;
+  first_is_asked = {};
+  abi::allow_list list{};
+  list.ask = [](void*, int, const abi::buffer* address) {
+    if (std::string_view(static_cast<const char*>(address->bytes), address->size) != "10.0.0.1")
+      return abi::ok;
+    first_is_asked.set_value();
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    return abi::ok;
+  };
+  use_allow_list(&list);
+  const auto ask = [](const char* address) {
+    peer who;
+    who.address = address;
+    return ask_allow_list(who);
+  };
+  const auto is_asked = first_is_asked.get_future();
+  auto first = std::async(std::launch::async, ask, "10.0.0.1:4567");
+  is_asked.wait();
+  EXPECT_EQ(ask("10.0.0.2:4567"), std::nullopt);
+  EXPECT_EQ(first.get(), std::nullopt);
   use_allow_list(nullptr);
 }
 
