@@ -96,6 +96,10 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   engine::donor_wishes wishes = wishes_of(hooks);
   for (int tries = 1;; ++tries) {
     const auto source = guest->ask_for_state(wishes, timeout, patience);
+    if (!source && source.error().code == errc::timed_out)
+      words(base::level::info,
+            "has no copy of the state yet: " + source.error().text +
+                ". If members run, check the firewall, and their gmcast.listen_addr and node.address");
     if (!source) return source.error();
     const recovered_position at = (*source)->brings();
     const std::string what =

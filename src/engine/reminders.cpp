@@ -27,7 +27,9 @@ void reminders::handle_time(bool is_catching_up) {
   const replica::role role = strand_.replica->current().as;
   const bool is_outside = role == replica::role::idle || role == replica::role::joiner;
   const std::string missing = is_outside ? "" : missing_members();
-  const bool waits = is_outside ? !is_catching_up : !strand_.is_primary || !missing.empty();
+  had_quorum_ = !is_outside && (had_quorum_ || strand_.is_primary);
+  const bool lacks_quorum = had_quorum_ && !strand_.is_primary;
+  const bool waits = is_outside ? !is_catching_up : lacks_quorum || !missing.empty();
   if (!waits || settings_.is_guest) {  // `state_copies` speaks for a guest
     since_ = says_at_ = base::never;
     return;
@@ -44,7 +46,7 @@ void reminders::handle_time(bool is_catching_up) {
     return settings_.log(base::level::warning, waited + "group " + settings_.group + ": " + why_no_group());
   // The loss itself has been a warning.
   settings_.log(base::level::info,
-                waited + (strand_.is_primary ? "links with all members" : "a quorum") + ": " +
+                waited + (lacks_quorum ? "a quorum" : "links with all members") + ": " +
                     (missing.empty() ? "all members are linked, but too few of them answer. See their logs"
                                      : missing + ". Start those that do not run. For the others check the "
                                                  "firewall, and their gmcast.listen_addr and node.address"));

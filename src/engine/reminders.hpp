@@ -32,6 +32,7 @@ class reminders {
   base::time_point looks_at_{};
   base::time_point since_ = base::never;  // the wait began
   base::time_point says_at_ = base::never;
+  bool had_quorum_ = false;  // a new member is not primary before it has caught up
 };
 
 }  // namespace hauberk::engine

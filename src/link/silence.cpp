@@ -15,7 +15,7 @@ bool is_like_galera(const silence& peer) {
 std::string words_for(const silence& peer) {
   if (!peer.suspicion.empty()) return ": " + std::string(peer.suspicion);
   if (peer.has_hello) return ", before its welcome came";
-  const std::string stage = peer.is_securing ? ", in the TLS handshake" : ", before its hello came";
+  std::string stage = peer.is_securing ? ", in the TLS handshake" : ", before its hello came";
   if (is_like_galera(peer))
     return stage +
            ": it waited for this side to speak first, as garbd and a server with Galera's provider do. " +

@@ -13,7 +13,7 @@ from .readme import follow_readme
 TESTS = {"readme": follow_readme, "loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
          "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
          "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
-         "galera": waiting.galera, "upgrade": addresses.upgrade}
+         "cut-off": waiting.cut_off, "galera": waiting.galera, "upgrade": addresses.upgrade}
 
 
 def add_arguments(parser):

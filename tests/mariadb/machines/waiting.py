@@ -58,6 +58,16 @@ def no_donor(site):
         wait("its script has ended", lambda: processes_in(second.name) == [second.keeper.pid])
 
 
+def cut_off(site):
+    """a member without links says every 10 s whom it misses"""
+    first, second = (machine.configure() for machine in site.servers(2))
+    form_cluster([first, second])
+    with step("the other of two has crashed"):
+        second.server.kill()
+        first.wait_for_line("has waited", "for a quorum", "no link with db2", "wsrep_node_address", count=2,
+                            patience=40)
+
+
 def galera(site):
     """garbd and Galera's provider are recognised, whoever dials, with and without TLS"""
     ours, theirs = site.servers(2)
