@@ -222,6 +222,12 @@ class HAUBERK_API group {
   /// Ends `isolate`: this node opens its port and its links again, and catches up. Errors: closed.
   result<void> reconnect();
 
+  /// Call it with true before the application stops receiving for a long time, as for a backup. This member
+  /// keeps its vote and nobody waits for it: its events wait on disk, beside the history file, up to
+  /// `gcache.spool_size`. Beyond that, or without a history file, `gcs.fc_policy` acts as usual. After a call
+  /// with false the others may be slowed down until this application has caught up. Errors: closed.
+  result<void> set_desynced(bool is_desynced);
+
   /// Whether `receive` has returned the farewell.
   [[nodiscard]] bool closed() const noexcept;
   /// The newest view that was delivered, with `primary` as it is now. Nothing before the first view.

@@ -48,7 +48,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 8
+#define HAUBERK_ABI 9
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.2.0". Do not free it. */
@@ -211,6 +211,10 @@ HAUBERK_C_API int hauberk_interrupt(const void* context);
 HAUBERK_C_API int hauberk_isolate(hauberk_group* group);
 /** Ends hauberk_isolate: this node opens its port and its links again, and catches up. */
 HAUBERK_C_API int hauberk_reconnect(hauberk_group* group, hauberk_error* error);
+/** Call it with 1 before the program stops receiving for a long time, as for a backup, and with 0 afterwards.
+   Meanwhile this member keeps its vote and nobody waits for it: its events wait on disk, beside the history
+   file, up to gcache.spool_size. Since HAUBERK_ABI 9. */
+HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* error);
 /** Waits until every accepted broadcast is ordered, then leaves. After `timeout` it gives up, and this node
    is out as if it had crashed. The farewell comes through hauberk_receive. */
 HAUBERK_C_API int hauberk_leave(hauberk_group* group, int64_t timeout, hauberk_error* error);
@@ -409,6 +413,7 @@ typedef struct hauberk_metrics {
   hauberk_histogram commit_time, run_time, state_file_time, outage_time;
   uint64_t history_start, throttled_times, throttled_ns, awaited_times;
   uint64_t history_file_start, history_file_seconds; /**< since HAUBERK_ABI 5 */
+  uint64_t spooled_bytes, spool_file_bytes;          /**< since HAUBERK_ABI 9 */
 } hauberk_metrics;
 /** Writes the metrics to `metrics`. Set its `struct_size` first. */
 HAUBERK_C_API int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_error* error);

@@ -118,6 +118,10 @@ struct HAUBERK_API metrics {
   /// How far back the history file goes, in seconds: a node that was away for less gets all that it missed.
   /// It does not count time before this node's start.
   std::uint64_t history_file_seconds = 0;
+  /// The part of `backlog_bytes` that waits in the spool (`gcache.spool_size`).
+  std::uint64_t spooled_bytes = 0;
+  /// The disk space that the spool takes, for this application and for nodes that join.
+  std::uint64_t spool_file_bytes = 0;
 
   /// All of it as text for a Prometheus server (text exposition format 0.0.4), with the labels `group` and
   /// `node`. Names begin with `hauberk_`. Values that are not known are left out.

@@ -1,5 +1,6 @@
 #include "api/entering.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <utility>
@@ -61,6 +62,10 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.state_file = from.state_file;
   if (!from.history_dir.empty()) made.history_file = from.history_dir + "/" + from.history_name;
   made.history_bytes = from.history_bytes;
+  made.spool_bytes = from.spool_bytes;
+  if (!made.history_file.empty())  // who keeps little in memory wants a short queue, too
+    made.delivery_bytes_max =
+        std::clamp<std::size_t>(from.replication.window_bytes / 8, 4U << 20U, made.delivery_bytes_max);
   made.is_isolated = from.isolated;
   made.common = from.common();
   made.set_common = options::set_common;

@@ -1,5 +1,4 @@
-// The public face over the engine: translates types, holds what the application works through, and lets no
-// exception out.
+// The public face over the engine: translates types, and lets no exception out.
 #include "hauberk/group.hpp"
 
 #include <algorithm>
@@ -9,11 +8,10 @@
 #include <mutex>
 #include <utility>
 
-#include "api/applied_position.hpp"
-#include "api/cookies.hpp"
 #include "api/entering.hpp"
 #include "api/events.hpp"
 #include "api/fragments.hpp"
+#include "api/group_impl.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
 #include "api/host_hooks.hpp"
@@ -25,7 +23,6 @@
 #include "base/limits.hpp"
 #include "engine/draw_uuid.hpp"
 #include "engine/engine.hpp"
-#include "engine/latest.hpp"
 #include "engine/members.hpp"
 #include "engine/waiting.hpp"
 #include "net/standard_files.hpp"
@@ -40,127 +37,6 @@ result<void> without_words(const result<std::string>& answer) {
 }
 
 }  // namespace
-
-class group::impl {
- public:
-  impl(std::unique_ptr<engine::engine> inside, const config& at_start, const base::logger& words,
-       const recovered_position& begins)
-      : settled(at_start, words), engine_(std::move(inside)), applied_(begins) {}
-
-  options::live_options settled;
-  std::timed_mutex one_source;  // held by the thread that broadcasts from one
-  hauberk::cookies cookies;
-
-  [[nodiscard]] bool is_here() const noexcept { return engine_.is_here(); }
-  engine::engine& inside() { return *engine_; }
-  [[nodiscard]] const engine::engine& inside() const { return *engine_; }
-
-  std::optional<event> receive(std::chrono::milliseconds timeout) {
-    if (closed_.load(std::memory_order_relaxed)) return std::nullopt;
-    if (next_ != 0) engine::release(batch_.items[next_ - 1], released_);  // asking says that it is done with
-    if (next_ == batch_.items.size()) {
-      next_ = 0;
-      released_.settle();
-      if (!engine_->take(batch_, timeout)) return std::nullopt;
-    }
-    engine::item& one = batch_.items[next_++];
-    if (const auto* text = std::get_if<engine::message_item>(&one)) {
-      applied_.note(one);
-      prefetch();
-      return std::optional<event>(std::in_place, message_of(*text, cookies.take(text->ticket)));
-    }
-    remember(one);
-    event made = std::visit([](auto& what) { return event_of(what); }, one);
-    if (auto* end = std::get_if<outcome>(&made)) end->cookie = cookies.take(end->ticket);
-    if (auto* seen = std::get_if<view>(&made)) {
-      const replica::view& inside = *std::get<replica::view_event>(one).what;
-      add_certificates(*seen, inside, *engine_->linked());
-      const replica::status now = engine_->counted().group;
-      if (now.epoch == seen->epoch) add_leader(*seen, inside, now);
-    }
-    return made;
-  }
-
-  [[nodiscard]] std::shared_ptr<const void> hold() const {
-    const auto* last = next_ == 0 ? nullptr : std::get_if<engine::message_item>(&batch_.items[next_ - 1]);
-    return last == nullptr ? nullptr : std::make_shared<const base::buffer>(last->payload);
-  }
-
-  [[nodiscard]] recovered_position applied() const { return applied_.get(engine_->newest_view()); }
-
-  void call_when_receivable(std::function<void()> then) {
-    if (closed() || next_ != batch_.items.size()) return then();
-    engine_->call_when_filled(std::move(then));
-  }
-
-  [[nodiscard]] bool closed() const { return closed_.load(std::memory_order_acquire); }
-
-  [[nodiscard]] std::optional<view> current_view() const {
-    const auto newest = newest_view();
-    return newest ? std::optional(newest->told) : std::nullopt;
-  }
-
-  [[nodiscard]] std::vector<link_row> links() const {
-    const auto newest = newest_view();
-    if (!newest || closed()) return {};
-    return rows_of(*engine_->linked(), *newest->inside, newest->told);
-  }
-
- private:
-  struct known_view {
-    replica::view_ptr inside;
-    view told;
-  };
-  [[nodiscard]] std::optional<known_view> newest_view() const {
-    const auto [newest, changed] = seen_.get();
-    if (!newest) return std::nullopt;
-    known_view made{newest->what, view_of(*newest)};
-    made.told.primary = engine_->is_primary();
-    add_leader(made.told, *newest->what, engine_->counted().group);
-    add_certificates(made.told, *newest->what, *engine_->linked());
-    if (changed && changed->policy.number > made.told.policy_number) {
-      made.told.policy_number = changed->policy.number;
-      made.told.policy = changed->policy.text;
-    }
-    return made;
-  }
-
-  // A payload has mostly left the cache by the time it is committed.
-  void prefetch() const {
-    constexpr std::size_t messages_ahead = 3, bytes_max = 1024, line_bytes = 64;
-    if (next_ + messages_ahead >= batch_.items.size()) return;
-    const auto* soon = std::get_if<engine::message_item>(&batch_.items[next_ + messages_ahead]);
-    if (soon == nullptr) return;
-    for (std::size_t at = 0; at < std::min(soon->payload.size(), bytes_max); at += line_bytes)
-      __builtin_prefetch(soon->payload.data() + at);
-  }
-
-  void remember(const engine::item& one) {
-    applied_.note(one);
-    if (const auto* seen = std::get_if<replica::view_event>(&one)) {
-      seen_.set({*seen, seen_.last_set().changed});
-    } else if (const auto* step = std::get_if<replica::policy_event>(&one)) {
-      seen_.set({seen_.last_set().newest, step->what});
-    } else if (std::holds_alternative<replica::farewell_event>(one)) {
-      closed_.store(true, std::memory_order_release);
-    }
-  }
-
-  held_engine engine_;
-
-  // Of the receiving thread.
-  engine::batch batch_;
-  base::sharer released_;
-  std::size_t next_ = 0;  // item to hand out next; the one before it is with the application
-
-  std::atomic<bool> closed_{false};
-  applied_position applied_;
-  struct seen {
-    std::optional<replica::view_event> newest;
-    replica::view_ptr changed;  // has the newest step of the policy, if there was one
-  };
-  engine::latest<seen> seen_;
-};
 
 group::group(std::unique_ptr<impl> inside) noexcept : impl_(std::move(inside)) {}
 group::group(group&&) noexcept = default;
@@ -215,10 +91,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     for (int copies = taken ? 1 : 0;
          !made && made.error().code == errc::state_transfer_needed && hooks.take_state;) {
       if (copies == copies_max)
-        return error(errc::state_transfer_needed,
-                     "during the copy of the state the group has written more than its history holds: make "
-                     "gcache.size larger at all members, or try again at a quieter time; " +
-                         made.error().text);
+        return error(
+            errc::state_transfer_needed,
+            "during the copy of the state the group has written more than its history holds: make "
+            "gcache.spool_size or gcache.size larger at all members, or try again at a quieter time; " +
+                made.error().text);
       std::optional<replica::view_ptr> told;
       taken = take_state(values, words, hooks, {own_id, recovered}, std::min(alive_within, patience), told);
       const auto waited =
@@ -409,6 +286,11 @@ void group::isolate() noexcept {
 }
 
 result<void> group::reconnect() { return set_option("gmcast.isolate", "0"); }
+
+result<void> group::set_desynced(bool is_desynced) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->inside().set_desynced(is_desynced); });
+}
 
 result<void> group::reload(std::chrono::milliseconds timeout) {
   return set_option("socket.ssl_reload", "1", timeout);

@@ -67,7 +67,7 @@ metrics metrics_of(const engine::snapshot& from) {
   made.delivered_bytes = from.delivered_bytes;
   made.in_flight_bytes = from.in_flight_bytes;
   made.window_bytes = from.group.window_bytes;
-  made.backlog_bytes = from.group.backlog_bytes;
+  made.backlog_bytes = from.group.backlog_bytes + from.spooled_bytes;
   made.throttled = from.group.is_throttled;
   made.waits_for = from.waits_for;
   made.throttled_times = from.throttled_times;
@@ -94,6 +94,8 @@ metrics metrics_of(const engine::snapshot& from) {
   made.outage_time = from.outage_time;
   made.history_file_start = from.history_file_start;
   made.history_file_seconds = static_cast<std::uint64_t>(from.history_file_age / std::chrono::seconds(1));
+  made.spooled_bytes = from.spooled_bytes;
+  made.spool_file_bytes = from.spool_file_bytes;
   return made;
 }
 

@@ -118,6 +118,13 @@ verdict set_history_memory(draft& to, const std::string& text) {
   return good();
 }
 
+verdict set_spool_size(draft& to, const std::string& text) {
+  const auto read = grammar::parse_size(text);
+  if (text != "auto" && (!read || *read > size_max)) return not_allowed();
+  to.spool_bytes = read ? std::optional<std::uint64_t>(*read) : std::nullopt;
+  return good();
+}
+
 verdict set_segment(draft&, const std::string& text) {
   const auto read = grammar::parse_number(text);
   if (!read || *read > 255) return not_allowed();
@@ -283,6 +290,8 @@ std::vector<row> timing_and_flow_rows() {
        set_history_name},
       {"gcache.mem_size", "part of the history that is also in memory; flow control uses this size", "128M",
        "0 for the default, or a size from 256K on", set_history_memory},
+      {"gcache.spool_size", "disk space beyond gcache.size for a slow application or a joiner; 0: none",
+       "auto", "a size such as 20G, or auto for half of the volume's free space", set_spool_size},
       {"gcs.max_packet_size", "larger payloads are sent in pieces of this size", "1M", "a size from 1K to 4M",
        size_at(1U << 10U, base::limits::frame_payload_bytes_max,
                [](draft& v) { return &v.replication.chunk_bytes; }),

@@ -109,6 +109,9 @@ void add_traffic(page& to, const metrics& from) {
     to.gauge("history_file_start", "First position in the history file.", from.history_file_start);
     to.gauge("history_file_seconds", "How far back the history file goes, since this node's start.",
              from.history_file_seconds);
+    to.gauge("spooled_bytes", "The part of the backlog that waits in the spool.", from.spooled_bytes);
+    to.gauge("spool_file_bytes", "Disk space of the spool, for this node's application and for joiners.",
+             from.spool_file_bytes);
   }
   to.gauge("backlog_bytes", "Committed payload that waits for this node's application.", from.backlog_bytes);
   to.gauge("throttled", "1 while broadcasts wait for a slow application or for room in the history.",

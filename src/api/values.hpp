@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -54,6 +55,7 @@ struct config::values {
   std::string history_name = "hauberk.history";        ///< gcache.name
   std::uint64_t history_bytes = 0;                     ///< of that file
   std::uint64_t history_memory = 128U << 20U;          ///< gcache.mem_size: of it, in memory
+  std::optional<std::uint64_t> spool_bytes;            ///< gcache.spool_size; nothing = auto
 
   std::map<std::string, std::string, std::less<>> in_force;  ///< every key, as text: what `get` answers
   std::string given;                                         ///< see `config::given`

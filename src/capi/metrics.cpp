@@ -80,6 +80,8 @@ hauberk_metrics told(const metrics& from) {
   to.outage_time = told(from.outage_time);
   to.history_file_start = from.history_file_start;
   to.history_file_seconds = from.history_file_seconds;
+  to.spooled_bytes = from.spooled_bytes;
+  to.spool_file_bytes = from.spool_file_bytes;
   return to;
 }
 

@@ -121,6 +121,7 @@ mesh::stream_room byte_stream::room() const {
 /// The application uses it: now the other side may begin.
 void byte_stream::take() {
   if (std::exchange(is_taken_, true) || end_) return;
+  *was_used = true;
   tell_room();
 }
 

@@ -100,6 +100,8 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   void set_past(recovered_position upto);
   /// The other side asked for the state, and it has not ended.
   [[nodiscard]] bool gives_state() const;
+  /// Becomes true when the application here begins to use it, and can be read after the stream is gone.
+  const std::shared_ptr<std::atomic<bool>> was_used = std::make_shared<std::atomic<bool>>(false);
 
   // From the connection's strand. What comes late from a connection that it had before is passed over.
   void handle_up(bool peer_keeps);

@@ -17,6 +17,7 @@
 #include "engine/changes.hpp"
 #include "engine/connections.hpp"
 #include "engine/delivery.hpp"
+#include "engine/delivery_spool.hpp"
 #include "engine/disputes.hpp"
 #include "engine/fences.hpp"
 #include "engine/flapping.hpp"
@@ -61,6 +62,7 @@ class core final : private net::handler {
   void stop() {
     past_.own.stop();
     if (transport_) transport_->stop();  // else the start has failed before there was one
+    spool_.stop();
   }
 
   // Any thread.
@@ -76,6 +78,7 @@ class core final : private net::handler {
   /// See `changes::ask`.
   void ask(changes::maker_t make, changes::answer_t then);
   void set_isolated(bool wanted);
+  void set_desynced(bool is_desynced);
   certificate_files& files() { return files_; }
   [[nodiscard]] const certificate_files& files() const { return files_; }
   greetings& entry() { return greetings_; }
@@ -137,6 +140,7 @@ class core final : private net::handler {
 
   // What the application is told (events.cpp).
   std::size_t pull_events();
+  void offer(item one);
   void deliver(replica::view_event& one);
   void deliver(replica::policy_event& one);
   void deliver(replica::message_event& one);
@@ -193,6 +197,8 @@ class core final : private net::handler {
   own_broadcasts broadcasts_;
   stream_links streams_;
   state_copies copies_;
+  spool_space spool_space_;
+  delivery_spool spool_;
   struct {
     history_file own;
     history_guests guests;

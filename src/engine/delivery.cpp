@@ -15,14 +15,36 @@ constexpr std::size_t senders_max = 4 * base::limits::removed_max;
 
 }  // namespace
 
+void batch::append(batch&& more) {
+  items.insert(items.end(), std::make_move_iterator(more.items.begin()),
+               std::make_move_iterator(more.items.end()));
+  names.insert(names.end(), more.names.begin(), more.names.end());
+  more.clear();
+}
+
 delivery::room delivery::room_left() const {
-  if (is_unbounded_) return {entries_max_, bytes_max_};
+  return is_unbounded_ ? room{entries_max_, bytes_max_} : bounded_room();
+}
+
+delivery::room delivery::bounded_room() const {
   const std::size_t entries = staged_.items.size() + entries_.load(std::memory_order_relaxed),
                     bytes = staged_bytes_ + bytes_.load(std::memory_order_relaxed);
   return {entries_max_ - std::min(entries, entries_max_), bytes_max_ - std::min(bytes, bytes_max_)};
 }
 
 void delivery::stage(item one) { staged_.items.push_back(std::move(one)); }
+
+void delivery::stage_all(batch events) {
+  for (const item& one : events.items)
+    if (const auto* message = std::get_if<message_item>(&one)) staged_bytes_ += message->payload.size();
+  staged_.append(std::move(events));
+}
+
+batch delivery::take_staged() {
+  staged_bytes_ = 0;
+  ++staged_number_;
+  return std::exchange(staged_, {});
+}
 
 std::size_t delivery::stage_messages(const replica::message_run& run) {
   const std::string* const name = name_of(run.sender);
@@ -47,9 +69,7 @@ bool delivery::publish(bool starved) {
       queue_.items.swap(staged_.items);
       queue_.names.swap(staged_.names);
     } else {
-      queue_.items.insert(queue_.items.end(), std::make_move_iterator(staged_.items.begin()),
-                          std::make_move_iterator(staged_.items.end()));
-      queue_.names.insert(queue_.names.end(), staged_.names.begin(), staged_.names.end());
+      queue_.append(std::move(staged_));
     }
     entries_.store(queue_.items.size(), std::memory_order_relaxed);
     bytes_.store(bytes_.load(std::memory_order_relaxed) + staged_bytes_, std::memory_order_relaxed);

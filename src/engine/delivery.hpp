@@ -74,6 +74,7 @@ struct batch {
     items.clear();
     names.clear();
   }
+  void append(batch&& more);
 };
 
 class delivery {
@@ -88,22 +89,27 @@ class delivery {
 
   struct room {
     std::size_t entries = 0, bytes = 0;
+    [[nodiscard]] bool is_any() const { return entries != 0 && bytes != 0; }
   };
   [[nodiscard]] room room_left() const;
-  [[nodiscard]] bool has_room() const {
-    const room left = room_left();
-    return left.entries != 0 && left.bytes != 0;
-  }
+  [[nodiscard]] bool has_room() const { return room_left().is_any(); }
+  /// By its bounds, also after `make_room`.
+  [[nodiscard]] bool is_full() const { return !bounded_room().is_any(); }
   /// From now on there is always room: for what is still to come before this node has left. Whoever waits for
   /// that may be the one who would make room.
   void make_room() { is_unbounded_ = true; }
+  [[nodiscard]] bool is_unbounded() const { return is_unbounded_; }
   void stage(item one);
+  void stage_all(batch events);
+  /// They are not staged any more.
+  [[nodiscard]] batch take_staged();
   /// Their tickets are the application's. Returns the bytes of their payloads.
   std::size_t stage_messages(const replica::message_run& run);
   /// Makes the staged items receivable. `starved` = there may be more, only room was lacking: then the next
   /// `take` says so. False when room came up meanwhile: pull again at once.
   [[nodiscard]] bool publish(bool starved);
   [[nodiscard]] const std::vector<item>& staged() const { return staged_.items; }
+  [[nodiscard]] std::size_t staged_bytes() const { return staged_bytes_; }
   /// Remembers the names of everybody whom `what` mentions.
   void learn(const replica::view& what);
   void learn(const replica::seat_id& seat, const std::string& name);
@@ -128,6 +134,7 @@ class delivery {
     std::shared_ptr<const std::string> name;
     std::uint64_t pinned_in = 0;  // the staged batch that holds a reference already
   };
+  [[nodiscard]] room bounded_room() const;
   [[nodiscard]] const std::string* name_of(const replica::seat_id& seat);
 
   const std::size_t entries_max_, bytes_max_;

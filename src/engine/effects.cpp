@@ -10,7 +10,7 @@ void core::settle() {
   do {
     if (!strand_.is_out) advance();
     if (!strand_.is_out && strand_.replica->end()) end_stay(*strand_.replica->end());
-  } while (pull_events() != 0 && delivery_.has_room());
+  } while (pull_events() != 0 && spool_.has_room());
 }
 
 void core::advance() {

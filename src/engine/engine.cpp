@@ -205,6 +205,12 @@ void engine::isolate() noexcept { strand_.transport->isolate(); }
 
 void engine::set_isolated(bool wanted) { core_.set_isolated(wanted); }
 
+result<void> engine::set_desynced(bool is_desynced) {
+  if (submissions_.is_closed()) return left_group();
+  core_.set_desynced(is_desynced);
+  return {};
+}
+
 snapshot engine::counted() const {
   snapshot made = numbers_.published();
   made.reloads = core_.files().loads();

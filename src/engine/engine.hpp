@@ -109,6 +109,8 @@ class engine {
   /// No links from now on; async-signal-safe.
   void isolate() noexcept;
   void set_isolated(bool wanted);
+  /// See `group::set_desynced`.
+  result<void> set_desynced(bool is_desynced);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }
   /// What the group's policy says, with this node's own files.
   [[nodiscard]] common_settings common() const { return guard_.in_force(); }

@@ -59,8 +59,8 @@ std::size_t core::pull_events() {
   while (!is_ended_ && pull(strand_.replica->next_answer())) continue;
   replica::message_run run;
   while (true) {
-    const delivery::room left = delivery_.room_left();
-    lacks_room_ = !is_ended_ && (left.entries == 0 || left.bytes == 0);
+    const delivery::room left = spool_.room_left();
+    lacks_room_ = !is_ended_ && !left.is_any();
     if (is_ended_ || lacks_room_) break;
     strand_.replica->next_messages(strand_.now, left.entries, left.bytes, run);
     count += run.messages.size();
@@ -72,6 +72,19 @@ std::size_t core::pull_events() {
   }
   if (!past_.to_replica.is_under_way()) past_.own.feed();  // before the log is trimmed
   return count;
+}
+
+// A copy is of all that was delivered before the request, and what follows it is kept for the joiner.
+void core::offer(item one) {
+  if (is_ended_) return;
+  if (const auto* request = std::get_if<state_item>(&one)) {
+    if (spool_.is_in_use())
+      return strand_.transport->close(
+          request->what->id(),
+          error(errc::refused, settings_.name + " can give no copy of its state now: it is far behind"));
+    past_.guests.keep_for_copy(request->what);
+  }
+  delivery_.stage(std::move(one));
 }
 
 void core::deliver(replica::view_event& one) {

@@ -16,9 +16,6 @@ constexpr std::uint64_t batch_bytes = 1U << 20U, batch_bytes_max = 8U << 20U;
 /// On the way to a disk that is slow. What does not fit stays in the window; what leaves that is brought out
 /// of other members' files.
 constexpr std::uint64_t waiting_bytes_max = 32U << 20U;
-/// While it would take the place of what somebody reads.
-constexpr std::uint64_t held_back_bytes_max = waiting_bytes_max / 2;
-constexpr auto held_back_for = 5s;
 /// Of one answer to a reader.
 constexpr std::uint64_t turn_bytes = 1U << 20U;
 constexpr auto ends_within = 2s;
@@ -107,12 +104,8 @@ void history_file::stop() {
   if (!thread_) return;
   const auto written = std::make_shared<std::promise<void>>();
   const bool was_open = is_open_.exchange(false);
-  thread_->run([this, written] {
-    write_waiting();
-    written->set_value();
-  });
+  thread_->run([written] { written->set_value(); });
   (void)written->get_future().wait_for(was_open ? ends_within : 0s);
-  is_over_ = true;
   thread_->stop();
 }
 
@@ -145,10 +138,6 @@ void history_file::hurry() { hurries_until_ = strand_.now + 1s; }
 bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max; }
 
 void history_file::feed() {
-  if (holds_back_ && strand_.now >= looked_at_ + looks_again) {
-    looked_at_ = strand_.now;
-    look([](const history::ring*) {});
-  }
   const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
   const bool is_due = strand_.now >= fed_at_ + rest() || delivered_bytes() - fed_bytes_ >= enough;
   if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
@@ -156,10 +145,8 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
-  writes_all_ = true;
   if (const auto by = strand_.replica->current_view(); by && is_open_ && gap_ == gap::none)
     while (take(by)) continue;
-  if (holds_back_) look([](const history::ring*) {});
 }
 
 bool history_file::take(replica::view_ptr by) {
@@ -222,17 +209,27 @@ void history_file::note_age() {
 void history_file::hand_over(batch what) {
   note_age();
   waiting_bytes_ += what.bytes;
-  what.since = strand_.now;
   thread_->run([this, what = std::move(what)]() mutable {
-    waiting_.push_back(std::move(what));
-    write_waiting();
+    const std::uint64_t bytes = what.bytes;
+    write(std::move(what));
+    const bool was_behind = is_behind();
+    waiting_bytes_ -= bytes;
+    if (was_behind && !is_behind()) strand_.post([] {});  // it takes more
   });
 }
 
 void history_file::look(std::function<void(const history::ring*)> task) {
-  thread_->run([this, task = std::move(task)] {
-    task(ring_ ? &*ring_ : nullptr);
-    write_waiting();
+  thread_->run([this, task = std::move(task)] { task(ring_ ? &*ring_ : nullptr); });
+}
+
+// Batches that wait for the disk go by it, too.
+void history_file::keep_from(position_t first) {
+  if (!is_open_ || settings_.spool_bytes == std::uint64_t{0} || kept_from_.exchange(first) == first) return;
+  thread_->run([this] {
+    if (!ring_) return;
+    ring_->keep_from(kept_from_, spool_);
+    first_ = ring_->first();
+    is_loss_told_ = false;
   });
 }
 
@@ -260,7 +257,6 @@ past_source_ptr history_file::source(const recovered_position& from, const recov
 }
 
 base::time_point history_file::next_deadline() const {
-  if (holds_back_) return std::max(looked_at_ + looks_again, strand_.now);
   const bool is_waiting = is_open_ && gap_ == gap::none && !is_behind() && !strand_.is_out &&
                           numbers_.count.group.committed > fed_.position && strand_.replica->current_view();
   return is_waiting ? std::max(fed_at_, strand_.now) + std::max(rest(), rest_least) : base::never;
@@ -268,47 +264,19 @@ base::time_point history_file::next_deadline() const {
 
 // ---- its thread ----
 
-void history_file::write_waiting() {
-  while (!waiting_.empty() && !is_over_) {
-    holds_back_ = would_spoil(waiting_.front());
-    if (holds_back_) return;
-    batch next = std::move(waiting_.front());
-    waiting_.pop_front();
-    const std::uint64_t bytes = next.bytes;
-    write(std::move(next));
-    const bool was_behind = is_behind();
-    waiting_bytes_ -= bytes;
-    if (was_behind && !is_behind()) strand_.post([] {});  // it takes more
-  }
-}
-
-void history_file::keep_for(std::weak_ptr<const history_range> reader) {
-  const std::lock_guard hold(readers_mutex_);
-  readers_.push_back(std::move(reader));
-}
-
-bool history_file::would_spoil(const batch& next) {
-  const std::lock_guard hold(readers_mutex_);
-  std::erase_if(readers_, [](const auto& one) { return one.expired(); });
-  if (readers_.empty() || !ring_ || !is_open_ || writes_all_) return false;
-  if (waiting_bytes_ > held_back_bytes_max || net::transport::now() > next.since + held_back_for)
-    return false;
-  const position_t first = ring_->first(), then = ring_->first_after(next.bytes);
-  return std::ranges::any_of(readers_, [&](const auto& each) {
-    const auto one = each.lock();
-    return one && !one->is_done() && one->next_position() >= first && one->next_position() < then;
-  });
-}
-
 void history_file::write(batch what) {
   if (!ring_) return;
+  ring_->keep_from(kept_from_, spool_);
   if (const auto done = keep(std::move(what)); !done) {
     settings_.log(base::level::error, done.error().text + "; from now on the history is kept only in memory");
     is_open_ = false;
     first_ = 0;
     ring_.reset();
-    return;
+    return spool_.release(history::spool::everything);
   }
+  if (const auto loss = ring_->take_loss(); loss && !std::exchange(is_loss_told_, true))
+    settings_.log(base::level::warning,
+                  loss->text + ". A node that joins may need another copy of the state");
   first_ = ring_->first();
   last_written_ = ring_->last();
 }

@@ -7,7 +7,6 @@
 #include <deque>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -16,6 +15,7 @@
 #include "engine/numbers.hpp"
 #include "engine/past_source.hpp"
 #include "engine/settings.hpp"
+#include "engine/spool_file.hpp"
 #include "engine/strand.hpp"
 #include "history/ring.hpp"
 #include "net/worker.hpp"
@@ -31,7 +31,6 @@ class history_range {
   history_range(position_t first, position_t last) : next_(first), last_(last) {}
 
   [[nodiscard]] bool is_done() const { return next_ > last_; }
-  [[nodiscard]] position_t next_position() const { return next_; }
   /// Errors: the file cannot be used, or has that no more.
   [[nodiscard]] result<replica::past> next(const history::ring* all);
 
@@ -43,8 +42,8 @@ class history_range {
 
 class history_file {
  public:
-  history_file(const settings& settings, strand& strand, const numbers& numbers)
-      : settings_(settings), strand_(strand), numbers_(numbers) {}
+  history_file(const settings& settings, strand& strand, const numbers& numbers, spool_space& space)
+      : settings_(settings), strand_(strand), numbers_(numbers), spool_(space) {}
 
   /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
   /// committed, if any. What the file has behind `end` is dropped.
@@ -93,7 +92,7 @@ class history_file {
   /// False: it may soon have more than it says, since it is being filled, or was not compared with the group
   /// yet.
   [[nodiscard]] bool is_settled() const {
-    return !is_open_ || (!holds_back_ && gap_ == gap::none && (first_ != 0 || fed_.position == 0));
+    return !is_open_ || (gap_ == gap::none && (first_ != 0 || fed_.position == 0));
   }
   /// Up to its last message, where that is more than `from` and the state file shows that the group went on
   /// from there; nil = no more.
@@ -103,8 +102,8 @@ class history_file {
 
   /// Any thread: `task` runs on the file's, behind what is to be written now. Null = the file cannot be used.
   void look(std::function<void(const history::ring*)> task);
-  /// What this one has yet to read is not written over for now, as far as what comes fits in memory.
-  void keep_for(std::weak_ptr<const history_range> reader);
+  /// The strand: the entries from `first` on are kept, in the spool where the file has no room. 0 = none.
+  void keep_from(position_t first);
 
  private:
   class own_source;
@@ -112,7 +111,6 @@ class history_file {
     replica::view_ptr by;  ///< in force when it was taken
     std::vector<replica::past> records;
     std::uint64_t bytes = 0;
-    base::time_point since{};
   };
 
   [[nodiscard]] base::duration rest() const;
@@ -125,8 +123,6 @@ class history_file {
   void note_age();
 
   // Its thread.
-  void write_waiting();
-  [[nodiscard]] bool would_spoil(const batch& next);
   void write(batch what);
   [[nodiscard]] result<void> keep(batch what);
 
@@ -137,11 +133,7 @@ class history_file {
   std::optional<net::worker> thread_;
   std::atomic<bool> is_open_{false};
   std::atomic<std::uint64_t> waiting_bytes_{0};
-  std::atomic<bool> holds_back_{false};  ///< what waits does so for a reader
-  std::atomic<bool> writes_all_{false};  ///< nobody is waited for any more
-  std::atomic<bool> is_over_{false};     ///< nor is anything written
-  std::mutex readers_mutex_;
-  std::vector<std::weak_ptr<const history_range>> readers_;
+  std::atomic<position_t> kept_from_{0};
   std::atomic<position_t> first_{0}, last_written_{0};
 
   // The strand's.
@@ -158,15 +150,15 @@ class history_file {
   };
   std::deque<mark> ages_;  ///< when it had come to some positions, from what it begins with on
   base::duration batch_delay_{};
-  base::time_point hurries_until_{}, fed_at_{}, looked_at_{};
+  base::time_point hurries_until_{}, fed_at_{};
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
 
   // Its thread's.
   std::unique_ptr<history_disk> disk_;
+  spool_file spool_;
   std::optional<history::ring> ring_;
-  std::deque<batch> waiting_;
   replica::view_ptr settled_by_;
-  bool is_gap_told_ = false;
+  bool is_gap_told_ = false, is_loss_told_ = false;
 };
 
 }  // namespace hauberk::engine

@@ -13,6 +13,8 @@ constexpr std::size_t guest_turn_bytes = 1U << 20U;
 constexpr std::size_t guests_max = 16;
 /// A guest that takes nothing for so long makes place for others.
 constexpr auto guests_rest = 60s;
+constexpr std::size_t claims_max = 64;
+constexpr auto claims_checked_after = 500ms;
 
 }  // namespace
 
@@ -38,7 +40,7 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
   to->set_past({by->history, last});
   const auto one = std::make_shared<guest>(std::move(to), behind.position + 1, last, strand_.now);
   guests_.push_back(one);
-  file_.keep_for(std::shared_ptr<const history_range>(one, &one->from));
+  keep_for(one->to->peer(), behind.position + 1, nullptr);
   file_.look([this, one](const history::ring* all) { serve_some(one, all); });
 }
 
@@ -59,6 +61,58 @@ bool history_guests::has_place_for(const std::string& name) {
     return is_over;
   });
   return guests_.size() < guests_max;
+}
+
+// ---- what the file keeps for them ----
+
+void history_guests::keep_for_copy(const stream_links::stream_ptr& to) {
+  keep_for(to->peer(), strand_.replica->current().delivered + 1, to);
+}
+
+// A node's newest request says what it still lacks.
+void history_guests::keep_for(const std::string& name, position_t first,
+                              const stream_links::stream_ptr& copy) {
+  if (claims_.size() >= claims_max && !claims_.contains(name)) return;
+  claims_[name] = {first, copy, copy ? copy->was_used : nullptr, strand_.now};
+  keep_for_all();
+}
+
+void history_guests::keep_for_all() {
+  const auto oldest = std::ranges::min_element(claims_, {}, [](const auto& one) { return one.second.first; });
+  file_.keep_from(oldest == claims_.end() ? 0 : oldest->second.first);
+}
+
+// A joiner has links under its name during its copy, and others afterwards.
+void history_guests::handle_time() {
+  if (claims_.empty() || strand_.now < looks_at_) return;
+  looks_at_ = strand_.now + claims_checked_after;
+  for (auto at = claims_.begin(); at != claims_.end();) {
+    auto& [name, one] = *at;
+    const bool is_busy = is_served(name, one);
+    const auto link = strand_.mesh->find(name);
+    if (is_busy || link) one.seen_at = strand_.now;
+    const bool is_gone = strand_.now > one.seen_at + 3 * settings_.replication.inactive_timeout;
+    const bool is_refused = one.is_accepted && !*one.is_accepted;
+    const bool is_over = !is_busy && (is_gone || is_refused || (link && has_caught_up(link->process)));
+    at = is_over ? claims_.erase(at) : std::next(at);
+  }
+  keep_for_all();
+}
+
+bool history_guests::is_served(const std::string& name, const claim& of) const {
+  if (const auto copy = of.copy.lock(); copy && copy->gives_state()) return true;
+  return std::ranges::any_of(guests_, [&](const std::weak_ptr<guest>& each) {
+    const auto one = each.lock();
+    return one && one->to->peer() == name;
+  });
+}
+
+/// It is a member, and the log has all that it lacks.
+bool history_guests::has_caught_up(const uuid& process) const {
+  const position_t log_start = strand_.replica->current().log_start;
+  return std::ranges::any_of(strand_.replica->member_statuses(), [&](const replica::member_status& one) {
+    return one.seat.process == process && one.held != 0 && one.held + 1 >= log_start;
+  });
 }
 
 // ---- the file's thread ----

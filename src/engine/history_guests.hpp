@@ -1,7 +1,9 @@
-// Sends what other members and joiners lack, from this node's history file.
+// Sends what other members and joiners lack, from this node's history file. The file keeps it for them
+// until they have caught up or are gone.
 #pragma once
 
 #include <atomic>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,6 +22,10 @@ class history_guests {
 
   /// The strand: brings what follows `behind`, or refuses the stream with the reason.
   void serve(stream_links::stream_ptr to, const recovered_position& behind);
+  /// This node's application is asked for a copy of its state.
+  void keep_for_copy(const stream_links::stream_ptr& to);
+  /// Call it now and then.
+  void handle_time();
 
  private:
   struct guest {
@@ -33,6 +39,18 @@ class history_guests {
     std::vector<std::span<const std::byte>> left{};              ///< of it, the last piece first
   };
 
+  /// A node for which the file keeps entries.
+  struct claim {
+    position_t first = 0;
+    std::weak_ptr<byte_stream> copy;                       ///< of the state, on its way to that node
+    std::shared_ptr<const std::atomic<bool>> is_accepted;  ///< that copy; null = there is none
+    base::time_point seen_at;
+  };
+
+  void keep_for(const std::string& name, position_t first, const stream_links::stream_ptr& copy);
+  void keep_for_all();
+  [[nodiscard]] bool is_served(const std::string& name, const claim& of) const;
+  [[nodiscard]] bool has_caught_up(const uuid& process) const;
   /// The log has all that follows.
   [[nodiscard]] bool is_log_behind(position_t at) const;
   [[nodiscard]] bool has_place_for(const std::string& name);
@@ -43,6 +61,8 @@ class history_guests {
   strand& strand_;
   history_file& file_;
   std::vector<std::weak_ptr<guest>> guests_;
+  std::map<std::string, claim> claims_;
+  base::time_point looks_at_{};
 };
 
 }  // namespace hauberk::engine

@@ -35,6 +35,7 @@ struct snapshot {
   histogram commit_time, run_time, state_file_time, outage_time;
   position_t history_file_start = 0;
   base::duration history_file_age{};
+  std::uint64_t spooled_bytes = 0, spool_file_bytes = 0;
 };
 
 class numbers {

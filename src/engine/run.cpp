@@ -56,6 +56,10 @@ void core::abandon() {
   strand_.post([this] { give_up(errc::timed_out, "the group did not let this node leave in time"); });
 }
 
+void core::set_desynced(bool is_desynced) {
+  strand_.post([this, is_desynced] { spool_.set_desynced(is_desynced); });
+}
+
 void core::ask(changes::maker_t make, changes::answer_t then) {
   strand_.post([this, make = std::move(make), then = std::move(then)] { changes_.ask(make, then); });
 }
@@ -243,6 +247,7 @@ void core::handle_time() {
   reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
   revocations_.handle_time();
+  past_.guests.handle_time();
   past_.to_replica.handle_time();
   past_.to_file.handle_time();
   if (const auto patience = disk_patience(tuned_); kept_.is_stuck(patience))
@@ -283,9 +288,9 @@ void core::end_stay(const replica::farewell_event& why) {
 void core::publish() {
   for (;;) {
     publish_state();
-    const bool starved = !is_ended_ && (lacks_room_ || !delivery_.has_room());
+    const bool starved = !is_ended_ && (lacks_room_ || !spool_.has_room());
     const auto ended = ticket_ends_.take(delivery_.staged());
-    const bool is_done = delivery_.publish(starved);
+    const bool is_done = spool_.publish(starved);
     for (const auto& one : ended) one.told(one.how);
     if (is_done) return;
     settle();
@@ -293,7 +298,10 @@ void core::publish() {
 }
 
 void core::publish_state() {
+  strand_.replica->handle_spooled(spool_.bytes());
   numbers_.look();
+  numbers_.count.spooled_bytes = spool_.bytes();
+  numbers_.count.spool_file_bytes = spool_space_.used;
   numbers_.count.links_up = links_.size();
   numbers_.count.history_file_start = past_.own.first();
   numbers_.count.history_file_age = past_.own.age();

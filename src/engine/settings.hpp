@@ -44,6 +44,7 @@ struct settings {
   std::string state_file{default_state_file};  ///< in that folder
   std::string history_file;                    ///< empty = history is kept in memory alone
   std::uint64_t history_bytes = 0;             ///< of that file
+  std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare
   std::size_t losses_max = 0;  ///< of one name within an hour, then it is evicted; 0 = any number
   bool is_isolated = false;    ///< has no links, until somebody ends that
   bool is_guest = false;       ///< has links, for streams, and never joins

@@ -60,15 +60,16 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
       flapping_(settings.losses_max),
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
       streams_(
-          settings, strand, submissions, connections_,
-          [this](item one) {
-            if (!is_ended_) delivery_.stage(std::move(one));
-          },
+          settings, strand, submissions, connections_, [this](item one) { offer(std::move(one)); },
           [this](stream_links::stream_ptr to, const recovered_position& behind) {
             past_.guests.serve(std::move(to), behind);
           }),
       copies_(settings, strand, waits, streams_),
-      past_{history_file(settings, strand, numbers), history_guests(settings, strand, past_.own),
+      spool_space_{settings.history_file, settings.history_bytes, settings.spool_bytes},
+      spool_(settings, strand, delivery, spool_space_,
+             [this](const error& why) { give_up(errc::bad_file, why.text); }),
+      past_{history_file(settings, strand, numbers, spool_space_),
+            history_guests(settings, strand, past_.own),
             history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
             history_transfer(settings, strand, kept_, streams_, sink_of_file())},
       visitors_(settings, strand, guard, changes_, matrix_,

@@ -46,6 +46,7 @@ void core::use_timing() {
   const replica::settings now = replication();
   strand_.transport->set_silence(
       std::max<base::duration>(std::chrono::seconds(10), now.inactive_timeout + std::chrono::seconds(5)));
+  spool_.use(now.policy);
   strand_.replica->tune(strand_.now, now);
 }
 

@@ -19,6 +19,8 @@ constexpr std::size_t header_bytes = 72, summed_at = magic.size() + 4;
 constexpr std::size_t slots_least = 64, slots_most = 1024;
 /// Of a large file: one segment is read when it is opened.
 constexpr std::uint64_t segment_bytes_usual = 32U << 20U;
+/// Each takes some memory. A ring has 128 segments at most, unless it is larger than 4 GiB.
+constexpr std::size_t spooled_most = 256U << 10U;
 
 /// Numbers one behind the other.
 class fields {
@@ -54,14 +56,6 @@ position_t ring::first() const {
   return segments_.empty() || segments_.front().first > last_ ? 0 : segments_.front().first;
 }
 
-position_t ring::first_after(std::uint64_t bytes) const {
-  if (segments_.empty()) return first();
-  const std::uint64_t each = segment_bytes_ - header_bytes,
-                      room = (slots_ - segments_.size()) * each + segment_bytes_ - used_;
-  const std::uint64_t lost = bytes <= room ? 0 : (bytes - room + each - 1) / each;
-  return lost < segments_.size() ? segments_[lost].first : last_ + 1;
-}
-
 // ---- writing ----
 
 result<void> ring::append(past what) {
@@ -75,7 +69,7 @@ result<void> ring::append(past what) {
     for (const base::buffer& piece : frame->payload) pieces.push_back(piece.bytes());
   }
   const uuid history = what.history_after(history_);
-  if (bytes > (slots_ - 2) * (segment_bytes_ - header_bytes)) {
+  if (kept_from_ == 0 && bytes > (slots_ - 2) * (segment_bytes_ - header_bytes)) {
     clear(history);
     last_ = what.last();
     return {};
@@ -124,12 +118,7 @@ result<void> ring::put(std::span<const std::span<const std::byte>> pieces, std::
 /// In the place of the oldest one, if there is no other.
 result<void> ring::begin_segment(segment made) {
   made.number = segments_.empty() ? 1 : segments_.back().number + 1;
-  if (segments_.size() == slots_) {
-    made.slot = segments_.front().slot;
-    segments_.pop_front();
-  } else {
-    made.slot = free_slot();
-  }
+  made.slot = segments_.size() - spooled_ == slots_ ? vacate_slot() : free_slot();
   if (auto synced = disk_.sync(); !synced) return synced;
   segments_.push_back(made);
   used_ = header_bytes;
@@ -138,7 +127,7 @@ result<void> ring::begin_segment(segment made) {
 
 std::size_t ring::free_slot() const {
   std::vector<bool> is_taken(slots_);
-  for (const segment& one : segments_) is_taken[one.slot] = true;
+  for (std::size_t i = spooled_; i < segments_.size(); ++i) is_taken[segments_[i].slot] = true;
   return static_cast<std::size_t>(std::ranges::find(is_taken, false) - is_taken.begin());
 }
 
@@ -151,6 +140,7 @@ void ring::note(const past& what) {
 
 result<void> ring::cut(position_t upto) {
   if (upto >= last_) return {};
+  drop_spooled(spooled_);
   if (first() == 0 || upto < first()) {
     clear(history_);
     return {};
@@ -171,6 +161,7 @@ result<void> ring::cut(position_t upto) {
 }
 
 void ring::clear(const uuid& history) {
+  drop_spooled(spooled_);
   if (!segments_.empty()) end_at({segments_.front().number - 1, 0});
   history_ = history;
   last_ = last_message_ = 0;
@@ -199,6 +190,65 @@ result<void> ring::end_records() {
   const std::array<std::span<const std::byte>, 1> zeros{
       std::span(none).first(std::min<std::uint64_t>(none.size(), segment_bytes_ - used_))};
   return disk_.write(segments_.back().slot * segment_bytes_ + used_, zeros);
+}
+
+// ---- beyond its size ----
+
+void ring::keep_from(position_t first, spool& room) {
+  spool_ = &room;
+  kept_from_ = first;
+  std::size_t count = 0;
+  while (count < spooled_ && !is_kept(count)) ++count;
+  drop_spooled(count);
+}
+
+// A cursor may stand at the very end of the segment before the one in which its next record begins.
+bool ring::is_kept(std::size_t index) const {
+  return kept_from_ != 0 && segments_[index + 1].first >= kept_from_;
+}
+
+std::size_t ring::vacate_slot() {
+  const segment oldest = segments_[spooled_];
+  if (is_kept(spooled_)) {
+    auto at = copy_to_spool(oldest);
+    if (!at) {
+      loss_ = at.error();
+      drop_spooled(std::min<std::size_t>(spooled_, 2));  // two, since the failed copy may have left a part
+      at = copy_to_spool(oldest);
+    }
+    if (at) {
+      segments_[spooled_++].spooled_at = *at;
+      return oldest.slot;
+    }
+    spool_->release(spool::everything);
+  }
+  drop_spooled(spooled_);
+  segments_.pop_front();
+  return oldest.slot;
+}
+
+result<std::uint64_t> ring::copy_to_spool(const segment& from) {
+  constexpr std::uint64_t piece_bytes_max = 1U << 20U;
+  if (spooled_ == spooled_most)
+    return error(errc::bad_file, "the spool has reached its limit of " + std::to_string(spooled_most) +
+                                     " segments, whose size follows gcache.size");
+  std::vector<std::byte> piece(std::min(segment_bytes_, piece_bytes_max));
+  const std::array<std::span<const std::byte>, 1> pieces{piece};
+  std::uint64_t begin = 0;
+  for (std::uint64_t copied = 0; copied < segment_bytes_; copied += piece.size()) {
+    if (auto done = disk_.read(from.slot * segment_bytes_ + copied, piece); !done) return done.error();
+    const auto at = spool_->append(pieces);
+    if (!at) return at.error();
+    if (copied == 0) begin = *at;
+  }
+  return begin;
+}
+
+void ring::drop_spooled(std::size_t count) {
+  if (count == 0) return;
+  segments_.erase(segments_.begin(), segments_.begin() + static_cast<std::ptrdiff_t>(count));
+  spooled_ -= count;
+  spool_->release(segments_.front().spooled_at.value_or(spool::everything));
 }
 
 // ---- opening ----
@@ -367,7 +417,9 @@ result<bool> ring::cursor::fill() {
   }
   std::span<std::byte> into = read_.space();
   into = into.first(std::min<std::uint64_t>(into.size(), end - at_));
-  if (auto done = of_->disk_.read(in->slot * of_->segment_bytes_ + at_, into); !done) return done.error();
+  const auto done = in->spooled_at ? of_->spool_->read(*in->spooled_at + at_, into)
+                                   : of_->disk_.read(in->slot * of_->segment_bytes_ + at_, into);
+  if (!done) return done.error();
   at_ += into.size();
   read_.filled(into.size());
   return true;

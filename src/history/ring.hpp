@@ -13,11 +13,13 @@
 #include <deque>
 #include <optional>
 #include <span>
+#include <utility>
 
 #include "base/ids.hpp"
 #include "hauberk/types.hpp"
 #include "history/disk.hpp"
 #include "history/past.hpp"
+#include "history/spool.hpp"
 #include "history/store.hpp"
 
 namespace hauberk::history {
@@ -34,14 +36,19 @@ class ring final : public store {
 
   [[nodiscard]] position_t first() const override;
   [[nodiscard]] position_t last() const override { return last_; }
-  /// Where it will begin with so many bytes more.
-  [[nodiscard]] position_t first_after(std::uint64_t bytes) const;
   [[nodiscard]] const uuid& history() const override { return history_; }
   /// The newest message, when it was opened or since; 0 = none, or not known.
   [[nodiscard]] position_t last_message() const { return last_message_; }
   result<void> append(past what) override;
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;
+
+  /// Keeps the entries from `first` on, also beyond the size of the ring: their segments move to `room`
+  /// before they are overwritten, and are read from there. If that is full, the oldest are lost all the same.
+  /// `first` 0 keeps nothing. `room` is always the same one.
+  void keep_from(position_t first, spool& room);
+  /// Why entries were lost that were to be kept, once.
+  [[nodiscard]] std::optional<error> take_loss() { return std::exchange(loss_, std::nullopt); }
 
   /// Reads records one after the other.
   class cursor {
@@ -76,6 +83,7 @@ class ring final : public store {
     base::epoch_t epoch = 0;      ///< of the entry before it; 0 = not known
     uuid history;
     std::size_t slot = 0;
+    std::optional<std::uint64_t> spooled_at{};  ///< it is in the spool, and has no slot any more
   };
   struct header {
     segment is;
@@ -93,6 +101,11 @@ class ring final : public store {
   [[nodiscard]] std::optional<header> read_header(std::uint64_t at);
   result<void> write_header(const segment& what);
   result<void> begin_segment(segment made);
+  /// Of the oldest segment that has one.
+  [[nodiscard]] std::size_t vacate_slot();
+  [[nodiscard]] result<std::uint64_t> copy_to_spool(const segment& from);
+  [[nodiscard]] bool is_kept(std::size_t index) const;
+  void drop_spooled(std::size_t count);
   result<void> put(std::span<const std::span<const std::byte>> pieces, std::uint64_t bytes,
                    const segment& after);
   /// Everything from there on is void.
@@ -113,6 +126,11 @@ class ring final : public store {
   position_t last_ = 0, last_message_ = 0;
   base::epoch_t epoch_ = 0;
   uuid history_;
+
+  spool* spool_ = nullptr;
+  position_t kept_from_ = 0;
+  std::size_t spooled_ = 0;  ///< so many of the oldest segments are in the spool
+  std::optional<error> loss_;
 };
 
 }  // namespace hauberk::history

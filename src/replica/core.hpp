@@ -76,6 +76,7 @@ class core {
   [[nodiscard]] bool handle_past(const past& what) { return catch_up_.take(what); }
   [[nodiscard]] bool has_room_for_past() const { return !catch_up_.is_under_way() || catch_up_.has_room(); }
   void handle_past_end(const uuid& history) { catch_up_.end(history); }
+  void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
   void advance(time_point now);  ///< every input begins with it
 
   void flush();

@@ -25,7 +25,7 @@ void flow::measure() {
   const std::uint64_t part = is_behind_ ? 2 : 1;
   const std::uint64_t bytes = std::min(my_.settings.backlog_bytes_max, my_.settings.window_bytes / 2) / part;
   const std::uint64_t entries = my_.settings.backlog_entries_max / part;
-  const bool is_over = backlog() > bytes ||
+  const bool is_over = backlog_in_log() > bytes || spools_without_weight() ||
                        (my_.settings.backlog_entries_max != 0 && offered > my_.progress.delivered + entries);
   const bool is_behind = is_over && my_.is_primary && !my_.identity.arbitrator;
   if (is_behind == is_behind_ || my_.now < changed_at_ + my_.settings.keepalive_period / 4) return;
@@ -35,7 +35,13 @@ void flow::measure() {
 }
 
 // What was committed at this very moment does not count, since the application could not take it yet.
-std::uint64_t flow::backlog() const { return bytes_ - std::min(bytes_, fresh_bytes_); }
+std::uint64_t flow::backlog_in_log() const { return bytes_ - std::min(bytes_, fresh_bytes_); }
+
+// Such a member is not to get its weight before its application has caught up. One that has weight keeps it.
+bool flow::spools_without_weight() const {
+  const member* me = spooled_bytes_ != 0 && my_.views.newest ? my_.views.newest->find(my_.self) : nullptr;
+  return me != nullptr && me->weight == 0;
+}
 
 void flow::note_behind(peer& p, bool is_behind) {
   if (is_behind != p.is_behind) p.behind_changed_at = my_.now;

@@ -16,14 +16,15 @@ class flow {
   // My application.
   void note_committed(std::uint64_t bytes);
   void note_delivered(std::uint64_t bytes) { bytes_ -= bytes; }
+  void note_spooled(std::uint64_t bytes) { spooled_bytes_ = bytes; }
   void forget() { bytes_ = fresh_bytes_ = 0; }
   /// The clock has moved: what was committed before counts from now on.
   void begin_moment() { fresh_bytes_ = 0; }
   void measure();
   /// Committed here, and not yet taken.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
-  /// The same without what it could not take yet.
-  [[nodiscard]] std::uint64_t backlog() const;
+  /// The same without what it could not take yet, and with what waits in a spool.
+  [[nodiscard]] std::uint64_t backlog() const { return backlog_in_log() + spooled_bytes_; }
   [[nodiscard]] bool is_behind() const { return is_behind_; }
 
   // All applications.
@@ -38,14 +39,18 @@ class flow {
   [[nodiscard]] const member* awaited_application() const;
 
  private:
+  [[nodiscard]] std::uint64_t backlog_in_log() const;
+  [[nodiscard]] bool spools_without_weight() const;
+
   member_state& my_;
   output& out_;
   heartbeats& heartbeats_;
 
   std::uint64_t bytes_ = 0;
   std::uint64_t fresh_bytes_ = 0;  ///< of those, committed at this very moment
-  position_t offered_ = 0;         ///< committed when it was measured last
-  bool is_behind_ = false;         ///< further than it may be
+  std::uint64_t spooled_bytes_ = 0;
+  position_t offered_ = 0;  ///< committed when it was measured last
+  bool is_behind_ = false;  ///< further than it may be
   time_point changed_at_{};
 };
 

@@ -95,6 +95,7 @@ void replica::handle_past_end(time_point now, const uuid& history) {
   core_->advance(now);
   core_->handle_past_end(history);
 }
+void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }
 std::optional<past> replica::next_past(position_t after) { return core_->next_past(after); }
 void replica::handle_time(time_point now) { core_->advance(now); }
 void replica::flush(time_point now) {

@@ -318,6 +318,9 @@ class replica {
   /// That was all. It came from a member that is in `history` now, and this one may join with it; nil:
   /// nothing came.
   void handle_past_end(time_point now, const uuid& history);
+  /// So many bytes of the events that were taken wait in the owner's spool. They are part of the backlog that
+  /// others are told, and a member without weight is behind until none is left. Nobody waits for them.
+  void handle_spooled(std::uint64_t bytes);
   /// Time has passed: call at `next_deadline` at the latest.
   void handle_time(time_point now);
 

@@ -6,9 +6,9 @@
 namespace hauberk::wsrep {
 namespace {
 
-// What is beyond this stays in the group's window, where gcs.fc_limit counts it.
+// What is beyond this stays in the group's window, where gcs.fc_limit counts it, or in its spool.
 constexpr std::size_t tasks_max = 1024;
-constexpr std::size_t bytes_max = 16U << 20U;
+constexpr std::size_t bytes_max = 8U << 20U;
 
 using namespace std::chrono_literals;
 

@@ -58,10 +58,10 @@ void introduce(node& at, void* applier, const recovered_position& here) {
   const bool is_connected = at.host.connected(image);
   // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
   // takes the members that it was shown before for a group that had died.
-  if (const std::vector<uuid> servers = at.folder.with(&folder_state::servers); !servers.empty()) {
+  if (const std::vector<uuid> servers = at.folder.with(&folder_state::servers_with_parts); !servers.empty()) {
     image.members.clear();
-    for (const uuid& one : servers) image.members.emplace_back().server = one;
-    image.members.emplace_back();
+    for (const uuid& one : servers) image.members.push_back(server_card::unknown(one));
+    image.members.push_back(server_card::unknown());
   }
   if (!is_connected || !at.host.show(image, applier))
     at.fail("the server did not accept the position that it was recovered to");

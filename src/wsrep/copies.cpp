@@ -316,6 +316,7 @@ void copies::serve(stream& to, position_t at) {
   if (refuses(to)) return;
   tunnel way(to);
   ++of_.givers;
+  of_.tell_holders();
   const auto begun = clock::now();
   const auto end = serve(way, to.peer());
   // A joiner that has died is not this server's fault.
@@ -329,6 +330,7 @@ void copies::serve(stream& to, position_t at) {
   note_failure(!is_sent);
   of_.state = local_state::joined;
   --of_.givers;
+  of_.tell_holders();
   of_.queue_synced();
   if (!is_sent)
     return of_.host.log(log_level::warning,

@@ -25,6 +25,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
   now_.is_own = true;
   now_.history = here_ ? here_->history : uuid{};
+  may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them
 }
 
 // A file without `tables` (an older version's, Galera's, or written by hand) may rightly be ahead of them:
@@ -47,7 +48,9 @@ void folder_state::compare(const recovered_position& recovered) {
 
 bool folder_state::save() {
   now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
-  const saved_position next = is_copy_ || is_spoiled_ ? saved_position() : now_;
+  saved_position next = now_;
+  next.servers = servers_with_parts();
+  if (is_copy_ || is_spoiled_) next = {};
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
   if (!disk_.write(next)) return false;
@@ -58,6 +61,7 @@ bool folder_state::save() {
 bool folder_state::begin_copy() {
   is_copy_ = true;
   is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = false;
+  may_have_earlier_parts_ = true;
   now_ = {};
   here_.reset();
   return save();
@@ -94,6 +98,30 @@ bool folder_state::show(const uuid& history, std::vector<uuid> servers) {
   now_.history = history;
   now_.servers = std::move(servers);
   return run();
+}
+
+std::vector<uuid> folder_state::servers_with_parts() const {
+  std::vector<uuid> all = may_have_earlier_parts_ ? now_.servers : std::vector<uuid>();
+  for (const uuid& one : part_senders_)
+    if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+  return all;
+}
+
+// A server has another id after each start. Those that are no members any more need not be named for ever.
+bool folder_state::add_part_sender(const uuid& server) {
+  constexpr std::size_t senders_kept = 32;
+  if (std::ranges::find(part_senders_, server) != part_senders_.end()) return true;
+  const auto gone = std::ranges::find_if(part_senders_, [&](const uuid& one) {
+    return std::ranges::find(now_.servers, one) == now_.servers.end();
+  });
+  if (part_senders_.size() >= senders_kept && gone != part_senders_.end()) part_senders_.erase(gone);
+  part_senders_.push_back(server);
+  return save();
+}
+
+bool folder_state::forget_earlier_parts() {
+  may_have_earlier_parts_ = false;
+  return save();
 }
 
 bool folder_state::begin_change() {

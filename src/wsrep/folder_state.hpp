@@ -57,8 +57,6 @@ class folder_state {
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
   /// What was odd at the start, for people; mostly empty.
   [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
-  /// Of the last view that the server was shown: the parts of transactions that it has are of these.
-  [[nodiscard]] const std::vector<uuid>& servers() const noexcept { return now_.servers; }
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
 
@@ -75,6 +73,16 @@ class folder_state {
   [[nodiscard]] bool rest(position_t at);
   /// After a view, and before any transaction behind it.
   [[nodiscard]] bool show(const uuid& history, std::vector<uuid> servers);
+
+  // Transactions that are sent in parts. grastate.dat names servers only while the tables may have parts.
+  /// Whose parts the tables may have.
+  [[nodiscard]] std::vector<uuid> servers_with_parts() const;
+  /// Those that have sent parts since this process began.
+  [[nodiscard]] const std::vector<uuid>& part_senders() const noexcept { return part_senders_; }
+  /// Before a part of that server is applied or committed.
+  [[nodiscard]] bool add_part_sender(const uuid& server);
+  /// The tables have no parts but those of `part_senders`.
+  [[nodiscard]] bool forget_earlier_parts();
 
   /// Around a change that is not written together with its position: of the schema, or one that has failed.
   [[nodiscard]] bool begin_change();
@@ -110,6 +118,8 @@ class folder_state {
   saved_position now_;
   std::optional<recovered_position> here_;
   std::string remark_;
+  std::vector<uuid> part_senders_;
+  bool may_have_earlier_parts_ = false;
   unsigned aftermaths_ = 0;
   bool is_apart_ = false;
   bool is_changing_ = false;

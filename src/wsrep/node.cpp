@@ -17,18 +17,6 @@ std::string how_it_went(const std::string& where, std::uint32_t code) {
 
 }  // namespace
 
-void node::queue_synced() {
-  task one;
-  one.is_alone = true;
-  one.run = [this](void*, bool&) {
-    if (has_failed || is_leaving || holders() != 0 || !has_quorum) return;
-    state = local_state::synced;
-    if (!host.synced())
-      host.log(log_level::warning, "the server did not accept the report that it is synced");
-  };
-  queue.push(std::move(one), false);  // whoever reads the stream may be the only applier
-}
-
 // Its word may get lost with the quorum: it is said again until it has come back in the stream.
 void node::roll_back(std::uint64_t transaction, bool is_known) {
   {

@@ -78,6 +78,10 @@ struct node {
   std::atomic<unsigned> weight{0};         ///< of all members of the view
 
   [[nodiscard]] int holders() const noexcept { return givers + desyncs; }
+  /// Call it after `holders` has changed: while there are any, the group does not wait for this server.
+  void tell_holders();
+  /// Positions that the group has committed, and that no applier has begun.
+  [[nodiscard]] std::uint64_t waiting(const metrics& now) const;
 
   /// It will not be applied here, and nothing after it.
   void lose(position_t at) {
@@ -118,8 +122,12 @@ struct node {
   void lose_rollbacks();  ///< those on their way may never come
   /// All were told. True: this server has to roll back, too.
   bool end_rollback(std::uint64_t transaction);
-  /// Queues the word that this server has caught up, if that is so by then.
-  void queue_synced();
+  /// It is on its way back into the primary component.
+  void note_joined();
+  /// Has the server told that it is synced, as soon as it has nearly caught up.
+  void queue_synced() { queue_synced(0, {}); }
+  /// After each event that was read. `is_sound`: nothing waits for the verdicts of other servers.
+  void note_read(bool is_sound);
   /// This server's data can no longer be trusted, or it is out for good: it says why, shows the server a last
   /// view, and has its appliers end. The server goes on without the group, and takes no clients.
   void fail(const std::string& why);
@@ -145,9 +153,18 @@ struct node {
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
 
  private:
+  /// `goal` was the newest committed position at the time `since`; 0 = this is the first look.
+  void queue_synced(position_t goal, gate::clock::time_point since);
+  void look_if_synced(position_t goal, gate::clock::time_point since);
+  void queue_next_look();
   bool send_ballot(position_t at, std::uint32_t code);
   void fail_alone(position_t at, std::uint32_t code);
   void tell_unlike(const std::string& member, position_t at, std::uint32_t code) const;
+
+  std::atomic<bool> is_sound_{false};
+  std::atomic<position_t> sync_goal_{0};  // the next look is queued once this was read; 0 = none is due
+  std::atomic<gate::clock::time_point> sync_goal_since_{};
+  std::mutex holders_mutex_;
 
   mutable std::shared_mutex mutex_;  // who reads waits for no other reader: the status is asked all the time
   uuid history_;

@@ -191,6 +191,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   for_signals_ = in.get();
   advise_on_security(node_.host, *in);
   node_.out.use(in);
+  node_.tell_holders();
   node_.begin_waits({});
   comes_from_galera_ = false;
 
@@ -262,7 +263,9 @@ abi::status provider::disconnect() {
   for (const auto until = gate::clock::now() + vote_patience;
        node_.errors.is_waited_for() && gate::clock::now() < until;)
     std::this_thread::sleep_for(10ms);
-  node_.queue.set_endless(true);  // perhaps the server never got as far as to have appliers
+  // Perhaps the server never got as far as to have appliers. But a spool does not fit into memory.
+  const auto is_spooling = [](const auto& in) { return in && in->metrics().spooled_bytes != 0; };
+  if (appliers_ == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);
   if (const auto group = node_.out.to()) {
     // Without a quorum nobody can let it go: waiting for that would only hold the server up.
     const auto view = group->current_view();
@@ -342,9 +345,20 @@ abi::seqno provider::pause() {
 
 void provider::resume() { node_.turn.release(); }
 
+void provider::desync() {
+  ++node_.desyncs;
+  node_.tell_holders();
+}
+
 void provider::resync() {
+  const auto group = node_.out.to();
+  if (node_.desyncs > 0 && group && group->metrics().committed > node_.applied.passed()) {
+    auto before = local_state::synced;
+    node_.state.compare_exchange_strong(before, local_state::joined);
+  }
   int left = node_.desyncs;
   while (left > 0 && !node_.desyncs.compare_exchange_weak(left, left - 1)) continue;
+  node_.tell_holders();
   if (left > 0) node_.queue_synced();
 }
 

@@ -75,6 +75,9 @@ class sequencer {
   }
   void note_sent() noexcept { note_.reset(); }
 
+  /// It certifies by itself, and holds nothing back.
+  [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
+
   [[nodiscard]] const certifier& index() const noexcept { return certifier_; }
   [[nodiscard]] certifier& index() noexcept { return certifier_; }
 

@@ -40,6 +40,8 @@ struct server_card {
   [[nodiscard]] std::string text() const;
   /// Of a member whose card says nothing (an arbitrator), as much as there is.
   static server_card of(const member& one);
+  /// For a view that needs a member of which nothing else is known.
+  static server_card unknown(const uuid& server = {}) { return {server, "unknown", ""}; }
 };
 
 /// A view for the server.

@@ -12,8 +12,18 @@
 namespace hauberk::wsrep {
 namespace {
 
-const char* words_of(local_state state, bool is_held) {
-  if (is_held && state == local_state::synced) return "Donor/Desynced";
+local_state shown_state(const node& of, const metrics& measured) {
+  const bool is_held = of.holders() != 0;  // first: who lets go changes the state before
+  const local_state state = of.state;
+  if (state != local_state::joined && state != local_state::synced) return state;
+  if (is_held) return local_state::donor;
+  // A server that the others have removed learns so only behind all that it missed until then.
+  constexpr std::uint64_t few = 100;
+  const bool is_behind = measured.spooled_bytes != 0 || (of.outage.is_on() && of.waiting(measured) > few);
+  return is_behind ? local_state::joined : state;
+}
+
+const char* words_of(local_state state) {
   constexpr std::array names{"Initialized", "Joining: receiving State Transfer", "Donor/Desynced", "Joined",
                              "Synced"};
   return names[static_cast<std::size_t>(state)];
@@ -77,14 +87,12 @@ status_list::status_list(const node& of) {
 }
 
 void status_list::add_state(const node& of, const metrics& measured) {
-  const auto state = of.state.load();
-  const bool is_held = of.holders() != 0;
-  const auto shown = is_held && state == local_state::synced ? local_state::donor : state;
+  const local_state shown = shown_state(of, measured);
   std::uint32_t protocol = protocol_max;
   for (const server_card& one : of.members())
     if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
   add("local_state", static_cast<std::uint64_t>(shown));
-  add("local_state_comment", words_of(state, is_held));
+  add("local_state_comment", words_of(shown));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});
   add("last_committed", of.applied.passed());
@@ -110,8 +118,9 @@ void status_list::add_queues(const node& of, const metrics& measured) {
   add("local_send_queue_max", counted.blocked.most());
   add("local_send_queue_min", counted.blocked.least());
   add("local_send_queue_avg", counted.blocked.mean());
-  add("local_recv_queue", static_cast<std::uint64_t>(of.queue.size()));
-  add("local_recv_queue_max", counted.queued.most());
+  const std::uint64_t waiting = of.waiting(measured);
+  add("local_recv_queue", waiting);
+  add("local_recv_queue_max", std::max<std::uint64_t>(counted.queued.most(), waiting));
   add("local_recv_queue_min", counted.queued.least());
   add("local_recv_queue_avg", counted.queued.mean());
   const waits waited = of.waits_by(measured);
@@ -153,6 +162,7 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("gcomm_uuid", to_string(of.host.card.server));
   add("hauberk_links", text_of(links));
   add("hauberk_slowest", measured.waits_for);
+  add("hauberk_spool_bytes", measured.spool_file_bytes);
   add("hauberk_certificate_ends", date_of(measured.certificate_ends));
   add("hauberk_quorum_ends", date_of(measured.quorum_ends));
 }

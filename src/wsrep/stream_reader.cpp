@@ -46,6 +46,7 @@ void stream_reader::start(const std::optional<recovered_position>& here, bool is
   of_.committed.start(at.position);
   of_.applied.start(at.position);
   of_.set_history(at.history);
+  fragments_.start(is_copy || !of_.folder.with(&folder_state::servers_with_parts).empty());
   if (!here || is_copy) return;
   task one;
   one.is_alone = true;
@@ -108,6 +109,8 @@ void stream_reader::pay() {
     write_set nothing;
     wire::Message rest = note != nullptr ? *note : wire::Message();
     if (returned_) rest.set_returned(returned_->number);
+    if (!std::ranges::count(of_.folder.with(&folder_state::part_senders), of_.host.card.server))
+      rest.set_no_parts_before(view_number_);
     nothing.seal(rest);
     if (of_.out.send(nothing) != abi::connection_failed) {
       order_.note_sent();
@@ -116,6 +119,7 @@ void stream_reader::pay() {
   }
   if (of_.owes_rollbacks && is_primary_) of_.pay_rollbacks();
   of_.errors.pay(of_.applied.passed());
+  of_.note_read(order_.is_sound());
 }
 
 void stream_reader::take(event& one) {
@@ -184,6 +188,8 @@ void stream_reader::take_nothing(position_t at) {
 
 void stream_reader::take_note(const ordered& one, const received_set& got) {
   const wire::Message& said = got.said;
+  if (fragments_.take_denial(one.sender, said.no_parts_before()))
+    queue_change(&folder_state::forget_earlier_parts);
   if (one.is_mine && returned_ && said.returned() == returned_->number) return show_returned(one.at);
   if (said.has_ballot() && one.is_mine) of_.errors.note_counted(said.ballot().position());
   if (said.has_ballot())
@@ -194,6 +200,8 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
 void stream_reader::take_set(const ordered& one, const received_set& got, const judgement& judged) {
   const wire::Message& said = got.said;
   const position_t at = one.at;
+  if (is_part(said.flags()))
+    of_.keep([&](folder_state& data) { return data.add_part_sender(from_abi(server_of(one, said))); });
   if (one.is_mine && (said.flags() & abi::rolls_back) != 0 && !of_.end_rollback(said.transaction()))
     return take_nothing(at);
   of_.last = at;
@@ -231,11 +239,8 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
   set.at = one.at;
   set.flags = said.flags();
   set.creates_table = said.creates_table();
-  const auto from = servers_.find(one.sender);
-  abi::id server = from == servers_.end() ? abi::id{} : from->second;
-  if (said.server().size() == server.bytes.size()) std::ranges::copy(said.server(), server.bytes.begin());
   set.about = {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
-               {server, said.transaction(), said.client()},
+               {server_of(one, said), said.transaction(), said.client()},
                static_cast<abi::seqno>(after)};
   set.data = lasting_bytes::of(got, got.data);
   task next;
@@ -247,6 +252,17 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
   };
   of_.counted.queued.add(of_.queue.size());
   push(std::move(next));
+}
+
+abi::id stream_reader::server_of(const ordered& one, const wire::Message& said) const {
+  const auto from = servers_.find(one.sender);
+  abi::id server = from == servers_.end() ? abi::id{} : from->second;
+  if (said.server().size() == server.bytes.size()) std::ranges::copy(said.server(), server.bytes.begin());
+  return server;
+}
+
+bool stream_reader::may_have_parts() const {
+  return fragments_.may_have_earlier() || !of_.folder.with(&folder_state::part_senders).empty();
 }
 
 void stream_reader::set_apart(bool is_so) {
@@ -279,6 +295,7 @@ void stream_reader::lose_quorum() {
   of_.out.lose_quorum();
   of_.state = local_state::undefined;
   of_.desyncs = 0;
+  of_.tell_holders();
   view_image alone;
   alone.status = abi::non_primary;
   alone.members = {of_.host.card};
@@ -298,6 +315,7 @@ void stream_reader::take_view(const view& now) {
   of_.outage.end(true);
   lacks_quorum_ = false;
   const bool is_back = !std::exchange(is_primary_, true);
+  if (is_back) of_.note_joined();
   if (is_back || is_known || was_hiccup) lose_notes();
   if (is_known && was_hiccup) return;
   if (!is_known) watch_half(now);
@@ -321,6 +339,7 @@ void stream_reader::take_view(const view& now) {
   } else {
     of_.pass(now.start);
   }
+  if (fragments_.take_view(now, of_.host.card.text())) queue_change(&folder_state::forget_earlier_parts);
   if (is_owed) of_.queue_synced();
 }
 
@@ -367,15 +386,16 @@ void stream_reader::watch_half(const view& now) {
 void stream_reader::take_past_view(const view& then) {
   if (of_.outage.is_on()) lose_quorum();
   if (is_primary_) return take_nothing(of_.parted_at = then.start);
-  const bool is_shown = is_told(then);
+  of_.note_joined();
+  const bool is_beginning = then.history != of_.history() || then.joined.size() == then.members.size();
+  const bool is_shown = is_told(then) && (is_beginning || may_have_parts());
   begin_view(then, false);
-  if (!is_shown) return of_.pass(then.start);
   // What was sent before it was removed is here by now, or was never ordered.
   const auto is_own = [&](const member& each) {
     return server_card::of(each).server == of_.host.card.server;
   };
   if (std::ranges::none_of(then.members, is_own)) of_.out.end_parts();
-  show(then, false);
+  is_shown ? show(then, false) : of_.pass(then.start);
 }
 
 void stream_reader::begin_view(const view& now, bool is_own) {
@@ -411,9 +431,9 @@ void stream_reader::show(const view& now, bool has_quorum) {
 // all transactions that are sent in parts. So it is shown another one in between.
 void stream_reader::show(view_image image, bool has_quorum) {
   const std::set<uuid> servers = servers_in(image.members);
-  if (std::exchange(shown_, servers) == servers) {
+  if (std::exchange(shown_, servers) == servers && (of_.has_quorum || may_have_parts())) {
     view_image between = image;
-    between.members.emplace_back();
+    between.members.push_back(server_card::unknown());
     queue(std::move(between), 0, std::nullopt);
   }
   const position_t at = image.at.position;

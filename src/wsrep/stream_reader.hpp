@@ -11,6 +11,7 @@
 
 #include "hauberk/events.hpp"
 #include "wsrep/copies.hpp"
+#include "wsrep/fragment_watch.hpp"
 #include "wsrep/node.hpp"
 #include "wsrep/sequencer.hpp"
 #include "wsrep/write_set.hpp"
@@ -46,6 +47,8 @@ class stream_reader final : private sequence_taker {
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
 
   void queue_set(const ordered& one, const received_set& got, position_t after);
+  [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
+  [[nodiscard]] bool may_have_parts() const;
   void lose_quorum();
   [[nodiscard]] bool has_kept_seat(const view& now) const;
   void lose_notes();
@@ -68,6 +71,7 @@ class stream_reader final : private sequence_taker {
   copies& copies_;
   sequencer order_{*this, of_.out.refusals};
   received_set got_;
+  fragment_watch fragments_;
   std::map<std::string, abi::id, std::less<>> servers_;
   struct returned_view {
     std::uint64_t number = 0;

@@ -93,6 +93,7 @@
   <elf-symbol name='hauberk_receive_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reconnect_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reload_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_set_desynced_in_HAUBERK_1_5' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_options_in_HAUBERK_1_4' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_weight_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -473,7 +474,7 @@
     <var-decl name='cookie' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_metrics' size-in-bits='9152' is-struct='yes' visibility='default' id='9b2061a5'>
+  <class-decl name='hauberk_metrics' size-in-bits='9280' is-struct='yes' visibility='default' id='9b2061a5'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -650,6 +651,12 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='9088'>
     <var-decl name='history_file_seconds' type-id='9c313c2d' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='9152'>
+    <var-decl name='spooled_bytes' type-id='9c313c2d' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='9216'>
+    <var-decl name='spool_file_bytes' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_outcome' size-in-bits='256' is-struct='yes' visibility='default' id='35e1b954'>
@@ -948,9 +955,10 @@
   <pointer-type-def type-id='4a885a88' size-in-bits='64' id='93e87f5a' />
   <pointer-type-def type-id='174a295c' size-in-bits='64' id='97ea281e' />
   <pointer-type-def type-id='4d9116a0' size-in-bits='64' id='87a620aa' />
+  <pointer-type-def type-id='bf2e9263' size-in-bits='64' id='a293beef' />
   <pointer-type-def type-id='715b4696' size-in-bits='64' id='4b48c0e8' />
   <pointer-type-def type-id='18254ef9' size-in-bits='64' id='7b4215e5' />
-  <pointer-type-def type-id='bf2e9263' size-in-bits='64' id='a293beef' />
+  <pointer-type-def type-id='bf2e9264' size-in-bits='64' id='a293bef0' />
   <pointer-type-def type-id='20340682' size-in-bits='64' id='e99804e4' />
   <pointer-type-def type-id='72888d7d' size-in-bits='64' id='9ec03431' />
   <pointer-type-def type-id='0e54d0b7' size-in-bits='64' id='d178337b' />
@@ -1296,7 +1304,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_begin_leaving_within_in_HAUBERK_1_3' mangled-name='hauberk_begin_leaving_within_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_begin_leaving_within_in_HAUBERK_1_3'>
-   <parameter type-id='a293beef' />
+   <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_broadcast_in_HAUBERK_1' mangled-name='hauberk_broadcast_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_broadcast_in_HAUBERK_1'>
@@ -1352,7 +1360,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_force_primary_in_HAUBERK_1' mangled-name='hauberk_force_primary_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_force_primary_in_HAUBERK_1'>
-   <parameter type-id='a293beef' />
+   <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_free_in_HAUBERK_1' mangled-name='hauberk_free_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_free_in_HAUBERK_1'>
@@ -1416,7 +1424,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_leave_in_HAUBERK_1' mangled-name='hauberk_leave_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_leave_in_HAUBERK_1'>
-   <parameter type-id='a293beef' />
+   <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_load_options_in_HAUBERK_1_3' mangled-name='hauberk_load_options_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_load_options_in_HAUBERK_1_3'>
@@ -1436,6 +1444,10 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_reload_in_HAUBERK_1_3' mangled-name='hauberk_reload_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_reload_in_HAUBERK_1_3'>
+   <parameter type-id='a293bef0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_set_desynced_in_HAUBERK_1_5' mangled-name='hauberk_set_desynced_in_HAUBERK_1_5' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_desynced_in_HAUBERK_1_5'>
    <parameter type-id='a293beef' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -1480,7 +1492,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_wait_primary_in_HAUBERK_1_3' mangled-name='hauberk_wait_primary_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_wait_primary_in_HAUBERK_1_3'>
-   <parameter type-id='a293beef' />
+   <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_wait_writable_in_HAUBERK_1' mangled-name='hauberk_wait_writable_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_wait_writable_in_HAUBERK_1'>
@@ -1636,6 +1648,12 @@
    <return type-id='95e97e5e' />
   </function-type>
   <function-type size-in-bits='64' id='bf2e9263'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='bf2e9264'>
    <parameter type-id='1c954643' />
    <parameter type-id='9da381c4' />
    <parameter type-id='9cd6931c' />

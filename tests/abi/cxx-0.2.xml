@@ -9,6 +9,7 @@
   <elf-symbol name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group12set_desyncedEb' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13begin_leavingEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -712,7 +713,7 @@
      <var-decl name='cookie' type-id='60ef97f1' visibility='default' />
     </data-member>
    </class-decl>
-   <class-decl name='metrics' size-in-bits='9792' is-struct='yes' visibility='default' id='0f235c40'>
+   <class-decl name='metrics' size-in-bits='9920' is-struct='yes' visibility='default' id='0f235c40'>
     <data-member access='public' layout-offset-in-bits='0'>
      <var-decl name='group' type-id='4a30a7f0' visibility='default' />
     </data-member>
@@ -847,6 +848,12 @@
     </data-member>
     <data-member access='public' layout-offset-in-bits='9728'>
      <var-decl name='history_file_seconds' type-id='9c313c2d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='9792'>
+     <var-decl name='spooled_bytes' type-id='9c313c2d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='9856'>
+     <var-decl name='spool_file_bytes' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='outcome' size-in-bits='256' is-struct='yes' visibility='default' id='fa939e15'>
@@ -1216,6 +1223,10 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group12set_desyncedEb' mangled-name='symbol_ZN7hauberk5group12set_desyncedEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12set_desyncedEb'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>

@@ -73,6 +73,7 @@ std::vector<std::pair<const char*, call>> calls() {
       {"wait_primary", [](group_t g, error_t e) { return hauberk_wait_primary(g, 0, e); }},
       {"get_applied", [](group_t g, error_t e) { return hauberk_get_applied(g, &applied, e); }},
       {"reload", [](group_t g, error_t e) { return hauberk_reload(g, 0, e); }},
+      {"set_desynced", [](group_t g, error_t e) { return hauberk_set_desynced(g, 0, e); }},
       {"reconnect", [](group_t g, error_t e) { return hauberk_reconnect(g, e); }},
       {"call_when_receivable",
        [](group_t g, error_t e) {

@@ -8,6 +8,8 @@ import faults.gtids
 import faults.positions
 import faults.settings
 from chaos import command as chaos, cuts
+import faults.standing_still
+from chaos import command as chaos
 from client import Lost, SqlError
 from cluster import Cluster
 from machines import command as machines

@@ -360,7 +360,8 @@ bool faults::is_light(machine_index which, std::vector<replica::view_ptr> views)
 
 void faults::starve() {
   const machine_index which = any();
-  group_.at(which).set_appetite(1 + chance_.below(5), 5ms);
+  const std::size_t appetite = 1 + chance_.below(5);
+  group_.at(which).set_appetite(appetite, 5ms, appetite % 2 == 0 ? 100 * appetite : 0);
   group_.set_ailing(which, true);  // the leader may take its weight
   later(chance_.below(duration(6s)), [this, which] {
     group_.at(which).set_appetite(0, 0us);

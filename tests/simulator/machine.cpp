@@ -51,7 +51,7 @@ void machine::start(const start_mode& how) {
   sought_.reset();
   farewell_.reset();
   effects_to_live_ = 0;
-  appetite_ = 0;
+  appetite_ = spooled_ = spool_room_ = 0;
   application_ = how.application;
   chance_ = around_.time.stream(part::process, generation_ * machines_max + index_);
   const uuid id = chance_.id();
@@ -167,8 +167,9 @@ void machine::resume() {
   soon();
 }
 
-void machine::set_appetite(std::size_t events, duration period) {
+void machine::set_appetite(std::size_t events, duration period, std::size_t spool_room) {
   appetite_ = events;
+  spool_room_ = spool_room;
   meal_ = period;
   eaten_ = 0;
   if (events == 0) soon();
@@ -518,10 +519,15 @@ void machine::count_message(const replica::send& out) {
 
 void machine::take_events(time_point now) {
   process_->who->history = process_->core.current().history;
-  while (appetite_ == 0 || eaten_ < appetite_) {
+  constexpr std::uint64_t event_bytes = 1000;
+  const auto is_hungry = [this] { return appetite_ == 0 || eaten_ < appetite_; };
+  for (; spooled_ != 0 && is_hungry(); --spooled_) ++eaten_;
+  process_->core.handle_spooled(spooled_ * event_bytes);
+  while (is_hungry() || spooled_ < spool_room_) {
     auto what = process_->core.next_event(now);
-    if (!what) return;
-    ++eaten_;
+    if (!what && spooled_ == 0) return;
+    if (!what) break;
+    ++(is_hungry() ? eaten_ : spooled_);
     if (const auto* last = std::get_if<replica::farewell_event>(&*what)) farewell_ = *last;
     if (farewell_) judge_copy(*farewell_);
     around_.record.handle_event(*process_->who, *what);

@@ -107,8 +107,9 @@ class machine {
   void stall_disk(duration span) { stalled_for_ = span; }
   void pause();
   void resume();
-  /// How many events the application takes at most every `period`; 0 = as many as there are.
-  void set_appetite(std::size_t events, duration period);
+  /// How many events the application takes at most every `period`; 0 = as many as there are. So many
+  /// more as `spool_room` says leave the replica all the same, and wait in a spool.
+  void set_appetite(std::size_t events, duration period, std::size_t spool_room = 0);
 
   [[nodiscard]] std::optional<errc> broadcast(std::vector<base::buffer> payloads);
   void leave();
@@ -203,6 +204,7 @@ class machine {
   replica::fetch asked_;  // what this machine asked for last, and whom
   uuid donor_;
   std::size_t appetite_ = 0, eaten_ = 0;
+  std::size_t spooled_ = 0, spool_room_ = 0;
   duration meal_{};
   bool is_meal_due_ = false;
 };

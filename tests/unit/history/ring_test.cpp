@@ -103,6 +103,81 @@ void expect_whole(const ring& kept, const story& told) {
   for (const auto& [position, text] : found) ASSERT_TRUE(text == told.at(position)) << position;
 }
 
+/// In memory, for so many bytes.
+class memory_spool final : public spool {
+ public:
+  explicit memory_spool(std::size_t room) : room_(room) {}
+  result<std::uint64_t> append(std::span<const std::span<const std::byte>> pieces) override {
+    const std::uint64_t at = bytes_.size();
+    for (const auto& piece : pieces) bytes_.insert(bytes_.end(), piece.begin(), piece.end());
+    if (used() <= room_) return at;
+    bytes_.resize(at);
+    return error(errc::bad_file, "it is full");
+  }
+  result<void> read(std::uint64_t at, std::span<std::byte> into) override {
+    if (at < released_ || at + into.size() > bytes_.size()) return error(errc::bad_file, "it is not there");
+    std::ranges::copy(std::span(bytes_).subspan(at, into.size()), into.begin());
+    return {};
+  }
+  void release(std::uint64_t upto) override { released_ = std::min<std::uint64_t>(upto, bytes_.size()); }
+  [[nodiscard]] std::uint64_t used() const { return bytes_.size() - released_; }
+
+ private:
+  const std::size_t room_;
+  std::vector<std::byte> bytes_;
+  std::uint64_t released_ = 0;
+};
+
+void go_round(ring& kept, const memory_disk& disk, story& told, std::uint64_t times) {
+  for (const std::uint64_t end = disk.written + times * small; disk.written < end;)
+    ASSERT_TRUE(kept.append(told.next(100'000)));
+}
+
+TEST(ring_with_spool, keeps_what_it_is_told_to_and_stays_a_ring_of_its_size) {
+  memory_disk disk;
+  memory_spool room(10 * small);
+  story told(1);
+  ring kept(disk, small);
+  go_round(kept, disk, told, 2);
+  const position_t wanted = kept.last();
+  kept.keep_from(wanted, room);
+  go_round(kept, disk, told, 3);
+  EXPECT_LE(kept.first(), wanted);
+  EXPECT_FALSE(kept.take_loss());
+  expect_whole(kept, told);
+  EXPECT_LE(disk.bytes.size(), small);
+  const ring after_crash(disk, small);
+  EXPECT_EQ(after_crash.last(), told.last());
+  expect_whole(after_crash, told);
+
+  const std::uint64_t before = room.used();
+  kept.keep_from((wanted + kept.last()) / 2, room);
+  EXPECT_LT(room.used(), before / 2);
+  expect_whole(kept, told);
+  kept.keep_from(0, room);
+  EXPECT_EQ(room.used(), 0U);
+  EXPECT_EQ(kept.first(), after_crash.first());
+}
+
+TEST(ring_with_spool, loses_the_oldest_when_that_is_full_and_can_be_cut) {
+  for (const std::size_t bytes : {std::size_t{0}, std::size_t{small}}) {
+    memory_disk disk;
+    memory_spool room(bytes);
+    story told(2);
+    ring kept(disk, small);
+    kept.keep_from(1, room);
+    go_round(kept, disk, told, 3);
+    EXPECT_GT(kept.first(), 1U);
+    EXPECT_TRUE(kept.take_loss());
+    EXPECT_GE(room.used(), bytes / 4 * 3);
+    expect_whole(kept, told);
+    told.fork(told.last() - 5, named(2));
+    ASSERT_TRUE(kept.cut(told.last()));
+    go_round(kept, disk, told, 1);
+    expect_whole(kept, told);
+  }
+}
+
 class rings : public ::testing::TestWithParam<std::size_t> {};  // bytes of a payload, at most
 
 TEST_P(rings, keep_the_newest_and_open_again) {
@@ -120,13 +195,7 @@ TEST_P(rings, keep_the_newest_and_open_again) {
         const past one = told.next(GetParam());
         for (const auto& payload : one.payloads) bytes += payload.size();
         bytes += 100;
-        std::uint64_t written = 0;
-        for (const auto& frame : frames_of(one)) written += frame->bytes;
-        const position_t foretold = kept.first_after(written);
         ASSERT_TRUE(kept.append(one));
-        if (foretold != 0) {
-          EXPECT_EQ(kept.first(), foretold);
-        }
       }
       expect_whole(kept, told);
       const position_t middle = kept.first() + (kept.last() - kept.first()) / 2;

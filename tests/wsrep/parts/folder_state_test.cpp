@@ -110,6 +110,26 @@ TEST_F(FolderState, commits_of_a_half_are_remembered_until_most_of_the_weight_is
   EXPECT_FALSE(start(9).is_half() || start(9).has_lone_commits());
 }
 
+TEST_F(FolderState, names_servers_only_while_the_tables_may_have_their_parts) {
+  const uuid other = parse_uuid("00000000-0000-0000-0000-000000000001").value_or(uuid());
+  folder_state first = run();
+  ASSERT_TRUE(first.show(line, {line}));
+  EXPECT_TRUE(start(5).servers_with_parts().empty());
+  ASSERT_TRUE(first.add_part_sender(other) && first.show(line, {line}) && first.forget_earlier_parts());
+
+  folder_state second = start(5);
+  EXPECT_THAT(second.servers_with_parts(), testing::ElementsAre(other));
+  ASSERT_TRUE(second.show(line, {line, other}));
+  EXPECT_THAT(start(5).servers_with_parts(), testing::ElementsAre(line, other));
+  ASSERT_TRUE(second.forget_earlier_parts());
+  EXPECT_TRUE(start(5).servers_with_parts().empty());
+
+  ASSERT_TRUE(second.begin_copy());
+  second.end_copy(at(9));
+  ASSERT_TRUE(second.show(line, {other}));
+  EXPECT_THAT(start(9).servers_with_parts(), testing::ElementsAre(other)) << "a copy may bring some";
+}
+
 // As the first release wrote them. Its tables took no note of refused transactions, so they may have less.
 TEST_F(FolderState, files_of_the_first_release_open) {
   const auto put = [&](const std::string& seqno) {
@@ -122,7 +142,7 @@ TEST_F(FolderState, files_of_the_first_release_open) {
   EXPECT_EQ(start(18).here(), at(20));
   EXPECT_FALSE(start(18).is_apart());
   EXPECT_EQ(start(25).here(), at(25));
-  EXPECT_THAT(start({}).servers(), testing::ElementsAre(line));
+  EXPECT_THAT(start({}).servers_with_parts(), testing::ElementsAre(line));
   put("-1");
   EXPECT_EQ(start(18).here(), at(18));
 }
