@@ -117,7 +117,7 @@ bool copies::is_stopping() const {
 void copies::resume() {
   const std::lock_guard hold(mutex_);
   is_stopping_ = false;
-  is_connected_ = has_dump_ = false;
+  has_dump_ = false;
 }
 
 // ---- the joiner ----
@@ -167,7 +167,7 @@ void copies::prepare_refill() {
     image.members = {of_.host.card};
     of_.creating = of_.parted_at = 0;
     of_.state = local_state::joiner;
-    is_connected_ = of_.host.connected(image);
+    if (!of_.host.connected(image)) of_.fail("the server did not accept that it is connected again");
   };
   of_.queue.push(std::move(one), false);
 }
@@ -194,8 +194,7 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
     image.at = at;
     image.members = members;
     of_.state = local_state::joiner;
-    const bool is_connected = is_connected_.exchange(false) || of_.host.connected(image);
-    request->set_value(is_connected ? of_.host.request_copy() : std::nullopt);
+    request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
   };
   of_.queue.push(std::move(one));
   while (answer.wait_for(100ms) != std::future_status::ready) {

@@ -82,8 +82,7 @@ class copies {
   std::condition_variable changed_;
   std::optional<script_end> taken_, given_;
   bool is_stopping_ = false;
-  std::atomic<bool> is_connected_{false};  // the server was told so, and waits for a dump
-  std::atomic<bool> has_dump_{false};      // and has had no last view since
+  std::atomic<bool> has_dump_{false};  // the server has taken one, and has had no last view since
   /// After a copy from here has failed, joiners prefer other servers until then.
   std::atomic<std::chrono::steady_clock::time_point> avoided_until_{};
   std::vector<std::future<void>> givers_;

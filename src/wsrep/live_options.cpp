@@ -138,7 +138,9 @@ bool is_true(std::string_view text) {
 live_options::live_options(std::string_view at_start) : at_start_(without_withheld(at_start)) {
   own_[read_timeout_key] = "PT30S";
   for (auto& [key, value] : split_options(at_start))
-    if (key == read_timeout_key && duration_of(value)) own_[key] = value;
+    if ((key == read_timeout_key && duration_of(value)) ||
+        key.starts_with("ist.recv_"))  // managers read them back
+      own_[key] = value;
 }
 
 void live_options::expect(std::string of_group) {

@@ -61,6 +61,14 @@ bool write_all(int socket, std::span<const std::byte> bytes) {
   return true;
 }
 
+/// A script that waits for room to write does not notice a `shutdown`. The descriptor stays: other threads
+/// use it.
+void reset_connection(int socket) {
+  sockaddr none{};
+  none.sa_family = AF_UNSPEC;
+  static_cast<void>(::connect(socket, &none, sizeof none));
+}
+
 /// The first result of `use` that is not negative, of those for each address of this host.
 template <typename Use>
 int with_each_address(const std::string& host, std::uint16_t port, Use use) {
@@ -193,7 +201,9 @@ void tunnel::read_from(std::uint32_t id, int socket) {
     const ssize_t got = ::recv(socket, bytes.data(), bytes.size(), 0);
     if (got < 0 && errno == EINTR) continue;
     const std::size_t size = got > 0 ? static_cast<std::size_t>(got) : 0;
-    if (const auto sent = send(id, {bytes.data(), size}); !sent || size == 0) break;
+    const auto sent = send(id, {bytes.data(), size});
+    if (!sent && size != 0) reset_connection(socket);
+    if (!sent || size == 0) break;
     bytes_.fetch_add(size, std::memory_order_relaxed);
   }
   const std::lock_guard hold(mutex_);

@@ -106,7 +106,8 @@ TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
   take_complaints();
   ASSERT_TRUE(at(1).start(address(), false));
   EXPECT_EQ(at(1).copies_taken, 2);
-  EXPECT_THAT(take_complaints(), IsEmpty());
+  // The other one says every 10 s that it waits.
+  EXPECT_THAT(take_complaints(), testing::Each(testing::HasSubstr("n1: waits to re-form view")));
 }
 
 TEST_F(ProviderLife, who_stopped_in_order_gets_what_it_missed) {

@@ -1,5 +1,9 @@
 # Which server gives a copy, and the methods beside rsync and mariabackup.
-import shutil, signal
+import contextlib
+import os
+import pathlib
+import shutil
+import signal
 
 from faults import fault, load
 from faults.copying import fill
@@ -11,7 +15,9 @@ FLAKY = """case "$*" in *"--role donor"*) [ ! -e ../fails ] || exit 5;; esac
 exec wsrep_sst_rsync "$@"
 """
 # The joiner restores a backup. Its address is no host and port, and the donor sends nothing.
-RESTORE = """while [ $# -gt 0 ]; do case $1 in --role) role=$2;; --address) address=$2;; --gtid) gtid=$2;; esac; shift; done
+RESTORE = """while [ $# -gt 0 ]; do
+  case $1 in --role) role=$2;; --address) address=$2;; --gtid) gtid=$2;; esac; shift
+done
 if [ "$role" = donor ]; then echo "$gtid" >"$address"; echo "done $gtid"; exit; fi
 echo "ready $(dirname "$PWD")/signal"
 until [ -s ../signal ]; do sleep 0.1; done
@@ -35,7 +41,8 @@ def add_method(cluster, name, script):
 def copies_by(server): return server.log().count("a copy of the state at position")
 
 
-@fault("failing-donor", "one donor's script, a custom one, fails every time: the joiner's next start gets the copy from another server")
+@fault("failing-donor", "one donor's script, a custom one, fails every time: the joiner's next start gets"
+       " the copy from another server")
 def failing_donor(cluster, _):
     first, second, third = cluster.servers
     add_method(cluster, "flaky", FLAKY)
@@ -47,36 +54,42 @@ def failing_donor(cluster, _):
         third.wipe()
         third.start()
         third.wait_end()
-        demand(f"by a signal, not with {third.process.returncode}", third.process.returncode == -signal.SIGABRT)
+        demand(f"by a signal, not with {third.process.returncode}",
+               third.process.returncode == -signal.SIGABRT)
     for attempt in ("at its next start", "after it was wiped again"):
         with step(f"n3 joins {attempt}"):
             wait("n3's old script has ended", lambda: not (third.folder / "data/rsync_sst.pid").exists())
-            if third.runs(): third.stop()
+            if third.runs():
+                third.stop()
             third.wipe()
             third.start()
             cluster.wait_synced()
-    demand("n1 has tried once, and n2 gave two copies", (copies_by(first), copies_by(second)) == (before[0] + 1, before[1] + 2))
+    demand("n1 has tried once, and n2 gave two copies",
+           (copies_by(first), copies_by(second)) == (before[0] + 1, before[1] + 2))
     cluster.check_equal()
 
 
-@fault("named-donor", "wsrep_sst_donor names only a server that is down: the joiner says so, and waits for that server")
+@fault("named-donor", "wsrep_sst_donor names only a server that is down: the joiner says so, and waits for"
+       " that server")
 def named_donor(cluster, _):
     first, second, third = cluster.servers
-    for one in (third, second): one.stop()
+    for one in (third, second):
+        one.stop()
     before = copies_by(first)
     with step("n3 says what it waits for"):
         third.wipe()
         third.config = "wsrep_sst_donor=n2"
         third.start()
-        wait("its log names the setting", lambda: "wsrep_sst_donor=n2 allows no other donor" in third.log(), 30)
+        wait("its log names the setting",
+             lambda: "wsrep_sst_donor=n2 allows no other donor" in third.log(), 30)
     with step("n2 is back, and gives the copy"):
         second.restart()
         cluster.wait_synced()
         demand("n1 gave none", copies_by(first) == before)
 
 
-@fault("restoring-script", "a custom script with an address of its own restores an older backup: the server gets the rest from the"
-       " history")
+@fault("restoring-script", "a custom script with an address of its own restores an older backup: the server"
+       " gets the rest from the history")
 def restoring_script(cluster, _):
     first, _, third = cluster.servers
     add_method(cluster, "restore", RESTORE)
@@ -84,7 +97,8 @@ def restoring_script(cluster, _):
         third.stop()
         (third.folder / "position").write_text(third.recover() + "\n")
         for one in ("grastate.dat", "*hauberk.*"):
-            for path in (third.folder / "data").glob(one): path.unlink()
+            for path in (third.folder / "data").glob(one):
+                path.unlink()
         shutil.move(third.folder / "data", third.folder / "backup")
         (third.folder / "data").mkdir()
         cluster.give(third.folder / "data")
@@ -92,10 +106,12 @@ def restoring_script(cluster, _):
         third.config = "wsrep_sst_method=restore"
         third.start()
         cluster.wait_synced()
-        demand("it says that the copy is not relayed", "this provider does not encrypt the copy" in third.log())
+        demand("it says that the copy is not relayed",
+               "this provider does not encrypt the copy" in third.log())
 
 
-@fault("skipped-copy", "wsrep_sst_method=skip: a server joins from the history; one that needs a copy is refused, and keeps its data",
+@fault("skipped-copy", "wsrep_sst_method=skip: a server joins from the history; one that needs a copy is"
+       " refused, and keeps its data",
        options="gcache.size=1M")
 def skipped_copy(cluster, _):
     first, _, third = cluster.servers
@@ -113,19 +129,21 @@ def skipped_copy(cluster, _):
         third.restart()
         third.wait_end()
         demand(f"with an error code, not {third.process.returncode}", third.process.returncode == 1)
-        demand("its log says why", "With wsrep_sst_method=skip it would become Synced with other data" in third.log())
+        demand("its log says why",
+               "With wsrep_sst_method=skip it would become Synced with other data" in third.log())
         demand(f"grastate.dat is as before: {third.saved_state()}", third.saved_state() == saved)
 
 
-@fault("dump", "wsrep_sst_method=mysqldump, from a donor whose clients write: a new server joins, and again in the same process after it"
-       " has fallen behind the history", options="gcache.size=4M")
+@fault("dump", "wsrep_sst_method=mysqldump, from a donor whose clients write: a new server joins, and again"
+       " in the same process after it has fallen behind the history", options="gcache.size=4M")
 def dump(cluster, _):
     first, _, third = cluster.servers
     make_table(first)
     third.stop()
     third.wipe()
     cluster.install(third)
-    third.config = f"wsrep_sst_method=mysqldump\nwsrep_sst_receive_address=127.0.0.1:{third.ports.client}\nwsrep_sst_donor=n1"
+    third.config = ("wsrep_sst_method=mysqldump\nwsrep_sst_donor=n1\n"
+                    f"wsrep_sst_receive_address=127.0.0.1:{third.ports.client}")
     before = copies_by(first)
     with load(cluster, first), step("n3 joins by a dump"):
         third.start()
@@ -145,7 +163,8 @@ def dump(cluster, _):
         cluster.wait_synced(120)
         goes_on.add()
         goes_on.commit()
-    demand("it is the same process, after two dumps", third.process is process and copies_by(first) == before + 2)
+    demand("it is the same process, after two dumps",
+           third.process is process and copies_by(first) == before + 2)
     demand("the donor's script has ended well each time", "State transfer to n3 failed" not in first.log())
     with step("n3 comes back from a crash without a copy"):
         third.kill()
@@ -153,3 +172,50 @@ def dump(cluster, _):
         cluster.wait_synced()
         demand("no further dump", copies_by(first) == before + 2)
         cluster.check_equal()
+
+
+def crash(cluster, server):
+    """The server and its scripts, as with their machine."""
+    pids = []
+    for pid in cluster.own_processes():
+        with contextlib.suppress(OSError):
+            if pathlib.Path(f"/proc/{pid}/cwd").resolve().is_relative_to(server.folder):
+                pids.append(pid)
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)
+    server.wait_end()
+
+
+def half_copied(cluster, method, moments):
+    """`moments`: for each name, whether the copy has come so far, by the data folder and the log."""
+    first, _, third = cluster.servers
+    fill(first, 30)
+    third.config = f"wsrep_sst_method={method}"
+    for moment, has_come in moments.items():
+        with step(f"n3 crashes {moment}, and is started as by systemd") as now:
+            third.stop()
+            data, known = third.folder / "data", len(third.log())
+            (data / "grastate.dat").unlink()
+            (data / "hauberk/ballast.ibd").unlink()
+            third.start()
+            wait(f"the copy is there: {moment}", lambda: has_come(data, third.log()[known:]), 120, 0.005)
+            crash(cluster, third)
+            now.note(third.restart())
+            cluster.wait_synced(180)
+            cluster.check_equal()
+
+
+@fault("half-rsync", "a joiner's machine crashes in the middle of a copy by rsync: it comes back by itself")
+def half_rsync(cluster, _):
+    half_copied(cluster, "rsync", {
+        "while a table comes": lambda data, _: (data / "hauberk/ballast.ibd").exists()})
+
+
+@fault("half-backup", "the same with mariabackup, in each of its phases")
+def half_backup(cluster, _):
+    half_copied(cluster, "mariabackup", {
+        "while a table comes": lambda data, _: (data / ".sst/hauberk/ballast.ibd").exists(),
+        "while the copy is prepared": lambda _, log: "Preparing the backup" in log,
+        "while the files are moved": lambda data, log: ("Moving the backup" in log
+                                                        and (data / "ibdata1").exists())})
