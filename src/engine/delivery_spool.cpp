@@ -176,7 +176,7 @@ void delivery_spool::handle_read(result<batch> events) {
     failure_ =
         error(errc::bad_file, events.error().text +
                                   "; this member has left the group, since it has lost events that its "
-                                  "application has not taken: check the disk, then join again");
+                                  "application has not taken: check the disk, and restart it");
     thread_->run([this] { file_.release(history::spool::everything); });
     return give_up_(*failure_);
   }

@@ -1,5 +1,7 @@
-# Servers that apply nothing for long, for a backup or a copy: they stay members, and say truly how far they are.
-import pathlib, re, time
+# Servers that apply nothing for long, for a backup or a copy: they stay members, and their states are true.
+import pathlib
+import re
+import time
 
 from faults import fault
 from faults.copying import fill
@@ -33,12 +35,14 @@ def back_up_while_others_write(cluster, server, megabytes):
     with step("it catches up in the same process, and gives the space back"):
         cluster.wait_synced(300)
         cluster.check_equal()
-        demand("without a restart or a copy", server.process.pid == process and cluster.full_copies() == copies)
+        demand("without a restart", server.process.pid == process)
+        demand("without a copy", cluster.full_copies() == copies)
         wait("the spool is empty", lambda: server.status()["hauberk_spool_bytes"] == "0")
 
 
-@fault("long-backup", "a server is desynced and locked while 200 MB (--megabytes) are written, with a third server and without: nobody"
-       " waits, its memory stays bounded, and it catches up", options="gcache.size=128M")
+@fault("long-backup", "a server is desynced and locked while 200 MB (--megabytes) are written, with a third"
+       " server and without: nobody waits, its memory stays bounded, and it catches up",
+       options="gcache.size=128M")
 def long_backup(cluster, given):
     _, second, third = cluster.servers
     back_up_while_others_write(cluster, third, given.megabytes or 200)
@@ -46,8 +50,8 @@ def long_backup(cluster, given):
     back_up_while_others_write(cluster, second, given.megabytes or 200)
 
 
-@fault("long-copy", "several times gcache.size are written while a joiner unpacks its copy: it needs no second one",
-       method="mariabackup", options=SMALL_HISTORY)
+@fault("long-copy", "several times gcache.size are written while a joiner unpacks its copy: it needs no"
+       " second one", method="mariabackup", options=SMALL_HISTORY)
 def long_copy(cluster, given):
     first, second, third = cluster.servers
     third.stop()
@@ -67,7 +71,8 @@ def long_copy(cluster, given):
         cluster.wait_synced(120)
         cluster.check_equal()
         demand("it was one copy", cluster.full_copies() == copies + 1)
-        wait("the spools are empty", lambda: all(one.status()["hauberk_spool_bytes"] == "0" for one in (first, second)))
+        wait("the spools are empty",
+             lambda: all(one.status()["hauberk_spool_bytes"] == "0" for one in (first, second)))
 
 
 def missing_at_first_synced(server, updates):
@@ -75,15 +80,17 @@ def missing_at_first_synced(server, updates):
     states = []
 
     def is_synced():
-        if server.is_synced(): return True
+        if server.is_synced():
+            return True
         states.append(server.status().get("local_state_comment"))
         return False
     wait(f"{server.name} is synced", is_synced, 120, 0.01)
     return updates - int(server.value("SELECT n FROM hauberk.counter")), set(states)
 
 
-@fault("true-states", "a slow server is Joined, and Synced only when it has nearly caught up: after a backup, a restart and a"
-       " partition. wsrep_notify_cmd gets neither nameless members nor old views", config="slave_run_triggers_for_rbr=ENFORCE")
+@fault("true-states", "a slow server is Joined, and Synced only when it has nearly caught up: after a"
+       " backup, a restart and a partition. wsrep_notify_cmd gets neither nameless members nor old views",
+       config="slave_run_triggers_for_rbr=ENFORCE")
 def true_states(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.counter (id INT PRIMARY KEY, n INT)")
@@ -98,7 +105,8 @@ def true_states(cluster, given):
 
     def update():
         with first.connect() as client:
-            for _ in range(200): client.query("UPDATE hauberk.counter SET n = n + 1")
+            for _ in range(200):
+                client.query("UPDATE hauberk.counter SET n = n + 1")
 
     def expect_true_states(now):
         missing, states = missing_at_first_synced(third, int(first.value("SELECT n FROM hauberk.counter")))
