@@ -1,6 +1,7 @@
-# What administrators do with a server's configuration: they edit it server by server, give it to the hauberk command, and
-# follow the advice of the error log.
-import re, subprocess
+# What administrators do with a server's configuration: they edit it server by server, give it to the
+# hauberk command, and follow the advice of the error log.
+import re
+import subprocess
 
 from faults import fault, load
 from faults.security import in_force, lines_with
@@ -8,22 +9,21 @@ from server import NEVER
 from steps import demand, step, wait
 
 
-@fault("edited-timeouts", "timeouts are edited server by server under load, in a plaintext cluster: all servers join, and the new"
-       " values come into force", tls=False)
+@fault("edited-timeouts", "timeouts are edited server by server under load, in a plaintext cluster: all"
+       " servers join, and the new values come into force", tls=False)
 def edited_timeouts(cluster, _):
     first, second, third = cluster.servers
 
-    def all_have(seconds): return all(f"evs.suspect_timeout = PT{seconds}S;" in in_force(one) for one in cluster.servers)
+    def all_have(seconds):
+        return all(f"evs.suspect_timeout = PT{seconds}S;" in in_force(one) for one in cluster.servers)
 
-    def restart(server, options):
-        server.stop()
-        server.options = options
-        server.restart()
-        cluster.wait_synced()
     with load(cluster, first):
         for one in (third, second):
             with step(f"{one.name} starts with the new values"):
-                restart(one, "evs.suspect_timeout=PT8S;evs.inactive_timeout=PT20S")
+                one.stop()
+                one.options = "evs.suspect_timeout=PT8S;evs.inactive_timeout=PT20S"
+                one.restart()
+                cluster.wait_synced()
                 wait("all have them", lambda: all_have(8))
         with step("an empty server with other values joins, and the statement in its log puts them in force"):
             third.stop()
@@ -32,31 +32,38 @@ def edited_timeouts(cluster, _):
             third.start()
             cluster.wait_synced(120)
             demand("it has the cluster's", all_have(8))
-            first.query(re.search(r"SET GLOBAL .*", lines_with(third, "other timeouts than the cluster")[-1])[0])
+            line = lines_with(third, "other timeouts than the cluster")[-1]
+            first.query(re.search(r"SET GLOBAL .*", line)[0])
             wait("all have its own", lambda: all_have(6))
 
 
-@fault("tool", "the hauberk command and an arbitrator work from a server's my.cnf as it is, and write nothing into its data folder")
+@fault("tool", "the hauberk command and an arbitrator work from a server's my.cnf as it is, and write"
+       " nothing into its data folder")
 def tool(cluster, _):
     first, _, third = cluster.servers
     demand(f"{cluster.tool} is built", cluster.tool.is_file())
 
-    def command(server, *words): return [cluster.tool, *words, "--config", server.folder / "my.cnf"]
+    def command(server, words):
+        return [cluster.tool, *words.split(), "--config", server.folder / "my.cnf"]
 
-    def files(server): return {one: one.stat().st_mtime_ns for one in (server.folder / "data").iterdir()}
-    for words in (["status"], ["links"], ["rotate", "socket.ssl_compression=lz4"], ["doctor"], ["member", "weight", "n2", "2"],
-                  ["rotate", "--leaves"], ["rotate", "socket.ssl_compression=none"]):
-        with step(" ".join(words)):
-            done = subprocess.run(command(first, *words), capture_output=True, text=True, timeout=90)
+    def files(server):
+        return {one: one.stat().st_mtime_ns for one in (server.folder / "data").iterdir()}
+
+    for words in ("status", "links", "rotate socket.ssl_compression=lz4", "doctor", "member weight n2 2",
+                  "rotate --leaves", "rotate socket.ssl_compression=none"):
+        with step(words):
+            done = subprocess.run(command(first, words), capture_output=True, text=True, timeout=90)
             demand(f"it succeeds:\n{done.stdout}{done.stderr}", done.returncode == 0)
-            demand("it advises to remove no line of the server", not re.search(r"wsrep_\w+.*remove", done.stdout))
+            demand("it advises to remove no line of the server", not re.search("wsrep_.*remove", done.stdout))
     with step("an arbitrator takes the place of a server"):
         third.stop()
         before = files(third)
-        arbitrate = [*command(third, "node", "--stay"), "--options", "pc.arbitrator=yes"]
-        inside = subprocess.run([*arbitrate, "--options", f"node.state_dir={third.folder}/data"], capture_output=True, timeout=30)
-        demand("not with the server's folder", inside.returncode == 2)
-        with subprocess.Popen(arbitrate, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as node:
+        arbitrate = command(third, "node --stay --options pc.arbitrator=yes")
+        inside = [*arbitrate, "--options", f"node.state_dir={third.folder}/data"]
+        refused = subprocess.run(inside, capture_output=True, timeout=30)
+        demand("not with the server's folder", refused.returncode == 2)
+        nowhere = subprocess.DEVNULL
+        with subprocess.Popen(arbitrate, stdin=nowhere, stdout=nowhere, stderr=nowhere) as node:
             try:
                 first.wait_synced(3)
             finally:
@@ -68,18 +75,23 @@ def tool(cluster, _):
 def advice(cluster, _):
     first = cluster.servers[0]
     first.query("CREATE DATABASE kept")
-    for one in reversed(cluster.servers): one.stop()
+    for one in reversed(cluster.servers):
+        one.stop()
     cluster.tls = False
     with step("the start without TLS is refused, in a server's words"):
         first.restart("--wsrep-new-cluster")
         first.wait_end()
-        demand("the log names the steps", lines_with(first, "delete only the file hauberk.gvwstate.dat at each, and run galera_new_cluster"))
-        demand("it has no word of the library", not re.search(r"node\.state_dir|pc\.bootstrap=force", first.log()))
+        steps = "delete only the file hauberk.gvwstate.dat at each, and run galera_new_cluster"
+        demand("the log names the steps", lines_with(first, steps))
+        demand("it has no word of the library", not re.search("node.state_dir|pc.bootstrap=", first.log()))
     with step("the steps are taken"):
-        for one in cluster.servers: (one.folder / "data/hauberk.gvwstate.dat").unlink()
+        for one in cluster.servers:
+            (one.folder / "data/hauberk.gvwstate.dat").unlink()
         demand("it knows its position", first.restart("--wsrep-new-cluster") != NEVER)
         first.wait_synced(1)
-        for one in cluster.servers[1:]: one.restart()
+        for one in cluster.servers[1:]:
+            one.restart()
         cluster.wait_synced(120)
-        for one in cluster.servers: one.query("USE kept")
+        for one in cluster.servers:
+            one.query("USE kept")
         cluster.check_equal()
