@@ -124,6 +124,9 @@ struct host {
   /// be asked several times with weaker conditions. The first request that is accepted brings the copy. If
   /// none is, the function is called again after half a second. It runs on the thread that called `join`.
   std::function<std::vector<donor_request>(const std::vector<std::string>& members)> choose_donors{};
+  /// With `take_state`: `join` asks for a copy first, although it has a recovered position. It joins with
+  /// that position only if no running group answers: one that died may need these data.
+  bool asks_for_copy = false;
 };
 
 }  // namespace hauberk

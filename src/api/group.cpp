@@ -78,7 +78,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     constexpr std::chrono::milliseconds alive_within = std::chrono::seconds(3);
     const auto patience = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
     const bool is_told = recovered || values.bootstrap || values.arbitrator;
-    const bool asks_first = hooks.needs_copy && hooks.take_state && !is_told;
+    const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =
         asks_first ? take_state(values, words, hooks, {own_id, recovered},
                                 values.wait_prim ? std::min(alive_within, patience) : patience, copied_in)

@@ -57,6 +57,8 @@ class assembly {
   [[nodiscard]] const view_ptr& base() const { return base_; }
   /// The base, and those held beyond it: a policy that one of them activated may be in force somewhere.
   [[nodiscard]] const std::vector<view_ptr>& candidates() const { return candidates_; }
+  /// What its application recovered, as far as the history that is to go on shares it.
+  [[nodiscard]] position_t brings(const one& c) const;
 
  private:
   struct needed {
@@ -66,8 +68,6 @@ class assembly {
 
   static bool is_of(const one& c, const seat_id& seat);
   [[nodiscard]] bool is_needed(const one& c) const;
-  /// What its application recovered, as far as the history that is to go on shares it.
-  [[nodiscard]] position_t brings(const one& c) const;
   [[nodiscard]] const one* find(const seat_id& seat) const;
   [[nodiscard]] const one* find_bereft(const member& m, const view& v) const;
   [[nodiscard]] const one* find_stray(const std::string& name) const;

@@ -310,8 +310,9 @@ std::optional<reform_plan> reforming::make_plan() {
   if (!is_mine) return std::nullopt;
   for (const auto& a : present) {
     const auto before = followed_.find(std::string(a.name));
-    // It may have founded, and live: then this is another machine.
-    if (a.said->known.is_empty() && before != followed_.end() && before->second != a.process) {
+    // It may have founded, and live: then this is another machine. Not if it has a file that would say so.
+    const bool has_file = a.said->number_max != 0 && those.brings(a) != 0;
+    if (a.said->known.is_empty() && !has_file && before != followed_.end() && before->second != a.process) {
       out_.say_once(
           waits + before->first +
           " was to found it, and is back without its state. Unless it still runs elsewhere, start the "

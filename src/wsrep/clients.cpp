@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <string>
 #include <thread>
 #include <utility>
+
+#include "wsrep/statement.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -289,7 +292,10 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) one = std::move(found.mapped());
   }
   if (!one) return abi::ok;
-  if (!of_.end_change(of_.is_shared(one->at, error))) {
+  const std::uint32_t kill = error == nullptr || error->size == 0 ? error_of_kill() : 0;
+  const std::string words = "Error_code: " + std::to_string(kill) + ";";
+  const abi::buffer killed{words.data(), words.size()};
+  if (!of_.end_change(of_.is_shared(one->at, kill != 0 ? &killed : error))) {
     of_.lose(one->at);
     return abi::ok;  // the statement is over, and why this server is out of the group has been said
   }

@@ -12,6 +12,12 @@ std::string words_for(const recovered_position& at) {
 
 }  // namespace
 
+bool has_most(const weights& present, const weights& whole) {
+  unsigned here = 0, away = 0;
+  for (const auto& [name, weight] : whole) (present.contains(name) ? here : away) += weight;
+  return here > away;
+}
+
 folder_state::folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
                            const std::optional<recovered_position>& recovered)
     : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
@@ -154,8 +160,8 @@ bool folder_state::spoil() {
   return save();
 }
 
-bool folder_state::begin_half(unsigned whole_weight) {
-  now_.whole_weight = std::max(now_.whole_weight, whole_weight);
+bool folder_state::split(const weights& whole) {
+  if (!is_half()) now_.whole = whole;
   return save();
 }
 
@@ -164,9 +170,9 @@ bool folder_state::commit_in_half() {
   return save();
 }
 
-bool folder_state::weigh(unsigned weight) {
-  if (!is_half() || 2 * weight <= now_.whole_weight) return true;
-  now_.whole_weight = 0;
+bool folder_state::meet(const weights& members) {
+  if (!is_half() || !has_most(members, now_.whole)) return true;
+  now_.whole.clear();
   now_.has_lone_commits = false;
   return save();
 }

@@ -2,6 +2,7 @@
 // to be known after a crash. No thread, file or clock: the simulator runs it.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,11 @@
 #include "hauberk/types.hpp"
 
 namespace hauberk::wsrep {
+
+/// Of members, by name.
+using weights = std::map<std::string, unsigned>;
+/// Those of `whole` that are `present` have more than half of its weight.
+[[nodiscard]] bool has_most(const weights& present, const weights& whole);
 
 /// What grastate.dat says.
 struct saved_position {
@@ -21,8 +27,8 @@ struct saved_position {
   /// What the tables on the disk say themselves; only views lie between `position` and this.
   std::optional<position_t> tables{};
   bool is_in_doubt = false;  ///< the data may not be what their position says
-  /// Its half went on by `pc.ignore_sb`: the weight of the whole. 0 once more than half of that is back.
-  unsigned whole_weight = 0;
+  /// Its half went on by `pc.ignore_sb`: all members before that. Empty once most of them have met again.
+  weights whole{};
   bool has_lone_commits = false;  ///< in that half
 
   bool operator==(const saved_position&) const = default;
@@ -96,13 +102,13 @@ class folder_state {
 
   // `pc.ignore_sb`: the other half may go on, too, and no copy from there may replace what was committed
   // here.
-  [[nodiscard]] bool begin_half(unsigned whole_weight);
-  [[nodiscard]] bool is_half() const noexcept { return now_.whole_weight != 0; }
+  [[nodiscard]] bool split(const weights& whole);
+  [[nodiscard]] bool is_half() const noexcept { return !now_.whole.empty(); }
   /// Before a transaction is applied.
   [[nodiscard]] bool commit_in_half();
   [[nodiscard]] bool has_lone_commits() const noexcept { return now_.has_lone_commits; }
   /// Of each view.
-  [[nodiscard]] bool weigh(unsigned weight);
+  [[nodiscard]] bool meet(const weights& members);
 
   /// As `rest`, and the server is out of the group. `is_last`: no other was in it.
   [[nodiscard]] bool stop(position_t at, position_t last_message, bool is_last);

@@ -30,11 +30,6 @@ bool is_set(const group& in, const char* key) {
 
 bool ignores_split_brain(const group& in) { return is_set(in, "pc.ignore_sb"); }
 
-std::string split_brain_warning(const view& from, std::string_view what) {
-  return "Ignoring possible split-brain (allowed by configuration) from view: " +
-         std::to_string(from.number) + " on. With pc.ignore_sb " + std::string(what);
-}
-
 // The lease has lasted for most of `evs.suspect_timeout` by now. After `evs.inactive_timeout` the others
 // remove this server, and end what it has sent in parts.
 bool hiccup::begin(const group& in) {

@@ -4,8 +4,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <string>
-#include <string_view>
 
 #include "hauberk/group.hpp"
 
@@ -41,7 +39,5 @@ class hiccup {
 
 /// `pc.ignore_sb`.
 [[nodiscard]] bool ignores_split_brain(const group& in);
-/// Begins with the words that watchers of Galera's logs look for.
-[[nodiscard]] std::string split_brain_warning(const view& from, std::string_view what);
 
 }  // namespace hauberk::wsrep

@@ -23,7 +23,7 @@ std::string_view trimmed(std::string_view text) {
 }
 
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
-                           half_key = "# half of weight:";
+                           whole_key = "# before the split:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
@@ -36,17 +36,24 @@ std::optional<position_t> position_of(std::string_view text) {
 }
 
 std::string text_of(const saved_position& from) {
-  std::string servers;
+  std::string whole, servers;
+  for (const auto& [name, weight] : from.whole)
+    whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
   for (const uuid& one : from.servers) servers += (servers.empty() ? "" : ",") + to_string(one);
   if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
-         (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") +
-         (from.whole_weight != 0 ? std::string(half_key) + " " + std::to_string(from.whole_weight) + "\n"
-                                 : "") +
+         (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") + servers;
+}
+
+void add_weight(std::string_view text, weights& to) {
+  const std::size_t blank = text.find(' ');
+  if (blank == text.npos) return;
+  to[std::string(text.substr(blank + 1))] =
+      static_cast<unsigned>(position_of(text.substr(0, blank)).value_or(0));
 }
 
 std::vector<uuid> servers_of(std::string_view text) {
@@ -71,9 +78,8 @@ std::optional<saved_position> position_file::load() const {
     if (trimmed(line) == own_mark) made.is_own = true;
     if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
     if (trimmed(line) == lone_mark) made.has_lone_commits = true;
-    if (line.starts_with(half_key))
-      made.whole_weight = static_cast<unsigned>(
-          position_of(trimmed(std::string_view(line).substr(half_key.size()))).value_or(0));
+    if (line.starts_with(whole_key))
+      add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));

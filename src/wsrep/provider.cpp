@@ -91,8 +91,13 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   node_.is_leaving = node_.must_restart = false;
   auto answer = connected_.emplace().get_future();
   reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors)] {
-    bool needs_copy = run(settings, founds, node_.folder.with(&folder_state::here), donors);
-    while (needs_copy) needs_copy = run(settings + "pc.bootstrap=no\n", false, std::nullopt, donors);
+    bool needs_copy = run(settings, founds ? entry::founding : entry::joining,
+                          node_.folder.with(&folder_state::here), donors);
+    while (needs_copy) {
+      // Tables that are open may still be going on from that position.
+      const auto here = state.can_refill() ? std::nullopt : node_.folder.with(&folder_state::here);
+      needs_copy = run(settings + "pc.bootstrap=no\n", entry::by_copy, here, donors);
+    }
   });
   const abi::status status = wait_for_connect(std::move(answer));
   show_options();  // its name may be another one by now
@@ -116,8 +121,9 @@ void provider::end_connect(abi::status how) {
   if (auto waiting = std::exchange(connected_, std::nullopt)) waiting->set_value(how);
 }
 
-bool provider::run(const std::string& settings, bool founds, std::optional<recovered_position> here,
+bool provider::run(const std::string& settings, entry way, std::optional<recovered_position> here,
                    const donor_list& donors) {
+  const bool founds = way == entry::founding;
   bool is_copied = false, is_older_copy = false;
   std::string broken, kept;
   host hooks;
@@ -129,6 +135,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   hooks.stop = stop_.get_token();
   hooks.card = node_.host.card.text();
   hooks.needs_copy = true;
+  hooks.asks_for_copy = way == entry::by_copy;
   hooks.has_unplaced_state = node_.folder.with(&folder_state::is_unplaced);
   hooks.admit = ask_allow_list;
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
@@ -165,6 +172,7 @@ bool provider::run(const std::string& settings, bool founds, std::optional<recov
   }
   auto joined = join_with_unique_name(settings, node_.host, here, hooks);
   // The group accepts no copy that is older than its donor. The history may lead on from there all the same.
+  hooks.asks_for_copy = false;
   if (!joined && is_older_copy)
     joined = join_with_unique_name(settings + "pc.bootstrap=no\n", node_.host, here, hooks);
   if (!joined && !kept.empty()) {

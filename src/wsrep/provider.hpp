@@ -62,8 +62,9 @@ class provider {
   void reset_counters();
 
  private:
+  enum class entry : std::uint8_t { joining, founding, by_copy };
   /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
-  bool run(const std::string& settings, bool founds, std::optional<recovered_position> here,
+  bool run(const std::string& settings, entry way, std::optional<recovered_position> here,
            const donor_list& donors);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect(std::future<abi::status> answer);

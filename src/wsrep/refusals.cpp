@@ -60,6 +60,14 @@ std::optional<bool> refusals_to_tell::is_refused(position_t at) const {
   return known_.is_refused(at);
 }
 
+position_t refusals_to_tell::shares(const recovered_position& point) const {
+  const std::lock_guard hold(mutex_);
+  if (point.history == known_.history) return point.position;
+  for (const recovered_position& fork : known_.older)
+    if (fork.history == point.history) return std::min(fork.position, point.position);
+  return 0;
+}
+
 void refusals_to_tell::answer(std::uint64_t view, wire::Stand stand) {
   const std::lock_guard hold(mutex_);
   asked_ = view;

@@ -28,6 +28,8 @@ class refusals_to_tell {
   void follow(const view& now);
   void note(position_t at, bool is_refused);
   [[nodiscard]] std::optional<bool> is_refused(position_t at) const;
+  /// How far data at that position are of the history here; 0 where that is not known.
+  [[nodiscard]] position_t shares(const recovered_position& point) const;
 
   /// Somebody came in with that view: the next message tells all that is remembered.
   void answer(std::uint64_t view, wire::Stand stand);

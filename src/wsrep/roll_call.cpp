@@ -42,9 +42,9 @@ void roll_call::hear(position_t at, std::string_view sender, bool is_mine, const
     one->second.said = {at, said.answers(), said.seen(), said.stand()};
 }
 
-void roll_call::hear_empty(position_t at, const std::string& name) {
+void roll_call::hear_request(position_t at, const std::string& name, position_t has) {
   if (const auto one = servers_.find(name); one != servers_.end() && !one->second.is_member)
-    one->second.said = {at, 0, 0, wire::BEHIND};
+    one->second.said = {at, 0, has, wire::BEHIND, true};
 }
 
 bool roll_call::has_more(const answer& other, position_t next) {
@@ -74,8 +74,11 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
   if (!is_in_view_ || !servers_.contains(me_) || std::ranges::any_of(servers_, is_silent)) return {};
   bool is_my_turn = true;
   for (const auto& [name, one] : servers_) {
-    if (!one.is_member || name == me_) continue;
     const answer& other = one.said;
+    // No history leads that one here. Once all have left, the group is re-formed from its data.
+    if (!one.is_member && other.is_request && other.at >= one.named_at && has_more(other, next))
+      return {way_out::kind::copy, name};
+    if (!one.is_member || name == me_) continue;
     if (is_apart && other.stand == wire::APART) {
       if (is_before_me(name, other)) return {way_out::kind::copy, name};
     } else if (has_more(other, next)) {

@@ -31,8 +31,8 @@ class roll_call {
   void begin(const view& now, bool is_own);
   /// Each message that answers a view.
   void hear(position_t at, std::string_view sender, bool is_mine, const wire::Message& said);
-  /// That server asks for a copy, so it will not answer, and has nothing that the group lacks.
-  void hear_empty(position_t at, const std::string& name);
+  /// That server asks for a copy, so it will not answer. `has`: how far its data go in this history.
+  void hear_request(position_t at, const std::string& name, position_t has);
 
   /// The number of the newest view that admitted somebody; 0: none was seen.
   [[nodiscard]] std::uint64_t asked() const noexcept { return asked_; }
@@ -45,6 +45,7 @@ class roll_call {
     std::uint64_t view = 0;
     position_t has = 0;
     wire::Stand stand = wire::UNTOLD;
+    bool is_request = false;
   };
   struct known_server {
     position_t named_at = 0;  // by a view, last

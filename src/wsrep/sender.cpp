@@ -4,6 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include "wsrep/statement.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -54,6 +56,8 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     std::size_t size = 0;
     {
       const std::lock_guard in_order(sending_);
+      // It would fail here alone.
+      if ((one->flags & abi::isolated) != 0 && is_statement_killed()) return abi::connection_failed;
       if (!takes_parts_ && is_part(one->flags)) return abi::connection_failed;
       const cookie_t number = ++numbers_;
       {

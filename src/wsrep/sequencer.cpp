@@ -54,9 +54,9 @@ void sequencer::take(const filler& none) {
   go_on();
 }
 
-bool sequencer::take_request(const std::string& name) {
+bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has) {
   if (is_over_) return false;
-  others_.hear_empty(newest_, name);
+  others_.hear_request(newest_, name, has ? known_.shares(*has) : 0);
   go_on();
   return stand() == wire::SOUND;
 }

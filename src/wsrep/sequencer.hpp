@@ -67,7 +67,7 @@ class sequencer {
   void take(const view& now);
   void take(const filler& none);
   /// That server asks for a copy. False: this one has none to give.
-  [[nodiscard]] bool take_request(const std::string& name);
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has);
 
   /// What this server has to tell the others now; null: nothing. `refusals_to_tell::tell` adds the rest.
   [[nodiscard]] const wire::Message* note() const noexcept {

@@ -69,6 +69,7 @@ bool stream_reader::run(group& from) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
     of_.turn.acquire();
     if (lacks_quorum_ && !of_.is_leaving && of_.outage.has_lasted(from)) lose_quorum();
+    if (of_.outage.is_forcing()) half_.note_force();
     pay();
     of_.turn.release();
   }
@@ -129,7 +130,7 @@ void stream_reader::take(event& one) {
   if (const auto* none = std::get_if<filler>(&one)) return order_.take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie, mine->result);
   if (auto* asked = std::get_if<state_request>(&one)) {
-    if (order_.take_request(asked->to.peer())) copies_.give(std::move(*asked));
+    if (order_.take_request(asked->to.peer(), asked->has)) copies_.give(std::move(*asked));
     return;
   }
   if (const auto* last = std::get_if<farewell>(&one)) return end(*last);
@@ -208,7 +209,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   of_.index_size = order_.index().size();
   const bool has_passed = judged.what == verdict::passed;
   if (has_passed) {
-    if (std::exchange(is_new_half_, false) && !of_.keep(&folder_state::commit_in_half)) return of_.lose(at);
+    if (!half_.note_commit()) return of_.lose(at);
     of_.counted.distance.add(at - judged.after);
     of_.counted.interval.add(at - 1 - std::min(at - 1, said.seen()));
   }
@@ -318,7 +319,7 @@ void stream_reader::take_view(const view& now) {
   if (is_back) of_.note_joined();
   if (is_back || is_known || was_hiccup) lose_notes();
   if (is_known && was_hiccup) return;
-  if (!is_known) watch_half(now);
+  if (!is_known) half_.take(now, ignores_split_brain(*from_));
   if (is_known) {  // the one that it had before, and which has no position to be shown at
     returned_ = {now.number, of_.members()};
     owes_returned_ = true;
@@ -358,28 +359,6 @@ void stream_reader::lose_notes() {
   of_.lose_rollbacks();
   of_.errors.lose_sent();
   owes_returned_ = returned_.has_value();
-}
-
-// With `pc.ignore_sb` the other half may go on, too. grastate.dat says so until most of the weight is back.
-void stream_reader::watch_half(const view& now) {
-  constexpr std::uint64_t forced_step = std::uint64_t{1} << 31U;
-  const std::uint64_t before = std::exchange(view_number_, now.number);
-  if (before == 0 && ignores_split_brain(*from_))
-    of_.host.log(log_level::warning,
-                 split_brain_warning(now,
-                                     "half of the cluster will go on by itself. After a cut of the network "
-                                     "both halves do, and the commits of one are lost. The safe way is a "
-                                     "third server, or an arbitrator"));
-  if (before != 0 && now.number >= before + forced_step && ignores_split_brain(*from_)) {
-    of_.host.log(log_level::warning,
-                 split_brain_warning(now,
-                                     "half of the cluster goes on without the other half. If that one "
-                                     "runs, too, there are two clusters now"));
-    of_.keep([weight = of_.weight.load()](folder_state& data) { return data.begin_half(weight); });
-  } else {
-    of_.keep([weight = weight_of(now)](folder_state& data) { return data.weigh(weight); });
-  }
-  is_new_half_ = of_.folder.with(&folder_state::is_half);
 }
 
 // From before this server came back. It ends what was sent in parts by those who left, itself among them.

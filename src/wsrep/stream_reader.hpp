@@ -12,6 +12,7 @@
 #include "hauberk/events.hpp"
 #include "wsrep/copies.hpp"
 #include "wsrep/fragment_watch.hpp"
+#include "wsrep/half_watch.hpp"
 #include "wsrep/node.hpp"
 #include "wsrep/sequencer.hpp"
 #include "wsrep/write_set.hpp"
@@ -52,7 +53,6 @@ class stream_reader final : private sequence_taker {
   void lose_quorum();
   [[nodiscard]] bool has_kept_seat(const view& now) const;
   void lose_notes();
-  void watch_half(const view& now);
   void begin_view(const view& now, bool is_own);
   void show_returned(position_t at);
   [[nodiscard]] bool is_told(const view& now) const;
@@ -70,6 +70,7 @@ class stream_reader final : private sequence_taker {
   const group* from_ = nullptr;
   copies& copies_;
   sequencer order_{*this, of_.out.refusals};
+  half_watch half_{of_};
   received_set got_;
   fragment_watch fragments_;
   std::map<std::string, abi::id, std::less<>> servers_;
@@ -79,7 +80,6 @@ class stream_reader final : private sequence_taker {
   };
   std::optional<returned_view> returned_;  // with the quorum: shown at the next note of this server
   std::set<uuid> shown_;
-  std::uint64_t view_number_ = 0;
   position_t before_view_ = 0;  // the last one that was given before the newest
   /// A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
   /// none, or much has gathered.
@@ -92,7 +92,6 @@ class stream_reader final : private sequence_taker {
   bool founds_ = false;
   bool is_primary_ = false;    // as the server is shown it
   bool lacks_quorum_ = false;  // as the group says
-  bool is_new_half_ = false;   // the next transaction may be the first that the other half lacks
   bool has_applied_ = false;
   bool owes_returned_ = false;
   bool takes_copy_ = false;

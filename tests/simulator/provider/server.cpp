@@ -78,7 +78,7 @@ void server::ask_for_copy(time_point until) {
       server& donor = around_.servers[(first + i) % around_.servers.size()];
       if (!donor.stay_ || !reaches(donor.index_) || !donor.home_.core()->current().primary) continue;
       donor.soon({});
-      if (donor.stay_->take_request(home_.name())) return take_copy(donor.index_);
+      if (donor.stay_->take_request(home_.name(), here_)) return take_copy(donor.index_);
       is_refused = true;
     }
     if (is_refused) return ask_for_copy(time_.now() + alive_within);
@@ -152,7 +152,7 @@ void server::work() {
   }
   if (stay_->ending() == stay::end::takes_copy) {
     stay_.reset();
-    here_.reset();
+    here_ = state_->here();
     return ask_for_copy(time_.now() + alive_within);
   }
   if (stay_->ending() == stay::end::none) {

@@ -155,6 +155,9 @@ void stay::take_nothing(position_t at) {
 void stay::take_set(const wsrep::ordered& one, const wsrep::received_set& got,
                     const wsrep::judgement& judged) {
   const auto id = static_cast<transaction_id>(got.said.transaction());
+  around_.group.time().say(home_.name(), "transaction " + std::to_string(id) + " at " +
+                                             std::to_string(one.at) +
+                                             (judged.what == wsrep::verdict::passed ? " passes" : " fails"));
   if (judged.what == wsrep::verdict::passed) return apply(one.at, id);
   if (open_.erase(id) != 0) {
     around_.book[id].is_refused = true;

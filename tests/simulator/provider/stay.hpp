@@ -30,8 +30,8 @@ class stay final : private wsrep::sequence_taker {
   void write(base::random& chance, bool is_ddl);
   void leave();
   /// Whether it gives that server a copy.
-  [[nodiscard]] bool take_request(const std::string& name) {
-    return order_.take_request(name) && applied_ == last_;
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has) {
+    return order_.take_request(name, has) && applied_ == last_;
   }
 
   [[nodiscard]] bool is_synced() const { return is_synced_; }

@@ -101,12 +101,13 @@ TEST_F(FolderState, nothing_may_be_applied_while_the_file_names_a_position) {
 
 TEST_F(FolderState, commits_of_a_half_are_remembered_until_most_of_the_weight_is_back) {
   folder_state state = run();
-  ASSERT_TRUE(state.begin_half(4));
+  ASSERT_TRUE(state.split({{"a", 1}, {"b", 1}, {"c c", 2}}));
   EXPECT_TRUE(start(5).is_half());
   EXPECT_FALSE(start(5).has_lone_commits());
-  ASSERT_TRUE(state.commit_in_half() && state.weigh(2) && state.stop(9, 9, true));
+  ASSERT_TRUE(state.commit_in_half() && state.meet({{"a", 5}, {"b", 1}, {"new", 1}}) &&
+              state.stop(9, 9, true));
   EXPECT_TRUE(start(9).has_lone_commits());
-  ASSERT_TRUE(start(9).weigh(3));
+  ASSERT_TRUE(start(9).meet({{"a", 1}, {"c c", 0}}));
   EXPECT_FALSE(start(9).is_half() || start(9).has_lone_commits());
 }
 

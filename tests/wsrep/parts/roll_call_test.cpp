@@ -68,12 +68,19 @@ TEST_F(RollCall, of_those_that_lack_the_same_only_the_first_skips) {
   }
 }
 
+TEST_F(RollCall, a_server_that_asks_for_a_copy_gets_none_of_older_data) {
+  show({"me"}, {"a"});
+  answer("me", 10, wire::BEHIND);
+  call.hear_request(30, "a", 11);
+  EXPECT_EQ(lacking(), kind::copy);
+}
+
 TEST_F(RollCall, nothing_is_skipped_while_a_server_is_away_that_may_have_it) {
   show({"me"}, {"a", "b", "c"});
   answer("me", 10, wire::BEHIND);
   EXPECT_EQ(lacking(), kind::wait_away);
   EXPECT_EQ(call.decide(11, false).whom, "a, b, c");
-  call.hear_empty(30, "a");
+  call.hear_request(30, "a", 10);
   show({"me", "b"}, {}, {"c"});
   answer("me", 10, wire::BEHIND);
   answer("b", 8, wire::BEHIND);
