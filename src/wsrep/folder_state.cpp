@@ -78,10 +78,12 @@ void folder_state::end_copy(const recovered_position& at) {
   now_.history = at.history;
 }
 
-// A server that begins a group erases the position in its tables.
+// A server that begins a group erases the position in its tables. What it has recovered after a crash may
+// still be in the system's cache.
 bool folder_state::open() {
-  if (here_ && !now_.position) now_.tables = now_.position = here_->position;
-  return save();
+  if (!here_ || now_.position) return save();
+  now_.tables = now_.position = here_->position;
+  return disk_.sync() && save();
 }
 
 bool folder_state::run() {

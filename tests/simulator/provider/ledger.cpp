@@ -26,9 +26,18 @@ void ledger::commit(const std::string& server, tables& into, transaction_id id) 
 }
 
 void ledger::show(const std::string& server, const tables& has, const recovered_position& at) {
-  if (shown_.try_emplace({at.history, at.position}, has.content).first->second != has.content)
+  const std::uint32_t before = shown_.try_emplace({at.history, at.position}, has.content).first->second;
+  if (before != has.content)
     throw violation("synced_is_equal", server + " is Synced at position " + std::to_string(at.position) +
-                                           " with other data than a server before it");
+                                           " with transactions" + newest_of(has.content) +
+                                           ", and a server before it had" + newest_of(before));
+}
+
+std::string ledger::newest_of(std::uint32_t content) const {
+  std::string text;
+  for (int count = 0; content != 0 && count < 12; ++count, content = contents_[content].before)
+    text.insert(0, " " + std::to_string(contents_[content].last));
+  return text;
 }
 
 void ledger::close(const tables& last, bool is_durable) {

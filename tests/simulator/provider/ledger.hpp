@@ -49,6 +49,8 @@ class ledger {
     std::uint32_t before = 0;
     transaction_id last = 0;
   };
+  [[nodiscard]] std::string newest_of(std::uint32_t content) const;
+
   std::vector<transaction> all_;
   std::vector<link> contents_{link()};
   std::map<std::pair<std::uint32_t, transaction_id>, std::uint32_t> longer_;

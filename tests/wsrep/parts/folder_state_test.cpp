@@ -99,6 +99,12 @@ TEST_F(FolderState, nothing_may_be_applied_while_the_file_names_a_position) {
   EXPECT_FALSE(state.run());
 }
 
+TEST_F(FolderState, a_recovered_position_is_written_only_once_the_tables_are_on_the_disk) {
+  ASSERT_TRUE(file.save({line, std::nullopt}));
+  ASSERT_TRUE(start(5).open());
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+}
+
 TEST_F(FolderState, commits_of_a_half_are_remembered_until_most_of_the_weight_is_back) {
   folder_state state = run();
   ASSERT_TRUE(state.split({{"a", 1}, {"b", 1}, {"c c", 2}}));
