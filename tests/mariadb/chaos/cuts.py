@@ -143,6 +143,33 @@ def hiccups(site: Site) -> None:
     site.check_equal()
 
 
+def killed_ddl(site: Site) -> None:
+    first, _, third = site.servers
+
+    def alter(column: str) -> None:
+        with contextlib.suppress(SqlError):
+            third.query("SET STATEMENT max_statement_time=1 FOR"
+                        f" ALTER TABLE {ROWS} ADD {column} INT")
+
+    for column, delay in (("unsent", 1.5), ("sent", 0)):
+        with step(f"DDL that is {column} runs out of time in a hiccup"):
+            site.network.unplug(third.name)
+            time.sleep(delay)
+            with beside(lambda: alter(column)):
+                time.sleep(HICCUP - delay)
+                site.network.heal()
+            put(first, len(column))
+            if delay:
+                whole(site)
+                site.check_equal()
+    with step("the server at which it failed alone leaves, and takes a copy"):
+        wait("it says so", lambda: "Inconsistency" in third.log(), 20)
+        stop(third)
+        third.bring_up()
+        whole(site)
+        site.check_equal()
+
+
 def overruled(site: Site) -> None:
     first, second, third = site.servers
     with step("n3 is cut off and forced, while the others commit"):
@@ -188,11 +215,15 @@ def halves(site: Site) -> None:
             rows.check(site.servers)
     demand("at most the leader of a moment needs a copy",
            site.full_copies() <= copies + 1)
-    with step("the network is cut, and both go on"):
+    with step("the network is cut, and both go on with a commit that waits"):
         site.network.unplug(second.name)
+        with beside(lambda: put(first, 1), lambda: put(second, 2)):
+            for one in site.servers:
+                one.wait_synced(1, 20)
         for one in site.servers:
-            one.wait_synced(1, 20)
-            put(one, one.number)
+            one.query("SET GLOBAL wsrep_provider_options='pc.weight=2'")
+            demand(f"{one.name} has noted its commit", "other half may lack"
+                   in (one.disk.folder / "grastate.dat").read_text())
     with step("they meet again, and both logs say so"):
         site.network.heal()
         for one in site.servers:
@@ -215,7 +246,7 @@ def halves(site: Site) -> None:
         second.bring_up()
         whole(site)
         demand("it has the other's row", has(second, 1) and not has(second, 2))
-        wait("the mark is gone", lambda: "half" not in (
+        wait("the mark is gone", lambda: "split" not in (
             first.disk.folder / "grastate.dat").read_text(), 10)
 
 
@@ -247,6 +278,7 @@ def larger_half(site: Site) -> None:
 
 SPLIT = "pc.ignore_sb=true"
 CASES = {"hiccups": (hiccups, "three", ""),
+         "killed-ddl": (killed_ddl, "three", ""),
          "overruled": (overruled, "three", ""),
          "halves": (halves, "two", SPLIT),
          "larger-half": (larger_half, "five", SPLIT)}

@@ -235,7 +235,8 @@ class trial {
       return;
     backup older = backups_[whom];
     const bool is_wiped = chance_.percent(25);
-    if (chance_.percent(30)) {  // the tables alone, and grastate.dat by hand
+    // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL.
+    if (chance_.percent(30) && !(older.files.file && older.files.file->is_in_doubt)) {
       const tables data = older.files.data;
       older = {{data, wsrep::saved_position{data.at.history, data.at.position}}, {}};
     }
