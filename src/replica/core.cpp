@@ -6,7 +6,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
-#include "replica/half.hpp"
+#include "replica/obstacles.hpp"
 
 namespace hauberk::replica {
 

@@ -24,7 +24,7 @@ void assembly::find_newest_data() {
   const std::vector<one> insiders = present();
   const one* first = find_process(insiders, founder_);
   if (first == nullptr || std::ranges::none_of(all_, [](const one& c) { return c.said->needs_copy; })) return;
-  position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : brings(*first);
+  position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : has(*first);
   // An older version would compute another plan, and nobody would ever agree.
   if (std::ranges::all_of(insiders, [](const one& c) { return c.said->knows_departures; }))
     from = choose_by_data(insiders, from);
@@ -39,7 +39,9 @@ position_t assembly::choose_by_data(const std::vector<one>& insiders, position_t
   for (const one& c : all_) {
     if (is_without(*c.said)) continue;
     const bool is_outsider = find_process(insiders, c.process) == nullptr || is_bereft(*c.said);
-    const bool has_more = is_outsider ? has(c) > from : has_none && !c.said->is_alive;
+    const bool is_beyond_fork = !c.said->is_alive && has(c) > brings(c);
+    const bool has_more =
+        is_outsider ? has(c) > from : (has_none && !c.said->is_alive) || (is_beyond_fork && has(c) > from);
     if (!has_more) continue;
     founder_ = c.process;
     is_founder_outsider_ = is_outsider;
@@ -115,10 +117,10 @@ const assembly::one* assembly::find_named(std::string_view name) const {
   return at == all_.end() ? nullptr : &*at;
 }
 
-// What it could found the group with, whatever the others hold.
+// What it could found the group with, whatever the others hold. Data beyond a fork have all before that.
 position_t assembly::has(const one& c) const {
   const view_ptr& last = c.said->known.newest();
-  if (!c.said->is_alive) return brings(c);
+  if (!c.said->is_alive) return std::max(brings(c), base_->shares(c.said->recovered));
   return last && base_->continues({last->history, c.said->committed}) ? c.said->committed : 0;
 }
 

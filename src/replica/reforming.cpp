@@ -21,6 +21,7 @@
 #include "replica/heartbeats.hpp"
 #include "replica/joining.hpp"
 #include "replica/matching.hpp"
+#include "replica/obstacles.hpp"
 #include "replica/ordering.hpp"
 #include "replica/recorder.hpp"
 #include "replica/rollout.hpp"
@@ -29,8 +30,6 @@
 namespace hauberk::replica {
 namespace {
 
-constexpr std::string_view keeps_nothing =
-    "this is an arbitrator, which has no data: do it at a member with data";
 constexpr std::string_view how_to_force =
     ". If what is missing is gone for good, start the node with the newest data once with pc.bootstrap=force "
     "(MariaDB: --wsrep-new-cluster, with safe_to_bootstrap: 1 in its grastate.dat); what only the others "
@@ -118,7 +117,7 @@ result<void> reforming::force(base::level told) {
   if (my_.is_gone() || my_.is_leaving)
     return hauberk::error(errc::closed, "this member is leaving or has left the group");
   if (my_.role == role::joiner && !recorder_.known().is_empty()) return force_waiting();
-  if (const std::string why = obstacle_to_force(); !why.empty())
+  if (const std::string why = obstacle_to_force(my_); !why.empty())
     return hauberk::error(errc::refused, "pc.bootstrap is refused: " + why);
   matching_.cut(my_.progress.held);
   view next;
@@ -350,7 +349,9 @@ position_t reforming::state_of_group(const reform_plan& plan) const {
 }
 
 position_t reforming::recovered_of(const view& base) const {
-  return base.continues(joining_.recovered()) ? joining_.recovered().position : 0;
+  const recovered_position& has = joining_.recovered();
+  if (base.continues(has)) return has.position;
+  return my_.identity.needs_copy ? base.shares(has) : 0;
 }
 
 // What its own history file has counts as if the application had it. The exception is a newest known view
@@ -471,29 +472,6 @@ result<void> reforming::force_waiting() {
   plan.epoch += forced_step;
   plan.fork = my_.committed();
   reform(plan);
-  return {};
-}
-
-// Why force is refused at this member, for people; empty if it is not.
-std::string reforming::obstacle_to_force() const {
-  const member* me = my_.views.newest ? my_.views.newest->find(my_.self) : nullptr;
-  if (my_.role == role::joiner || my_.role == role::idle || !my_.seat.is_admitted || me == nullptr)
-    return "this node is in no group yet; to begin a group with its own state, start it with "
-           "pc.bootstrap=force";
-  if (my_.identity.arbitrator) return std::string(keeps_nothing);
-  if (my_.is_primary)
-    return "this member is primary, in view " + std::to_string(my_.views.newest->number) + " with " +
-           std::to_string(my_.views.newest->members.size()) +
-           " members; it is for a part that lost the quorum";
-  if (me->catching_up) return "this member has not caught up with its group: choose one that has";
-  for (const member& m : my_.views.newest->members) {
-    const auto h = my_.holdings.find(m.seat);
-    if (m.seat == my_.self || my_.is_suspected(m.seat)) continue;
-    const position_t there = h == my_.holdings.end() ? 0 : h->second.committed;
-    if (there > my_.committed())
-      return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
-             std::to_string(my_.committed()) + ": do it there, this one follows";
-  }
   return {};
 }
 

@@ -82,7 +82,6 @@ class reforming {
   void lose_others(view& next);
   uuid fresh_history();
   result<void> force_waiting();
-  [[nodiscard]] std::string obstacle_to_force() const;
 
   member_state& my_;
   output& out_;

@@ -319,6 +319,7 @@ void stream_reader::take_view(const view& now) {
   if (is_back) of_.note_joined();
   if (is_back || is_known || was_hiccup) lose_notes();
   if (is_known && was_hiccup) return;
+  if (!is_known) view_number_ = now.number;
   if (!is_known) half_.take(now, ignores_split_brain(*from_));
   if (is_known) {  // the one that it had before, and which has no position to be shown at
     returned_ = {now.number, of_.members()};

@@ -80,7 +80,8 @@ class stream_reader final : private sequence_taker {
   };
   std::optional<returned_view> returned_;  // with the quorum: shown at the next note of this server
   std::set<uuid> shown_;
-  position_t before_view_ = 0;  // the last one that was given before the newest
+  std::uint64_t view_number_ = 0;  // of the newest that this server is in
+  position_t before_view_ = 0;     // the last one that was given before the newest
   /// A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
   /// none, or much has gathered.
   struct held_back {

@@ -1,8 +1,30 @@
-#include "replica/half.hpp"
+#include "replica/obstacles.hpp"
 
 #include <cstdint>
 
 namespace hauberk::replica {
+
+std::string obstacle_to_force(const member_state& my) {
+  const member* me = my.views.newest ? my.views.newest->find(my.self) : nullptr;
+  if (my.role == role::joiner || my.role == role::idle || !my.seat.is_admitted || me == nullptr)
+    return "this node is in no group yet; to begin a group with its own state, start it with "
+           "pc.bootstrap=force";
+  if (my.identity.arbitrator) return std::string(keeps_nothing);
+  if (my.is_primary)
+    return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +
+           std::to_string(my.views.newest->members.size()) +
+           " members; it is for a part that lost the quorum";
+  if (me->catching_up) return "this member has not caught up with its group: choose one that has";
+  for (const member& m : my.views.newest->members) {
+    const auto h = my.holdings.find(m.seat);
+    if (m.seat == my.self || my.is_suspected(m.seat)) continue;
+    const position_t there = h == my.holdings.end() ? 0 : h->second.committed;
+    if (there > my.committed())
+      return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
+             std::to_string(my.committed()) + ": do it there, this one follows";
+  }
+  return {};
+}
 
 // Force itself is refused if a member in reach has more. Among equals the first in the view goes ahead.
 std::string obstacle_to_half(const member_state& my) {
