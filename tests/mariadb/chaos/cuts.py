@@ -33,7 +33,7 @@ def whole(site: Site) -> None:
 
 
 def put(server: Database, number: int) -> None:
-    server.query(f"INSERT INTO {ROWS} VALUES (0, {number})")
+    server.query(f"INSERT INTO {ROWS} (writer, number) VALUES (0, {number})")
 
 
 def has(server: Database, number: int) -> bool:

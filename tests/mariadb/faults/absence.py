@@ -91,7 +91,7 @@ def history_files(cluster, given):
 
 
 @fault("forgotten", "all stop one after the other, with changes in between, and the files with what was judged last are lost: a server"
-       " that nobody can tell of it leaves within 10 s instead of waiting, and takes a copy when it is started again")
+       " that nobody can tell of it says so within 10 s instead of waiting, and takes a copy")
 def forgotten(cluster, given):
     first, *_, last = cluster.servers
     with step("all are stopped, with changes in between"):
@@ -103,15 +103,9 @@ def forgotten(cluster, given):
     with step("the last one begins the group again"):
         last.start("--wsrep-new-cluster")
         last.wait_synced(1)
-    with step("the first one leaves, and says why") as now:
+    with step("the first one says why, and takes a copy"):
         first.start()
-        wait("its log says so", lambda: "nobody remembers any more" in first.log(), 10)
-        wait("it is up", first.status, 20)
-        demand("it takes no clients", not first.is_synced())
-        first.stop()
-        now.note(f"its state is {first.saved_state()['uuid']}")
-    with step("it takes a copy"):
-        first.start()
+        wait("its log says so", lambda: "no member remembers" in first.log(), 10)
         cluster.wait_synced()
         demand("there was one", cluster.full_copies() == copies + 1)
         cluster.check_equal()
