@@ -279,6 +279,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
     std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end
   }
   describe(*one, about);
+  one->is_killed = is_statement_killed();  // from here on the server refuses that
   const std::lock_guard hold(mutex_);
   alone_[client] = one;
   return abi::ok;
@@ -292,7 +293,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) one = std::move(found.mapped());
   }
   if (!one) return abi::ok;
-  const std::uint32_t kill = error == nullptr || error->size == 0 ? error_of_kill() : 0;
+  const std::uint32_t kill = one->is_killed && (error == nullptr || error->size == 0) ? error_of_kill() : 0;
   const std::string words = "Error_code: " + std::to_string(kill) + ";";
   const abi::buffer killed{words.data(), words.size()};
   if (!of_.end_change(of_.is_shared(one->at, kill != 0 ? &killed : error))) {

@@ -30,7 +30,8 @@ std::uint32_t error_of_kill() {
   // A stop, KILL QUERY, KILL CONNECTION, max_statement_time.
   constexpr std::array<std::uint32_t, 4> by_kill{1053, 1317, 1927, 1969};
   static auto* const ask = exported<unsigned(const void*)>("thd_get_error_number");
-  const std::uint32_t code = ask != nullptr && is_statement_killed() ? ask(own_session()) : 0;
+  const void* const session = own_session();
+  const std::uint32_t code = ask != nullptr && session != nullptr ? ask(session) : 0;
   return std::ranges::find(by_kill, code) == by_kill.end() ? 0 : code;
 }
 

@@ -9,7 +9,8 @@ namespace hauberk::wsrep {
 /// By KILL, `max_statement_time` or a stop: it would fail at once.
 [[nodiscard]] bool is_statement_killed();
 
-/// Its error if it has failed for being killed, else 0. The server passes on no error of DDL by default
+/// At the end of one that was killed: its error if it has failed for that, else 0. The server passes on no
+/// error of DDL by default
 /// (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is not.
 [[nodiscard]] std::uint32_t error_of_kill();
 

@@ -43,6 +43,7 @@ struct transaction {
   std::uint32_t flags = 0;
   bool has_whole_table = false;  ///< an exclusive key for one
   bool creates_table = false;
+  bool is_killed = false;  ///< a change that runs alone, while it waited for its turn
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};
