@@ -79,6 +79,7 @@ std::vector<state_question> state_copies::next_round(const donor_wishes& wishes)
       in_order(donors(), settings_.name, wishes.preferred, wishes.failed);
   if (wishes.choose) return wishes.choose(members);
   std::vector<state_question> round;
+  round.reserve(members.size());
   for (const std::string& name : members) round.push_back({name});
   return round;
 }

@@ -73,7 +73,7 @@ result<void> check_own(const std::string& key, const std::string& value) {
   // A start goes on without such an option. Here it would be shown as if it were in force.
   for (const std::string& note : read->notes())
     if (note.starts_with("unknown option"))
-      return error(errc::bad_option, "Unknown parameter '" + key + "': " + note);
+      return error(errc::bad_option, ("Unknown parameter '" + key + "': ").append(note));
   return {};
 }
 

@@ -19,7 +19,7 @@ using testing::IsEmpty;
 class ServerFile : public testing::Test {
  protected:
   std::string write(const std::string& name, const std::string& text) {
-    const std::string path = folder_ / name;
+    std::string path = folder_ / name;
     std::filesystem::create_directories(std::filesystem::path(path).parent_path());
     std::ofstream(path) << text;
     return path;
