@@ -92,7 +92,8 @@ socket.ssl = no
 )";
 
 TEST(OptionText, OfAServersFileWhatIsOurs) {
-  const pairs ours = {{"wsrep_cluster_name", "ledger"},
+  const pairs ours = {{"datadir", "/var/lib/mysql"},
+                      {"wsrep_cluster_name", "ledger"},
                       {"wsrep_node_name", "db1"},
                       {"hot_cache.key_buffer_size", "1M"},
                       {"pc.weight", "2"},
@@ -101,10 +102,10 @@ TEST(OptionText, OfAServersFileWhatIsOurs) {
                       {"socket.ssl", "no"}};
   EXPECT_EQ(of_file(server_file), ours);
   pairs in_string = ours;
-  in_string[4] = {"!includedir /etc/mysql/conf.d/", "only an option file can include others"};
+  in_string[5] = {"!includedir /etc/mysql/conf.d/", "only an option file can include others"};
   EXPECT_EQ(of_string(server_file), in_string);
   const auto read = parse(server_file).value();
-  EXPECT_TRUE(read[2].is_shared) << "it may be the server's";
+  EXPECT_TRUE(read[3].is_shared) << "it may be the server's";
   EXPECT_FALSE(read.back().is_shared);
   EXPECT_EQ(read.back().line, 24U);
 }
