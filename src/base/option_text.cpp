@@ -79,8 +79,10 @@ bool is_server_variable(std::string_view key) {
 std::string value_of_variable(std::string_view text) {
   text = trim(text);
   const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
-  if (is_quoted) return std::string(text.substr(1, text.find(text.front(), 1) - 1));
-  return std::string(trim(text.substr(0, text.find('#'))));
+  std::string value(is_quoted ? text.substr(1, text.find(text.front(), 1) - 1)
+                              : trim(text.substr(0, text.find('#'))));
+  std::ranges::replace_if(value, is_control, ' ');  // it may be shown in a line
+  return value;
 }
 
 /// What a text is, which decides what a `;` at the beginning of a line means.
