@@ -25,9 +25,7 @@ bool is_loopback_only(const std::string& list) {
 }  // namespace
 
 log_level level_of_risk(std::string_view own_address) {
-  const bool is_trial = own_address.starts_with("127.") || own_address.starts_with("[::1]") ||
-                        own_address.substr(0, own_address.find(':')) == "localhost";
-  return is_trial ? log_level::info : log_level::warning;
+  return is_loopback_only(std::string(own_address)) ? log_level::info : log_level::warning;
 }
 
 void advise_on_security(const server& to, const group& in) {

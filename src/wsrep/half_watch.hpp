@@ -1,6 +1,6 @@
 // With `pc.ignore_sb` the other half of a cluster may go on, too. This notes in grastate.dat when the own
-// half does, and its first commit, until a server of the other half is back. For who reads the group's
-// events.
+// half does, and its first commit, until most of the former members have met again. For who reads the
+// group's events.
 #pragma once
 
 #include <cstdint>

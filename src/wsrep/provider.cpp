@@ -28,8 +28,7 @@ std::string own_state(const config& how) {
 std::string split_brain_words(const position_file& file) {
   return "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
          "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
-         "To "
-         "give them up, remove " +
+         "To give them up, remove " +
          file.path() + " and start it again";
 }
 

@@ -132,7 +132,7 @@ void server::log(log_level level, std::string_view text) const {
   if (call_.log != nullptr) call_.log(native, in_server_words(text).c_str());
 }
 
-// Tools that read such logs know by Galera's first words that the quorum is lost, or is formed again.
+// Tools that read such logs know by Galera's first words that the quorum is lost.
 void server::log(const log_line& line) const {
   const auto is_of_policy = [](const log_field& one) { return one.key == "check" && one.value == "policy"; };
   if (std::ranges::any_of(line.fields, is_of_policy))
@@ -141,11 +141,7 @@ void server::log(const log_line& line) const {
                                "wsrep_provider_options='KEY=VALUE' at one running server, and edit the "
                                "configurations afterwards");
   const auto is_loss = [](const log_field& one) { return one.key == "primary" && one.value == "no"; };
-  const auto says = [&](std::string_view words) { return line.text.find(words) != line.text.npos; };
-  if (says(": re-forms view "))
-    return log(line.level, "Quorum: No node with complete state: " + std::string(line.text));
-  if (std::ranges::none_of(line.fields, is_loss) && !says(": waits to re-form view "))
-    return log(line.level, line.text);
+  if (std::ranges::none_of(line.fields, is_loss)) return log(line.level, line.text);
   log(line.level, "no nodes coming from prim view, prim not possible: " + std::string(line.text));
 }
 

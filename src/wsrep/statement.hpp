@@ -10,8 +10,8 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool is_statement_killed();
 
 /// At the end of one that was killed: its error if it has failed for that, else 0. The server passes on no
-/// error of DDL by default
-/// (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is not.
+/// error of DDL by default (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is
+/// not.
 [[nodiscard]] std::uint32_t error_of_kill();
 
 }  // namespace hauberk::wsrep

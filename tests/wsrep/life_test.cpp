@@ -97,8 +97,10 @@ TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
   std::filesystem::create_directory(as_it_runs);
   for (const std::string file : {"/grastate.dat", "/hauberk.gvwstate.dat"})
     std::filesystem::copy_file(folder(1) + file, as_it_runs + file);
-  EXPECT_EQ(at(1).provider.options_set(&at(1).provider, "gmcast.isolate=1"), abi::ok);
+  // Both are cut off, so that neither takes it for a hiccup.
+  for (auto& one : all_) EXPECT_EQ(one->provider.options_set(&one->provider, "gmcast.isolate=1"), abi::ok);
   ASSERT_TRUE(at(0).wait_view(abi::non_primary, 1));
+  EXPECT_EQ(at(0).provider.options_set(&at(0).provider, "gmcast.isolate=0"), abi::ok);
   at(1).stop();
   for (const std::string file : {"/grastate.dat", "/hauberk.gvwstate.dat"})
     std::filesystem::copy_file(as_it_runs + file, folder(1) + file,
@@ -106,8 +108,7 @@ TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
   take_complaints();
   ASSERT_TRUE(at(1).start(address(), false));
   EXPECT_EQ(at(1).copies_taken, 2);
-  // The other one says every 10 s that it waits.
-  EXPECT_THAT(take_complaints(), testing::Each(testing::HasSubstr("n1: waits to re-form view")));
+  EXPECT_THAT(take_complaints(), IsEmpty());
 }
 
 TEST_F(ProviderLife, who_stopped_in_order_gets_what_it_missed) {
