@@ -96,6 +96,14 @@ look() {
   fi
 }
 
+look_at_rare() {  # NAME
+  local seed
+  while read -r seed; do
+    look "$provider" --mutant "$1" --from "$seed" --seeds 1 && return
+  done < <(grep -v '^#' tests/simulator/provider/rare_seeds)
+  return 1
+}
+
 printf '%-26s %-40s %-36s %6s\n' mutant "noticed by" at "CPU s"
 unnoticed=()
 for name in "${names[@]}"; do
@@ -103,7 +111,7 @@ for name in "${names[@]}"; do
   oracle=NOBODY where="$seeds seeds, $timings timings each" cpu=0
   if [[ $name == provider_* ]]; then  # its seeds are short
     look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
-      look env HAUBERK_MUTANT="$name" "$parts" ||
+      look env HAUBERK_MUTANT="$name" "$parts" || look_at_rare "$name" ||
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((10 * seeds)) || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||

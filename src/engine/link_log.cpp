@@ -39,6 +39,11 @@ void link_log::note_end(const link::down& end) {
   say(peer_lines_, base::level::warning, "dropped a ", end);
 }
 
+void link_log::note_other_timing(const link::down& end) {
+  door_lines_.say(strand_.now, settings_.log, base::level::info,
+                  "no link yet, until the node that joins has the group's timeouts: " + end.why.text);
+}
+
 void link_log::note_refusal(bool is_dialled, const link::down& end) {
   // Nobody refused anybody: a node that is going down, or somebody who only looked (hauberk doctor).
   if (!is_dialled && end.told_by_peer && end.why.code == errc::closed)

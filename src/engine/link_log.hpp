@@ -24,6 +24,8 @@ class link_log {
   void note_end(const link::down& end);
   /// One did not come up; of those that were dialled here the mesh tells.
   void note_refusal(bool is_dialled, const link::down& end);
+  /// The next one will, once the node that joins has taken over the group's timeouts.
+  void note_other_timing(const link::down& end);
 
  private:
   void say(log_limiter& limit, base::level level, const std::string& begin, const link::down& end,

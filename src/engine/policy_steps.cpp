@@ -130,6 +130,11 @@ void policy_steps::hear(const mesh::told_policy& told) {
       });
 }
 
+bool policy_steps::is_settled_by_timing(const mesh::told_policy& told) const {
+  return settings_.follows_timing && !told.text.empty() && told.is_member != strand_.is_primary &&
+         with_timing(guard_.current()->policy_text, told.text) == told.text;
+}
+
 void policy_steps::hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done) {
   is_loading_ = false;
   if (strand_.is_out) return;

@@ -47,6 +47,8 @@ class policy_steps {
   void follow(replica::view_ptr what);
   /// Of a member whose policy is another one than ours.
   void hear(const mesh::told_policy& told);
+  /// Of the two nodes one is in the group and one is not, and that one will take over the other's timeouts.
+  [[nodiscard]] bool is_settled_by_timing(const mesh::told_policy& told) const;
   /// Proves that this member can carry out what is prepared, once it has a link made with it to every member
   /// of the newest view: in each run.
   void prove();

@@ -11,6 +11,10 @@ namespace {
 constexpr base::duration look_period = std::chrono::seconds(1);
 constexpr std::size_t reasons_max = 9;  // in one line
 
+constexpr const char* how_to_force =
+    ". If the others are gone for good, force this node (kill -USR2 or group::force_primary); what only they "
+    "have is lost then";
+
 std::string listed(const std::vector<std::string>& all, const std::string& between) {
   std::string text;
   for (std::size_t i = 0; i < std::min(all.size(), reasons_max); ++i)
@@ -49,7 +53,8 @@ void reminders::handle_time(bool is_catching_up) {
                 waited + (lacks_quorum ? "a quorum" : "links with all members") + ": " +
                     (missing.empty() ? "all members are linked, but too few of them answer. See their logs"
                                      : missing + ". Start those that do not run. For the others check the "
-                                                 "firewall, and their gmcast.listen_addr and node.address"));
+                                                 "firewall, and their gmcast.listen_addr and node.address") +
+                    (lacks_quorum && !settings_.arbitrator ? how_to_force : ""));
 }
 
 std::string reminders::why_no_group() const {

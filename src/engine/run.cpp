@@ -205,6 +205,7 @@ void core::handle(link_down& one) {
   constexpr std::array doubts{tls::check::chain, tls::check::date, tls::check::policy, tls::check::by_peer};
   if (end.why.code != errc::closed && std::ranges::find(doubts, end.failed) != doubts.end())
     anchors_.look_at_files();
+  const bool is_of_timing = policy_.is_settled_by_timing(end.told);
   if (!end.told.text.empty()) policy_.hear(end.told);
   if (end.was_up) {
     link_log_.note_end(end);
@@ -214,7 +215,7 @@ void core::handle(link_down& one) {
   }
   const bool is_dialled = one.dial != 0;
   if (!is_dialled && end.why.text.ends_with(mesh::words_itself)) return;  // it is among its own peers
-  link_log_.note_refusal(is_dialled, end);
+  is_of_timing ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
   if (!is_dialled) return;
   founding_.note_refused(one.dial, end.why);
   strand_.mesh->handle_dial_failed(strand_.now, one.dial, mesh::failure::rejected, end.why.text);

@@ -25,7 +25,9 @@ void catch_up::begin(std::string text) {
   if (is_under_way_) return;
   if (my_.identity.arbitrator && my_.role != role::joiner && !my_.is_leaving)
     return seats_.leave_old(0, false);  // it needs nothing of what it missed: it begins anew
-  const bool is_of_messages = !my_.identity.needs_copy || !joining_.recovered().history.is_nil();
+  // A founder has recovered nothing, and has the state of its group all the same.
+  const bool is_of_messages =
+      !my_.identity.needs_copy || my_.role != role::joiner || !joining_.recovered().history.is_nil();
   if (!my_.identity.catches_up || my_.identity.arbitrator || my_.is_leaving || !is_of_messages)
     return seats_.farewell(errc::state_transfer_needed, std::move(text));
   if (my_.role == role::joiner)

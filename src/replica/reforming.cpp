@@ -284,8 +284,15 @@ std::optional<reform_plan> reforming::make_plan() {
   };
   if (std::ranges::any_of(my_.peers, is_elsewhere)) return std::nullopt;
   if (const std::string why = those.missing(); !why.empty()) {
-    my_.identity.needs_copy ? out_.say_often(waits + why + std::string(how_to_force))
-                            : out_.say_once(waits + why);
+    // A node that still runs has a better way to force, which the engine's reminder names. One that is linked
+    // is about to claim.
+    const auto is_coming = [&](const auto& one) {
+      return one.second.is_up && !one.second.said && why.find(one.second.name) != why.npos;
+    };
+    if (!my_.identity.needs_copy || my_.role != role::joiner)
+      out_.say_once(waits + why);
+    else if (std::ranges::none_of(my_.peers, is_coming))
+      out_.say_often(waits + why + std::string(how_to_force));
     return std::nullopt;
   }
   const auto present = those.present();

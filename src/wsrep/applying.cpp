@@ -54,7 +54,7 @@ void introduce(node& at, void* applier, const recovered_position& here) {
   view_image image;
   image.at = here;
   image.members = {at.host.card};
-  at.state = local_state::joined;
+  at.set_state(local_state::joined);
   const bool is_connected = at.host.connected(image);
   // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
   // takes the members that it was shown before for a group that had died.

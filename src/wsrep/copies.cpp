@@ -63,6 +63,19 @@ std::string size_of(std::uint64_t bytes) {
   return std::to_string(bytes >> 20U) + "." + std::to_string((bytes >> 10U) % 1024 * 10 / 1024) + " MiB";
 }
 
+/// For one of the only servers that may give the copy.
+void say_waiting(const server& host, const donor_list& list, const std::vector<std::string>& members) {
+  std::string names;
+  for (const std::string& name : list.names) names += (names.empty() ? "" : ",") + name;
+  const bool is_there = std::ranges::any_of(members, [&](const auto& one) { return list.has(one); });
+  host.log(is_there ? log_level::info : log_level::warning,
+           "this server waits for a copy of the state: wsrep_sst_donor=" + names +
+               " allows no other donor, " +
+               (is_there ? "and such a server is in reach, but not Synced yet. Wait"
+                         : "and no server with such a wsrep_node_name is in reach. Start one") +
+               ", or allow other donors with a comma at the end: wsrep_sst_donor=" + names + ",");
+}
+
 }  // namespace
 
 result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
@@ -134,13 +147,7 @@ void copies::choose_donors(const donor_list& list, const config& options, host& 
     if (!linked) linked = clock::now();
     if (!list.allows_others && clock::now() - told >= progress_period) {
       told = clock::now();
-      std::string names;
-      for (const std::string& name : list.names) names += (names.empty() ? "" : ",") + name;
-      of_.host.log(log_level::warning,
-                   "this server waits for a copy of the state: wsrep_sst_donor=" + names +
-                       " allows no other donor, and no server with such a wsrep_node_name is Synced and in "
-                       "reach. Start one, or allow other donors with a comma at the end: wsrep_sst_donor=" +
-                       names + ",");
+      say_waiting(of_.host, list, members);
     }
     auto round = donor_requests(list, segment, members, std::random_device()());
     return clock::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
@@ -166,7 +173,7 @@ void copies::prepare_refill() {
     image.at = {of_.history(), 0};
     image.members = {of_.host.card};
     of_.creating = of_.parted_at = 0;
-    of_.state = local_state::joiner;
+    of_.set_state(local_state::joiner);
     if (!of_.host.connected(image)) of_.fail("the server did not accept that it is connected again");
   };
   of_.queue.push(std::move(one), false);
@@ -193,7 +200,7 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
     view_image image;
     image.at = at;
     image.members = members;
-    of_.state = local_state::joiner;
+    of_.set_state(local_state::joiner);
     request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
   };
   of_.queue.push(std::move(one));
@@ -261,7 +268,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   }
   way.drain(10s);
   has_dump_ = method == "mysqldump";
-  of_.state = local_state::joined;
+  of_.set_state(local_state::joined);
   // The server names the last transaction in its tables; the donor had applied all up to `at` before. A
   // custom script may have brought something older, such as a backup.
   return is_stock_method(method) && end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
@@ -275,9 +282,8 @@ bool copies::refuses(stream& to) const {
   bool is_stateless = false;
   for (const auto& [key, value] : split_options(of_.host.options))
     if (key == "gcs.stateless") is_stateless = is_true(value);
-  const donor_state state{of_.state == local_state::synced && of_.holders() == 0,
-                          clock::now() < avoided_until_.load(), segment ? segment_of(*segment) : 0,
-                          is_stateless};
+  const donor_state state{of_.state() == local_state::synced, clock::now() < avoided_until_.load(),
+                          segment ? segment_of(*segment) : 0, is_stateless};
   const auto refusal = refusal_to_donate(state, to.purpose());
   if (refusal) to.close(*refusal);
   return refusal.has_value();
@@ -327,7 +333,7 @@ void copies::serve(stream& to, position_t at) {
   const bool is_sent = end && end->code == 0;
   if (is_sent) avoided_until_ = clock::time_point();
   note_failure(!is_sent);
-  of_.state = local_state::joined;
+  of_.set_state(local_state::joined);
   --of_.givers;
   of_.tell_holders();
   of_.queue_synced();
@@ -373,7 +379,7 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
       of_.schema.begin_copy();
       *hold = at_end([this] { of_.schema.end_copy(); });
     }
-    of_.state = local_state::donor;
+    of_.set_state(local_state::donor);
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
     if (!of_.has_quorum || !of_.host.give_copy(applier, request, of_.position())) given(-1);
   };

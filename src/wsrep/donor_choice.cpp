@@ -41,6 +41,10 @@ donor_list donor_list::parse(std::string_view text) {
   return list;
 }
 
+bool donor_list::has(const std::string& member) const {
+  return std::ranges::any_of(names, [&](const std::string& name) { return has_server_name(member, name); });
+}
+
 std::vector<donor_request> donor_requests(const donor_list& list, unsigned segment,
                                           const std::vector<std::string>& members, std::uint32_t seed) {
   std::vector<std::string> named, others = members;
@@ -70,12 +74,8 @@ std::vector<donor_request> donor_requests(const donor_list& list, unsigned segme
 }
 
 std::vector<donor_request> first_choice(const donor_list& list, std::vector<donor_request> round) {
-  const auto is_named = [&](const donor_request& request) {
-    return std::ranges::any_of(
-        list.names, [&](const std::string& name) { return has_server_name(request.member, name); });
-  };
   const auto is_weaker = [&](const donor_request& request) {
-    return request.purpose != round.front().purpose || (!list.names.empty() && !is_named(request));
+    return request.purpose != round.front().purpose || (!list.names.empty() && !list.has(request.member));
   };
   round.erase(std::ranges::find_if(round, is_weaker), round.end());
   return round;

@@ -19,6 +19,8 @@ struct donor_list {
   bool allows_others = true;  ///< it is empty, or has an empty name, as after a trailing comma
 
   static donor_list parse(std::string_view text);
+  /// It names the server that is this member of the group.
+  [[nodiscard]] bool has(const std::string& member) const;
 };
 
 /// One round of a joiner's requests: the named servers, then its own segment, then any. Servers whose last

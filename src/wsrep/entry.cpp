@@ -163,10 +163,7 @@ abi::status resume(abi::provider* self) {
   });
 }
 abi::status desync(abi::provider* self) {
-  return guarded(self, abi::node_failed, [](provider& p) {
-    p.desync();
-    return abi::ok;
-  });
+  return guarded(self, abi::node_failed, [](provider& p) { return p.desync(); });
 }
 abi::status resync(abi::provider* self) {
   return guarded(self, abi::node_failed, [](provider& p) {

@@ -12,7 +12,9 @@ using namespace std::chrono_literals;
 
 /// Of silence, before the server is told. After a cut of 4 s TCP may send again only at 6.4 s.
 constexpr std::chrono::milliseconds silence_max = 7500ms;
-/// For a client whose server reads no events, as under a backup lock.
+/// Between two events while it catches up.
+constexpr auto gap_max = 3s;
+/// For catching up, and for a client whose server reads no events, as under a backup lock.
 constexpr auto wait_max = 20s;
 constexpr auto force_period = 1s;
 
@@ -33,7 +35,7 @@ bool ignores_split_brain(const group& in) { return is_set(in, "pc.ignore_sb"); }
 // The lease has lasted for most of `evs.suspect_timeout` by now. After `evs.inactive_timeout` the others
 // remove this server, and end what it has sent in parts.
 bool hiccup::begin(const group& in) {
-  looked_at_ = until_ = clock::now();
+  began_at_ = looked_at_ = until_ = clock::now();
   if (is_set(in, "gmcast.isolate")) return false;
   until_ += std::min(timeout_of(in, "evs.inactive_timeout"), silence_max) -
             timeout_of(in, "evs.suspect_timeout") * 4 / 5;
@@ -42,6 +44,13 @@ bool hiccup::begin(const group& in) {
     until_ = std::max(until_, looked_at_ + timeout_of(in, "evs.suspect_timeout") / 5 + 200ms);
   is_on_ = until_ > looked_at_;
   return is_on_;
+}
+
+// Once the group has taken it back, only what waits for the appliers is left.
+bool hiccup::note_progress(group& in) {
+  const auto now = clock::now();
+  until_ = std::max(until_, now + gap_max);
+  return now < began_at_ + wait_max || in.wait_primary(0ms);
 }
 
 bool hiccup::has_lasted(group& in) {

@@ -17,6 +17,9 @@ class hiccup {
   /// The quorum has gone. False: the server is to be told at once.
   [[nodiscard]] bool begin(const group& in);
   [[nodiscard]] bool is_on() const noexcept { return is_on_; }
+  /// Something that it had missed has come from the others: it is on its way back. False: that takes too
+  /// long, and the server is to be told now.
+  [[nodiscard]] bool note_progress(group& in);
   /// Called often while there is no quorum: with `pc.ignore_sb` it lets half of the group go on. True: the
   /// server is to be told now.
   [[nodiscard]] bool has_lasted(group& in);
@@ -34,7 +37,7 @@ class hiccup {
   std::atomic<bool> is_told_{true};
   std::atomic<bool> is_on_{false};
   bool is_forcing_ = false;
-  clock::time_point until_, looked_at_;
+  clock::time_point began_at_, until_, looked_at_;
 };
 
 /// `pc.ignore_sb`.

@@ -12,7 +12,7 @@ namespace {
 /// Of a change where one server stands alone, `code` being its error.
 std::string how_it_went(const std::string& where, std::uint32_t code) {
   if (code == 0) return " succeeded " + where + ", and failed at most servers";
-  return " failed " + where + " with error " + std::to_string(code) + ", and succeeded at other servers";
+  return " failed " + where + " with error " + std::to_string(code) + ", and not so at other servers";
 }
 
 }  // namespace
@@ -86,7 +86,7 @@ task node::farewell_task(bool is_failure) {
   one.is_alone = true;
   one.after = has_failed ? 0 : last.load();
   one.run = [this, is_failure](void* applier, bool& is_last) {
-    state = local_state::undefined;
+    set_state(local_state::undefined);
     has_quorum = false;
     folder.await_doubts();
     const position_t end = last;
@@ -107,11 +107,13 @@ task node::farewell_task(bool is_failure) {
   return one;
 }
 
-bool node::send_ballot(position_t at, std::uint32_t code) {
+bool node::send_ballot(position_t at, const ballot& own) {
   write_set nothing;
   wire::Message rest;
   rest.mutable_ballot()->set_position(at);
-  rest.mutable_ballot()->set_code(code);
+  rest.mutable_ballot()->set_code(own.code);
+  rest.mutable_ballot()->mutable_others()->Add(own.others.begin(), own.others.end());
+  rest.mutable_ballot()->set_by_code(true);
   nothing.seal(rest);
   return out.send(nothing) == abi::ok;
 }
@@ -119,16 +121,17 @@ bool node::send_ballot(position_t at, std::uint32_t code) {
 bool node::is_shared(position_t at, const abi::buffer* words) {
   if (words == nullptr || words->size == 0) return true;
   const std::string_view said(static_cast<const char*>(words->bytes), words->size);
-  const std::uint32_t code = error_code_of(said);
+  const ballot own = ballot::of_failure(said);
   if (!keep(&folder_state::begin_change)) return false;  // the tables have its position already
-  const votes::tally end = errors.ask(at, code);
+  const votes::tally end = errors.ask(at, own);
   if (end == votes::tally::failed) return keep(&folder_state::end_change);
-  if (end == votes::tally::succeeded) {
-    fail_alone(at, code);
+  if (end != votes::tally::unknown) {
+    fail_alone(at, own.code);
     return false;
   }
   must_restart = !has_failed;
-  fail("the change at position " + std::to_string(at) + " failed here with error " + std::to_string(code) +
+  fail("the change at position " + std::to_string(at) + " failed here with error " +
+       std::to_string(own.code) +
        ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy of "
        "the "
        "state, unless no other has newer data");
@@ -146,10 +149,13 @@ void node::tell_unlike(const std::string& member, position_t at, std::uint32_t c
                ". Start it again, and it takes a new copy of the state");
 }
 
+// Both kinds begin with the words that watchers of Galera's logs look for.
 void node::fail_alone(position_t at, std::uint32_t code) {
-  fail_for_good("Inconsistency detected: Inconsistent by consensus on " + to_string(history()) + ":" +
-                std::to_string(at) + ": the data of this server differ from the others'. This change" +
-                how_it_went("here", code));
+  const std::string change = to_string(history()) + ":" + std::to_string(at);
+  const std::string outvoted =
+      code != 0 ? "" : "Vote 0 (success) on " + change + " is inconsistent with group. Leaving cluster. ";
+  fail_for_good(outvoted + "Inconsistency detected: Inconsistent by consensus on " + change +
+                ": the data of this server differ from the others'. This change" + how_it_went("here", code));
 }
 
 waits node::waits_by(const metrics& now) const {
@@ -172,6 +178,7 @@ void node::begin_waits(const metrics& from) {
 }
 
 void node::fail_for_good(const std::string& why) {
+  is_inconsistent = true;
   folder.with(&folder_state::spoil);
   fail(why + ". This server has left the group: start it again, and it takes a new copy of the state");
 }

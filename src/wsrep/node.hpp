@@ -49,7 +49,7 @@ struct node {
   reading_duty duty;
   apply_queue queue;
   schema_hold schema;
-  votes errors{{[this](position_t at, std::uint32_t code) { return send_ballot(at, code); },
+  votes errors{{[this](position_t at, const ballot& own) { return send_ballot(at, own); },
                 [this](position_t at) { fail_alone(at, 0); },
                 [this](bool appliers) { queue.set_endless(appliers); },
                 [this](const std::string& member, position_t at, std::uint32_t code) {
@@ -58,13 +58,13 @@ struct node {
 
   /// Taken for each event, and for as long as the server wants all to hold still.
   baton turn;
-  std::atomic<local_state> state{local_state::undefined};
   /// Who asked that nobody wait for this server: the scripts of a donor, and an operator, whose word ends
   /// with the quorum.
   std::atomic<int> givers{0}, desyncs{0};
   std::atomic<bool> is_optimistic{true};  ///< `cert.optimistic_pa`
   std::atomic<bool> has_failed{false};
-  std::atomic<bool> is_leaving{false};  ///< the server wants it, and is told of no other state any more
+  std::atomic<bool> is_inconsistent{false};  ///< it has failed for good
+  std::atomic<bool> is_leaving{false};       ///< the server wants it, and is told of no other state any more
   /// It needs a copy, which a running server cannot take: its process ends once it is out of the group.
   std::atomic<bool> must_restart{false};
   std::atomic<bool> has_quorum{false};      ///< as the server was shown it
@@ -75,8 +75,12 @@ struct node {
   /// table before they commit. So it keeps its turn until the provider has had its position written.
   std::atomic<position_t> creating{0};
   std::atomic<std::size_t> index_size{0};  ///< paths that certification remembers
-  std::atomic<unsigned> weight{0};         ///< of all members of the view
+  std::atomic<unsigned> weight{0};         ///< of all members of the view; 0 without a quorum
 
+  /// A member that has holders is a donor.
+  [[nodiscard]] local_state state() const noexcept;
+  void set_state(local_state next);
+  void change_state(local_state from, local_state to);
   [[nodiscard]] int holders() const noexcept { return givers + desyncs; }
   /// Call it after `holders` has changed: while there are any, the group does not wait for this server.
   void tell_holders();
@@ -111,6 +115,15 @@ struct node {
   void set_members(std::vector<server_card> now) {
     const std::lock_guard hold(mutex_);
     members_ = std::move(now);
+  }
+  /// What the server is shown as its view without a quorum; empty with one.
+  [[nodiscard]] std::vector<server_card> in_reach() const {
+    const std::shared_lock hold(mutex_);
+    return in_reach_;
+  }
+  void set_in_reach(std::vector<server_card> now) {
+    const std::lock_guard hold(mutex_);
+    in_reach_ = std::move(now);
   }
   [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
 
@@ -157,18 +170,21 @@ struct node {
   void queue_synced(position_t goal, gate::clock::time_point since);
   void look_if_synced(position_t goal, gate::clock::time_point since);
   void queue_next_look();
-  bool send_ballot(position_t at, std::uint32_t code);
+  void log_state();
+  bool send_ballot(position_t at, const ballot& own);
   void fail_alone(position_t at, std::uint32_t code);
   void tell_unlike(const std::string& member, position_t at, std::uint32_t code) const;
 
   std::atomic<bool> is_sound_{false};
   std::atomic<position_t> sync_goal_{0};  // the next look is queued once this was read; 0 = none is due
   std::atomic<gate::clock::time_point> sync_goal_since_{};
+  std::atomic<local_state> state_{local_state::undefined};
   std::mutex holders_mutex_;
+  local_state logged_state_ = local_state::undefined;  // under that mutex
 
   mutable std::shared_mutex mutex_;  // who reads waits for no other reader: the status is asked all the time
   uuid history_;
-  std::vector<server_card> members_;
+  std::vector<server_card> members_, in_reach_;
   waits waits_before_;
   gate::clock::time_point waits_since_ = gate::clock::now();
   struct rollback {

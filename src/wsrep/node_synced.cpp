@@ -1,5 +1,7 @@
-// When a server counts as desynced, and when as synced again.
+// The state of a server: when it counts as desynced, and when as synced again.
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "wsrep/node.hpp"
 
@@ -15,7 +17,37 @@ constexpr position_t near_positions = 16;
 
 }  // namespace
 
+local_state node::state() const noexcept {
+  const bool is_held = holders() != 0;  // first: who lets go changes the state before
+  const local_state own = state_;
+  return is_held && (own == local_state::joined || own == local_state::synced) ? local_state::donor : own;
+}
+
+void node::set_state(local_state next) {
+  state_ = next;
+  log_state();
+}
+
+void node::change_state(local_state from, local_state to) {
+  if (state_.compare_exchange_strong(from, to)) log_state();
+}
+
+// In the form that tools for Galera's logs read.
+void node::log_state() {
+  constexpr std::array names{"OPEN", "JOINER", "DONOR/DESYNCED", "JOINED", "SYNCED"};
+  std::unique_lock hold(holders_mutex_);
+  const local_state now = state();
+  const local_state before = std::exchange(logged_state_, now);
+  hold.unlock();
+  if (now == before) return;
+  const position_t at = applied.passed();  // 0 until a copy has been opened
+  host.log(log_level::info, std::string("Shifting ") + names.at(static_cast<std::size_t>(before)) + " -> " +
+                                names.at(static_cast<std::size_t>(now)) +
+                                (at == 0 ? "" : " (TO: " + std::to_string(at) + ")"));
+}
+
 void node::tell_holders() {
+  log_state();
   const std::lock_guard hold(holders_mutex_);
   if (const auto group = out.to())
     static_cast<void>(group->set_desynced(holders() != 0));  // it may have left
@@ -26,8 +58,7 @@ std::uint64_t node::waiting(const metrics& now) const {
 }
 
 void node::note_joined() {
-  auto before = local_state::undefined;
-  if (!is_leaving && !has_failed) state.compare_exchange_strong(before, local_state::joined);
+  if (!is_leaving && !has_failed) change_state(local_state::undefined, local_state::joined);
 }
 
 void node::queue_synced(position_t goal, gate::clock::time_point since) {
@@ -40,8 +71,8 @@ void node::queue_synced(position_t goal, gate::clock::time_point since) {
 void node::look_if_synced(position_t goal, gate::clock::time_point since) {
   const auto group = out.to();
   if (!group || has_failed || is_leaving || holders() != 0 || !has_quorum) return;
-  if (state == local_state::undefined)
-    return;  // the reader has seen the quorum go, and the server is told next
+  // The reader has seen the quorum go. It asks again when that is back.
+  if (state_ == local_state::undefined || outage.is_on()) return;
   // A client of this server may still be committing. The wait is short, since this task stops all others.
   const bool is_reached =
       goal != 0 && applied.wait(goal, nullptr, gate::clock::now() + 10ms) == gate::end::passed;
@@ -54,7 +85,7 @@ void node::look_if_synced(position_t goal, gate::clock::time_point since) {
     sync_goal_ = std::max<position_t>(measured.committed, 1);
     return queue_next_look();
   }
-  state = local_state::synced;
+  set_state(local_state::synced);
   if (!host.synced()) host.log(log_level::warning, "the server did not accept the report that it is synced");
 }
 

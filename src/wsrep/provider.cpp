@@ -85,7 +85,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   state.resume();
   node_.queue.open();
   node_.queue.set_endless(false);
-  node_.has_failed = false;
+  node_.has_failed = node_.is_inconsistent = false;
   node_.creating = node_.parted_at = 0;
   node_.is_leaving = node_.must_restart = false;
   auto answer = connected_.emplace().get_future();
@@ -262,7 +262,7 @@ abi::status provider::disconnect() {
   const std::lock_guard hold(coming_and_going_);
   if (!reader_.joinable()) return abi::ok;
   node_.is_leaving = true;
-  node_.state = local_state::undefined;  // load balancers send nobody here any more
+  node_.set_state(local_state::undefined);  // load balancers send nobody here any more
   stop_.request_stop();
   state.stop();
   // Who has an error put to the vote hears first how it ended: else it would take its data for bad.
@@ -352,17 +352,17 @@ abi::seqno provider::pause() {
 
 void provider::resume() { node_.turn.release(); }
 
-void provider::desync() {
+abi::status provider::desync() {
+  if (!node_.in_reach().empty()) return abi::connection_failed;  // it would not become ready with the quorum
   ++node_.desyncs;
   node_.tell_holders();
+  return abi::ok;
 }
 
 void provider::resync() {
   const auto group = node_.out.to();
-  if (node_.desyncs > 0 && group && group->metrics().committed > node_.applied.passed()) {
-    auto before = local_state::synced;
-    node_.state.compare_exchange_strong(before, local_state::joined);
-  }
+  if (node_.desyncs > 0 && group && group->metrics().committed > node_.applied.passed())
+    node_.change_state(local_state::synced, local_state::joined);
   int left = node_.desyncs;
   while (left > 0 && !node_.desyncs.compare_exchange_weak(left, left - 1)) continue;
   node_.tell_holders();

@@ -51,7 +51,7 @@ class provider {
   abi::seqno pause();
   void resume();
   /// Nobody waits for this server, and it is not shown as synced, until it said `resync` as often.
-  void desync();
+  abi::status desync();
   void resync();
   /// For a handler of crashes.
   void isolate() noexcept;

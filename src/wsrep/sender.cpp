@@ -2,8 +2,10 @@
 
 #include <chrono>
 #include <optional>
+#include <thread>
 #include <utility>
 
+#include "wsrep/reach.hpp"
 #include "wsrep/statement.hpp"
 
 namespace hauberk::wsrep {
@@ -47,12 +49,20 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
   return ticket;
 }
 
+// Once a change of the schema is sent, its client has to wait for the end, however long the quorum is away.
+bool sender::await_link(group& in) const {
+  for (const auto since = hiccup::clock::now(); is_cut_off(in); std::this_thread::sleep_for(20ms))
+    if (is_statement_killed() || !outage_.may_pass(in, since)) return false;
+  return true;
+}
+
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
   std::optional<hiccup::clock::time_point> refused_since;
   for (;;) {
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
+    if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
     std::size_t size = 0;
     {
       const std::lock_guard in_order(sending_);

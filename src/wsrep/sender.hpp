@@ -65,6 +65,7 @@ class sender {
     std::shared_ptr<transaction> one;
     gate::clock::time_point since;
   };
+  [[nodiscard]] bool await_link(group& in) const;
   void refuse_parts();
   template <typename Settle>
   void settle_waiting(Settle has_settled);

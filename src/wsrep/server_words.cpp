@@ -60,6 +60,8 @@ constexpr auto all_passages = std::to_array<passage>({
      "pc.bootstrap=force when it starts",
      "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and start it "
      "with galera_new_cluster; what only the others had is lost then"},
+    {"force this node (kill -USR2 or group::force_primary)",
+     "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here"},
     {"start the node with the newest state once with pc.bootstrap=force",
      "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and start it "
      "with galera_new_cluster"},
@@ -68,7 +70,7 @@ constexpr auto all_passages = std::to_array<passage>({
      "galera_new_cluster"},
     {"start it with pc.bootstrap=yes (MariaDB: galera_new_cluster)",
      "stop it, and start it with galera_new_cluster"},
-    {"which an operator forced (pc.bootstrap) beside", "which an operator bootstrapped beside"},
+    {"which an operator forced (pc.bootstrap) beside", "which a bootstrap or pc.ignore_sb began beside"},
     {"pc.bootstrap=force: the policy of the options", "a forced bootstrap: the policy of the options"},
     {"stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
      "without their state files",
@@ -101,6 +103,12 @@ constexpr auto all_passages = std::to_array<passage>({
     {"the group was left: join again", "this server has left the cluster: restart it"},
     {"the group was left or this handle is closed: join again",
      "this server has left the cluster: restart it"},
+
+    // It catches up by itself
+    {"bring a full copy of the state of ",
+     "unless a history file has the rest, it needs a copy of the state of "},
+    {" and join with its position, or let all members keep more (gcache.size)",
+     ". A larger gcache.size at all servers avoids copies"},
 
     // Certificates
     {"add them at that member, and send it a HUP", "add them at that server, and run FLUSH SSL there"},

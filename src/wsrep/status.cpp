@@ -13,10 +13,8 @@ namespace hauberk::wsrep {
 namespace {
 
 local_state shown_state(const node& of, const metrics& measured) {
-  const bool is_held = of.holders() != 0;  // first: who lets go changes the state before
-  const local_state state = of.state;
-  if (state != local_state::joined && state != local_state::synced) return state;
-  if (is_held) return local_state::donor;
+  const local_state state = of.state();
+  if (state != local_state::synced) return state;
   // A server that the others have removed learns so only behind all that it missed until then.
   constexpr std::uint64_t few = 100;
   const bool is_behind = measured.spooled_bytes != 0 || (of.outage.is_on() && of.waiting(measured) > few);
@@ -92,7 +90,7 @@ void status_list::add_state(const node& of, const metrics& measured) {
   for (const server_card& one : of.members())
     if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
   add("local_state", static_cast<std::uint64_t>(shown));
-  add("local_state_comment", words_of(shown));
+  add("local_state_comment", of.is_inconsistent ? "Inconsistent" : words_of(shown));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});
   add("last_committed", of.applied.passed());
@@ -149,7 +147,9 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   const auto seen = in == nullptr ? std::nullopt : in->current_view();
   const auto links = in == nullptr ? std::vector<link_row>() : in->links();
   add("cert_index_size", static_cast<std::uint64_t>(of.index_size.load()));
-  add("incoming_addresses", joined(of.members(), ",", [](const auto& one) { return one.incoming; }));
+  const std::vector<server_card> in_reach = of.in_reach();
+  add("incoming_addresses",
+      joined(in_reach.empty() ? of.members() : in_reach, ",", [](const auto& one) { return one.incoming; }));
   add("cluster_weight", std::uint64_t{of.weight});
   add("desync_count", static_cast<std::uint64_t>(of.holders()));
   add("evs_delayed", joined(links, ",", [&](const link_row& one) {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <numeric>
 #include <thread>
 #include <utility>
 
 #include "wsrep/applying.hpp"
+#include "wsrep/view_members.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -15,24 +15,6 @@ namespace {
 constexpr std::size_t held_bytes_min = 64U << 10U;
 /// Of what is held back from a server that has not opened its tables.
 constexpr std::size_t held_back_max = 16'384, held_back_bytes_max = 16U << 20U;
-
-std::vector<server_card> sorted_cards(const view& from) {
-  std::vector<server_card> made;
-  for (const member& one : from.members) made.push_back(server_card::of(one));
-  std::ranges::sort(made, [](const server_card& a, const server_card& b) { return a.is_before(b); });
-  return made;
-}
-
-unsigned weight_of(const view& of) {
-  return std::accumulate(of.members.begin(), of.members.end(), 0U,
-                         [](unsigned sum, const member& one) { return sum + one.weight; });
-}
-
-std::set<uuid> servers_in(const std::vector<server_card>& cards) {
-  std::set<uuid> made;
-  for (const server_card& one : cards) made.insert(one.server);
-  return made;
-}
 
 }  // namespace
 
@@ -69,6 +51,7 @@ bool stream_reader::run(group& from) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
     of_.turn.acquire();
     if (lacks_quorum_ && !of_.is_leaving && of_.outage.has_lasted(from)) lose_quorum();
+    if (lacks_quorum_ && !of_.is_leaving && reach_.is_due()) show_reach();
     if (of_.outage.is_forcing()) half_.note_force();
     pay();
     of_.turn.release();
@@ -124,6 +107,10 @@ void stream_reader::pay() {
 }
 
 void stream_reader::take(event& one) {
+  if (of_.outage.is_on() && std::holds_alternative<message>(one)) {
+    of_.change_state(local_state::synced, local_state::joined);
+    if (!of_.outage.note_progress(*from_)) lose_quorum();
+  }
   if (const auto* got = std::get_if<message>(&one)) return take(*got);
   if (const auto* now = std::get_if<view>(&one)) return order_.take(*now);
   if (const auto* step = std::get_if<policy>(&one)) return order_.take(filler{step->position});
@@ -192,9 +179,14 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
   if (fragments_.take_denial(one.sender, said.no_parts_before()))
     queue_change(&folder_state::forget_earlier_parts);
   if (one.is_mine && returned_ && said.returned() == returned_->number) return show_returned(one.at);
-  if (said.has_ballot() && one.is_mine) of_.errors.note_counted(said.ballot().position());
-  if (said.has_ballot())
-    of_.errors.count(one.sender, said.ballot().position(), said.ballot().code(), of_.applied.passed());
+  if (said.has_ballot()) {
+    const wire::Ballot& cast = said.ballot();
+    if (one.is_mine) of_.errors.note_counted(cast.position());
+    const auto others = cast.others().begin();
+    const int count = std::min(cast.others_size(), static_cast<int>(ballot::others_max));
+    of_.errors.count(one.sender, cast.position(), {cast.code(), {others, others + count}},
+                     of_.applied.passed(), cast.by_code());
+  }
   take_nothing(one.at);
 }
 
@@ -294,13 +286,19 @@ void stream_reader::lose_quorum() {
   is_primary_ = false;
   returned_.reset();
   of_.out.lose_quorum();
-  of_.state = local_state::undefined;
+  of_.set_state(local_state::undefined);
   of_.desyncs = 0;
   of_.tell_holders();
-  view_image alone;
-  alone.status = abi::non_primary;
-  alone.members = {of_.host.card};
-  queue(std::move(alone), 0, false);
+  of_.weight = 0;
+  reach_.begin();
+  show_reach();
+}
+
+void stream_reader::show_reach() {
+  auto image = reach_.look(*from_, of_.host.card);
+  if (!image) return;
+  of_.set_in_reach(image->members);
+  queue(std::move(*image), 0, false);
 }
 
 void stream_reader::take_view(const view& now) {
@@ -311,13 +309,17 @@ void stream_reader::take_view(const view& now) {
   }
   release();
   const bool is_known = now.start <= of_.last;
-  if (of_.outage.is_on() && !is_known && !of_.outage.is_forcing() && !has_kept_seat(now)) lose_quorum();
+  if (of_.outage.is_on() && !is_known && !of_.outage.is_forcing() && !is_seamless(now)) lose_quorum();
   const bool was_hiccup = of_.outage.is_on();
   of_.outage.end(true);
   lacks_quorum_ = false;
+  reach_.end();
+  of_.set_in_reach({});
+  of_.weight = weight_of(now);
   const bool is_back = !std::exchange(is_primary_, true);
   if (is_back) of_.note_joined();
   if (is_back || is_known || was_hiccup) lose_notes();
+  if (was_hiccup && of_.state() == local_state::joined) of_.queue_synced();
   if (is_known && was_hiccup) return;
   if (!is_known) view_number_ = now.number;
   if (!is_known) half_.take(now, ignores_split_brain(*from_));
@@ -334,7 +336,6 @@ void stream_reader::take_view(const view& now) {
     if (of_.last_message == 0) of_.last_message = now.start;
   }
   begin_view(now, true);
-  of_.weight = weight_of(now);
   of_.set_members(sorted_cards(now));
   if (is_shown) {
     show(now, true);
@@ -345,14 +346,13 @@ void stream_reader::take_view(const view& now) {
   if (is_owed) of_.queue_synced();
 }
 
-// Else the others have removed it meanwhile, and have ended what it had sent in parts.
-bool stream_reader::has_kept_seat(const view& now) const {
-  const auto is_own = [&](const member& each) {
-    return server_card::of(each).server == of_.host.card.server;
-  };
-  const auto own = std::ranges::find_if(now.members, is_own);
-  return now.history == of_.history() && own != now.members.end() &&
-         std::ranges::find(now.joined, own->name) == now.joined.end();
+// Whether the server can go on behind this view as if it had never been away. If the others have removed it
+// meanwhile, they have ended what it had sent in parts.
+bool stream_reader::is_seamless(const view& now) const {
+  if (now.history != of_.history()) return false;
+  const member* const own = find_own(now, of_.host.card);
+  const bool has_kept_seat = own != nullptr && std::ranges::find(now.joined, own->name) == now.joined.end();
+  return has_kept_seat || (!may_have_parts() && now.joined.size() != now.members.size());
 }
 
 // What nobody waits for may have gone with the quorum.
@@ -364,17 +364,15 @@ void stream_reader::lose_notes() {
 
 // From before this server came back. It ends what was sent in parts by those who left, itself among them.
 void stream_reader::take_past_view(const view& then) {
-  if (of_.outage.is_on()) lose_quorum();
-  if (is_primary_) return take_nothing(of_.parted_at = then.start);
+  if (of_.outage.is_on() && (returned_ || may_have_parts() || !is_seamless(then))) lose_quorum();
+  if (is_primary_ && !of_.outage.is_on()) return take_nothing(of_.parted_at = then.start);
+  reach_.end();
   of_.note_joined();
   const bool is_beginning = then.history != of_.history() || then.joined.size() == then.members.size();
   const bool is_shown = is_told(then) && (is_beginning || may_have_parts());
   begin_view(then, false);
   // What was sent before it was removed is here by now, or was never ordered.
-  const auto is_own = [&](const member& each) {
-    return server_card::of(each).server == of_.host.card.server;
-  };
-  if (std::ranges::none_of(then.members, is_own)) of_.out.end_parts();
+  if (find_own(then, of_.host.card) == nullptr) of_.out.end_parts();
   is_shown ? show(then, false) : of_.pass(then.start);
 }
 

@@ -14,6 +14,7 @@
 #include "wsrep/fragment_watch.hpp"
 #include "wsrep/half_watch.hpp"
 #include "wsrep/node.hpp"
+#include "wsrep/reach.hpp"
 #include "wsrep/sequencer.hpp"
 #include "wsrep/write_set.hpp"
 
@@ -51,7 +52,8 @@ class stream_reader final : private sequence_taker {
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
   [[nodiscard]] bool may_have_parts() const;
   void lose_quorum();
-  [[nodiscard]] bool has_kept_seat(const view& now) const;
+  void show_reach();
+  [[nodiscard]] bool is_seamless(const view& now) const;
   void lose_notes();
   void begin_view(const view& now, bool is_own);
   void show_returned(position_t at);
@@ -67,10 +69,11 @@ class stream_reader final : private sequence_taker {
   [[nodiscard]] bool is_owing() const;
 
   node& of_;
-  const group* from_ = nullptr;
+  group* from_ = nullptr;
   copies& copies_;
   sequencer order_{*this, of_.out.refusals};
   half_watch half_{of_};
+  reach_watch reach_;
   received_set got_;
   fragment_watch fragments_;
   std::map<std::string, abi::id, std::less<>> servers_;

@@ -1,7 +1,6 @@
 #include "wsrep/votes.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <string>
 #include <utility>
@@ -18,22 +17,17 @@ void forget_oldest(Map& of) {
 
 }  // namespace
 
-std::uint32_t error_code_of(std::string_view words) {
-  constexpr std::string_view before = "Error_code: ";
-  const std::size_t at = words.rfind(before);
-  std::uint32_t code = 0;
-  if (at != words.npos) {
-    const std::string_view number = words.substr(at + before.size());
-    std::from_chars(number.data(), number.data() + number.size(), code);
-  }
-  return code == 0 ? 1 : code;
+bool votes::poll::is_against(const ballot& one) const {
+  if (one.has_failed() != (end == tally::failed)) return true;
+  return !majority.empty() &&
+         std::ranges::none_of(majority, [&](const ballot& each) { return one.is_like(each); });
 }
 
-votes::tally votes::ask(position_t at, std::uint32_t code) {
+votes::tally votes::ask(position_t at, const ballot& own) {
   with_.waits(true);
   {
     const std::lock_guard hold(mutex_);
-    own_[at] = owed_[at] = code;
+    own_[at] = owed_[at] = own;
     is_quiet_ = false;
     forget_oldest(own_);
     ++waiting_;
@@ -43,7 +37,8 @@ votes::tally votes::ask(position_t at, std::uint32_t code) {
   poll& one = polls_[at];
   decided_.wait(hold, [&] { return one.end || is_stopping_; });
   const bool is_last = --waiting_ == 0;
-  const tally end = one.end.value_or(tally::unknown);
+  tally end = one.end.value_or(tally::unknown);
+  if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
   hold.unlock();
   if (is_last) with_.waits(false);
   return end;
@@ -79,57 +74,66 @@ void votes::begin(const view& now, bool is_own) {
   for (auto& [at, one] : polls_) decide(at, one);
 }
 
-void votes::count(std::string_view voter, position_t at, std::uint32_t code, position_t applied) {
+void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
+                  bool is_by_code) {
   {
     const std::lock_guard hold(mutex_);
     if (at <= started_at_) return;
     poll& one = polls_[at];
     is_quiet_ = false;
-    if (one.ballots.empty()) owed_.emplace(at, 0);  // an error of its own was told before
-    const bool is_news = one.ballots.emplace(voter, code).second;
+    one.is_by_code = one.is_by_code && is_by_code;
+    if (one.ballots.empty()) owed_.emplace(at, ballot());  // an error of its own was told before
+    const bool is_news = one.ballots.emplace(voter, cast).second;
     if (const auto since = voters_.find(voter); is_news && (since == voters_.end() || since->second < at)) {
       ++one.first_ballots;
-      if (code != 0) ++one.first_errors;
+      if (cast.has_failed()) ++one.first_errors;
     }
     if (!one.end)
       decide(at, one);
-    else if (is_news && one.is_by_voters && (code != 0) != (one.end == tally::failed))
-      unlike_.emplace(std::pair(at, std::string(voter)), code);
+    else if (is_news && one.is_by_voters && one.is_against(cast))
+      unlike_.emplace(std::pair(at, std::string(voter)), cast.code);
     if (polls_.size() > remembered_max && waiting_ == 0) forget_oldest(polls_);
   }
   pay(applied);
 }
 
-// Who has failed has changed nothing, whatever the error was: it may be another one in another language, or
-// with fewer warnings. More than half of those who apply that position decide; where the halves are equal,
-// who could apply it. If all of them are gone, the ballots that they have left can excuse a failure, but
-// they prove nobody's data wrong.
+// Servers that fail with different errors have different data, so they outvote nobody together: the largest
+// number with one error stands against those that could apply it, and these win a tie. Among failures only a
+// majority proves anything. If all who apply that position are gone, the ballots that they have left can
+// excuse a failure, but they prove nobody's data wrong.
 void votes::decide(position_t at, poll& one) {
   if (one.end) return;
-  std::size_t voters = 0, told = 0, failed = 0;
+  std::size_t voters = 0, succeeded = 0;
+  std::vector<ballot> failures;
   for (const auto& [name, since] : voters_) {
     if (since >= at) continue;
     ++voters;
-    const auto ballot = one.ballots.find(name);
-    if (ballot == one.ballots.end()) continue;
-    ++told;
-    if (ballot->second != 0) ++failed;
+    const auto cast = one.ballots.find(name);
+    if (cast == one.ballots.end()) continue;
+    if (cast->second.has_failed())
+      failures.push_back(one.is_by_code ? cast->second : ballot{ballot::unnamed});
+    else
+      ++succeeded;
   }
   if (voters == 0 && is_member_) {
     one.end = one.first_errors != 0 && one.first_errors == one.first_ballots ? tally::failed : tally::unknown;
     return decided_.notify_all();
   }
-  if (told == 0 || (2 * failed <= voters && 2 * (told - failed) < voters)) return;
-  one.end = 2 * failed > voters ? tally::failed : tally::succeeded;
+  std::vector<ballot> alike = most_alike(failures);
+  const bool is_majority = 2 * alike.size() > voters;
+  // Only what an older version decides, too, is decided before all have voted.
+  if (voters == 0 || (succeeded + failures.size() < voters && !is_majority && 2 * succeeded < voters)) return;
+  one.end = alike.size() > succeeded ? tally::failed : tally::succeeded;
   one.is_by_voters = true;
-  for (const auto& [name, code] : one.ballots)
-    if ((code != 0) != (one.end == tally::failed)) unlike_.emplace(std::pair(at, name), code);
+  if (is_majority) one.majority = std::move(alike);
+  for (const auto& [name, cast] : one.ballots)
+    if (one.is_against(cast)) unlike_.emplace(std::pair(at, name), cast.code);
   decided_.notify_all();
 }
 
 void votes::pay(position_t applied) {
   if (is_quiet_) return;
-  std::map<position_t, std::uint32_t> ready;
+  std::map<position_t, ballot> ready;
   std::set<position_t> lost;
   decltype(unlike_) unlike;
   {
@@ -139,31 +143,32 @@ void votes::pay(position_t applied) {
                   const std::optional<tally>& end = each.second.end;
                   return end && (end != tally::failed || each.first <= applied);
                 });
-    for (const auto& [at, code] : owed_)
-      if (code != 0 || at <= applied) ready.emplace(at, code);
+    for (const auto& [at, own] : owed_)
+      if (own.has_failed() || at <= applied) ready.emplace(at, own);
     for (const auto& [at, one] : polls_)
       if (at <= applied && one.end == tally::failed && one.is_by_voters && !own_.contains(at))
         lost.insert(at);
   }
-  for (const auto& [at, code] : ready) {
-    if (code == 0 && has_failed_at(at)) {
+  for (const auto& [at, own] : ready) {
+    if (!own.has_failed() && has_failed_at(at)) {
       const std::lock_guard hold(mutex_);
-      if (const auto owed = owed_.find(at); owed != owed_.end() && owed->second == 0) owed_.erase(owed);
+      if (const auto owed = owed_.find(at); owed != owed_.end() && !owed->second.has_failed())
+        owed_.erase(owed);
       continue;
     }
     {
       const std::lock_guard hold(mutex_);
       if (owed_.erase(at) == 0) continue;  // another thread sends it
-      sent_[at] = code;
+      sent_[at] = own;
       forget_oldest(sent_);
     }
-    if (with_.send(at, code)) continue;
+    if (with_.send(at, own)) continue;
     const std::lock_guard hold(mutex_);
-    owed_.emplace(at, code);
+    owed_.emplace(at, own);
     is_quiet_ = false;
   }
   for (const position_t at : lost) with_.lost(at);
-  for (const auto& [ballot, code] : unlike) with_.differs(ballot.second, ballot.first, code);
+  for (const auto& [whose, code] : unlike) with_.differs(whose.second, whose.first, code);
 }
 
 void votes::note_counted(position_t at) {

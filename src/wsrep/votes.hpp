@@ -13,18 +13,17 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "hauberk/events.hpp"
+#include "wsrep/ballot.hpp"
 
 namespace hauberk::wsrep {
-
-/// The last error code in what a server says of a failure; 1 where it names none.
-[[nodiscard]] std::uint32_t error_code_of(std::string_view words);
 
 class votes {
  public:
   struct voice {
-    std::function<bool(position_t, std::uint32_t)> send;  ///< a ballot of this server; false: not now
+    std::function<bool(position_t, const ballot&)> send;  ///< a ballot of this server; false: not now
     std::function<void(position_t)> lost;                 ///< this server applied what the others could not
     std::function<void(bool)> waits;  ///< appliers wait for ballots, which have to be read
     /// That member stands alone with its error, or with none (0): it will leave.
@@ -33,12 +32,13 @@ class votes {
   explicit votes(voice with) : with_(std::move(with)) {}
 
   enum class tally {
-    failed,     ///< at most servers
-    succeeded,  ///< the same
-    unknown,    ///< those who applied it first are gone, or this server stops
+    failed,            ///< at all servers, or in one way at more than it succeeded at
+    failed_otherwise,  ///< at most servers in one way, which is not this server's
+    succeeded,         ///< at enough servers
+    unknown,           ///< those who applied it first are gone, or this server stops
   };
   /// This server has failed there: waits for the others.
-  [[nodiscard]] tally ask(position_t at, std::uint32_t code);
+  [[nodiscard]] tally ask(position_t at, const ballot& own);
   [[nodiscard]] bool is_waited_for() const;
 
   // By the reader, in the order of the stream.
@@ -46,8 +46,10 @@ class votes {
   void start(position_t upto);
   /// `is_own`: this server is in it.
   void begin(const view& now, bool is_own);
-  /// `applied`: everything up to here was applied at this server, but for what it has told of.
-  void count(std::string_view voter, position_t at, std::uint32_t code, position_t applied);
+  /// `applied`: everything up to here was applied at this server, but for what it has told of. `is_by_code`:
+  /// that voter counts different errors apart, as this version does.
+  void count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
+             bool is_by_code = true);
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
   /// This server's own ballot has come back.
@@ -59,10 +61,15 @@ class votes {
 
  private:
   struct poll {
-    std::map<std::string, std::uint32_t, std::less<>> ballots;
+    std::map<std::string, ballot, std::less<>> ballots;
     std::size_t first_ballots = 0, first_errors = 0;  // of those who were members there
     std::optional<tally> end;
     bool is_by_voters = false;
+    bool is_by_code = true;        // at all that have voted
+    std::vector<ballot> majority;  // more than half of the voters, if they have failed alike
+
+    /// Once it has ended.
+    [[nodiscard]] bool is_against(const ballot& one) const;
   };
   void decide(position_t at, poll& one);
   [[nodiscard]] bool has_failed_at(position_t at) const;
@@ -72,9 +79,9 @@ class votes {
   std::condition_variable decided_;
   std::map<position_t, poll> polls_;
   std::map<std::string, position_t, std::less<>> voters_;               // since which position they apply
-  std::map<position_t, std::uint32_t> own_;                             // errors of this server
-  std::map<position_t, std::uint32_t> owed_;                            // ballots that are to be sent
-  std::map<position_t, std::uint32_t> sent_;                            // and that have not come back
+  std::map<position_t, ballot> own_;                                    // errors of this server
+  std::map<position_t, ballot> owed_;                                   // ballots that are to be sent
+  std::map<position_t, ballot> sent_;                                   // and that have not come back
   std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of
   std::atomic<bool> is_quiet_{true};  // nothing is open: `pay` is called after each transaction
   position_t started_at_ = 0;

@@ -211,6 +211,11 @@
   M(provider_copy_unsynced, "counts on a copy before the disk has it")                                      \
   M(provider_fork_ignored, "keeps verdicts on positions that a new history uses again")                     \
   M(provider_arbitrator_stays, "an arbitrator keeps its seat when all databases have ended")                \
+  M(provider_start_unsynced, "names its recovered position before the disk has the tables")                 \
+  M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
+  M(provider_fork_has_nothing, "counts data that go beyond a fork as none")                                 \
+  M(provider_founder_doubted, "waits for a founder that is back with its file and its data")                \
+  M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")

@@ -39,8 +39,8 @@ if(TARGET hauberk_wsrep)
   add_test(NAME simulator.provider COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
   set_tests_properties(simulator.provider PROPERTIES LABELS simulator TIMEOUT 1800)
-  # Each reaches a rule of recovery that one seed in tens of thousands does, while the trials are drawn as now.
-  foreach(seed 26010182 26015593 26056366 26060481 26070564 27000043)
+  file(STRINGS provider/rare_seeds rare_seeds REGEX "^[0-9]+$")
+  foreach(seed ${rare_seeds})
     add_test(NAME simulator.provider_${seed} COMMAND hauberk_provider_sim --from ${seed} --seeds 1)
     set_tests_properties(simulator.provider_${seed} PROPERTIES LABELS simulator)
   endforeach()

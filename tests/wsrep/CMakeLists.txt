@@ -4,7 +4,7 @@ if(NOT TARGET hauberk_wsrep)
 endif()
 
 set(rooms allow_list certifier gate votes refusals judged_page mapped_file folder_state roll_call sequencer key_path write_set position_file apply_queue reading_duty wake_word galera_cache)
-list(APPEND rooms gtid_counter gtids own_port server_words copy_request donor_choice)
+list(APPEND rooms gtid_counter gtids own_port server_words copy_request donor_choice ballot)
 list(TRANSFORM rooms PREPEND ${PROJECT_SOURCE_DIR}/src/wsrep/)
 list(TRANSFORM rooms APPEND .cpp)
 file(GLOB sources CONFIGURE_DEPENDS parts/*.cpp)

@@ -98,7 +98,7 @@ TEST_F(ProviderHabits, a_new_server_takes_the_timeouts_of_the_cluster_and_nothin
   all_.push_back(make(1, ";evs.suspect_timeout=PT9S"));
   ASSERT_TRUE(at(1).start(address(), false));
   EXPECT_TRUE(all_come_to_show("evs.suspect_timeout = PT5S;"));
-  take_complaints();
+  EXPECT_THAT(take_complaints(), testing::IsEmpty());
   const auto stricter =
       make(2, ";evs.suspect_timeout=PT9S;socket.ssl_identity=name;pc.wait_prim_timeout=PT0.5S");
   stricter->load();

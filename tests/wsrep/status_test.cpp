@@ -1,6 +1,7 @@
 // What people and their tools read of a server: `SHOW STATUS LIKE 'wsrep%'`.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <string>
 
 #include "cluster.hpp"
@@ -37,6 +38,25 @@ TEST_F(ProviderStatus, tells_of_traffic_queues_and_links) {
   EXPECT_THAT(own["hauberk_certificate_ends"], testing::MatchesRegex("20..-..-.. ..:..:.."));
   // Tools take it apart, and want to see a release of Galera's library from 26.4 on.
   EXPECT_THAT(at(0).provider.provider_version, testing::MatchesRegex("26\\.4\\.[0-9]+\\([0-9.]+\\)"));
+}
+
+TEST_F(ProviderStatus, without_a_quorum_has_the_servers_in_reach_and_no_weight) {
+  const auto set = [&](std::size_t which, const char* line) {
+    return at(which).provider.options_set(&at(which).provider, line);
+  };
+  start(3);
+  ASSERT_EQ(set(0, "evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S"), abi::ok);
+  ASSERT_EQ(set(0, "pc.weight=3"), abi::ok);
+  ASSERT_TRUE(eventually([&] { return at(1).stat("cluster_weight") == 5; }));
+  ASSERT_EQ(set(0, "gmcast.isolate=1"), abi::ok);
+  EXPECT_TRUE(at(1).wait_view(abi::non_primary, 2));
+  EXPECT_EQ(at(1).stat("cluster_weight"), 0);
+  EXPECT_EQ(std::ranges::count(at(1).stats()["incoming_addresses"], ','), 1);
+  EXPECT_EQ(at(1).provider.desync(&at(1).provider), abi::connection_failed);
+  ASSERT_EQ(set(2, "gmcast.isolate=1"), abi::ok);
+  EXPECT_TRUE(at(1).wait_view(abi::non_primary, 1));
+  for (const std::size_t which : {0U, 2U}) ASSERT_EQ(set(which, "gmcast.isolate=0"), abi::ok);
+  EXPECT_TRUE(eventually([&] { return at(1).stat("cluster_weight") == 5; }));
 }
 
 TEST_F(ProviderStatus, begins_anew_with_flush_status) {

@@ -143,6 +143,61 @@ def hiccups(site: Site) -> None:
     site.check_equal()
 
 
+def busy_hiccup(site: Site, victim: Database, other: Database) -> None:
+    """The others write more meanwhile than they keep in memory."""
+    known = len(victim.log())
+
+    def write_much() -> None:
+        for _ in range(12):
+            other.query("INSERT INTO hauberk.large (b)"
+                        " VALUES (REPEAT('x', 4000000))")
+
+    with victim.connect(timeout=60) as client, writer.Writer(victim) as rows:
+        client.query("BEGIN")
+        client.query(f"INSERT INTO {ROWS} VALUES (0, {victim.number})")
+        rows.wait_more(20)
+        site.network.unplug(victim.name)
+        with beside(write_much):
+            time.sleep(HICCUP)
+        site.network.heal()
+        client.query("COMMIT")
+        rows.wait_more(20)
+    demand(f"no commit is refused: {rows.refused}", not rows.refused)
+    whole(site)
+    since = victim.log()[known:]
+    demand("it has read a history file", "from the history file" in since)
+    demand("it has stayed primary", "non-primary" not in since)
+    demand("it has said Joined meanwhile", "SYNCED -> JOINED" in since)
+    rows.check(site.servers)
+    demand("the open transaction is committed", has(other, victim.number))
+
+
+def busy_hiccups(site: Site) -> None:
+    founder, second, third = site.servers
+    founder.query("CREATE TABLE hauberk.large"
+                  " (a INT AUTO_INCREMENT PRIMARY KEY, b LONGBLOB)")
+    for victim in (second, founder):
+        with step(f"{victim.name} is cut off while the others write 48 MB"):
+            busy_hiccup(site, victim, third)
+    site.check_equal()
+
+
+def lonely_ddl(site: Site) -> None:
+    first, second = site.servers
+    with step("DDL is not sent while no other server is in reach"):
+        second.clear_away()
+        time.sleep(0.2)
+        with contextlib.suppress(SqlError):
+            first.query("SET STATEMENT lock_wait_timeout=1 FOR"
+                        " CREATE TABLE hauberk.lonely (a INT)")
+            demand("it fails", False)
+        second.bring_up()
+        whole(site)
+    demand("no server has run it", not any(one.query(
+        "SHOW TABLES FROM hauberk LIKE 'lonely'", sync=True)
+        for one in site.servers))
+
+
 def killed_ddl(site: Site) -> None:
     first, _, third = site.servers
 
@@ -278,6 +333,8 @@ def larger_half(site: Site) -> None:
 
 SPLIT = "pc.ignore_sb=true"
 CASES = {"hiccups": (hiccups, "three", ""),
+         "busy-hiccups": (busy_hiccups, "three", "gcache.size=128M"),
+         "lonely-ddl": (lonely_ddl, "two", "evs.suspect_timeout=PT5S"),
          "killed-ddl": (killed_ddl, "three", ""),
          "overruled": (overruled, "three", ""),
          "halves": (halves, "two", SPLIT),

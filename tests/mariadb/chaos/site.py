@@ -86,7 +86,7 @@ class Site(Cluster):
             self.members.append(one)
         for one in self.servers:
             one.config = f"gtid_domain_id={one.number}\n"
-            one.options = "gcache.size=16M"
+            one.options = "gcache.size=16M" * ("gcache" not in own_options)
             if self.is_galera:  # ours takes its copies on loopback
                 one.config += ("wsrep_sst_receive_address="
                                f"{one.host}:{one.ports.copy}\n")

@@ -1,4 +1,5 @@
 # One server that differs from the others in what it says, or in what it has.
+import contextlib
 import time
 
 from client import SqlError
@@ -45,6 +46,45 @@ def lone_ddl(cluster, given):
                 client.query("CREATE TABLE hauberk.known (other INT)")
             second.query("CREATE TABLE hauberk.known (id INT)")
         leaves_and_returns(cluster, third)
+
+
+@fault("other-error", "a change of the schema fails everywhere, and at one server because that lacks the table: it leaves",
+       config="wsrep_ignore_apply_errors=0")
+def other_error(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE TABLE hauberk.known (a INT)")
+    with step("n1 adds a column that is there, to a table that n3 lacks"):
+        third.query("SELECT 1", sync=True)
+        with third.connect() as client:
+            client.query("SET SESSION wsrep_on=OFF")
+            client.query("DROP TABLE hauberk.known")
+        with contextlib.suppress(SqlError):
+            first.query("ALTER TABLE hauberk.known ADD a INT")
+        wait("n3 says so", lambda: third.status()["local_state_comment"] == "Inconsistent", 30)
+    leaves_and_returns(cluster, third)
+    cluster.check_equal()
+
+
+@fault("two-errors", "a change of the schema succeeds at one server, and fails in two ways at the others: those two leave",
+       config="wsrep_ignore_apply_errors=0")
+def two_errors(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE DATABASE other")
+    with step("n1 creates a table that n2 has no database for, and that n3 has already"):
+        for server, statement in ((second, "DROP DATABASE other"), (third, "CREATE TABLE other.known (b INT)")):
+            server.query("SELECT 1", sync=True)
+            with server.connect() as client:
+                client.query("SET SESSION wsrep_on=OFF")
+                client.query(statement)
+        first.query("CREATE TABLE other.known (a INT)")
+        wait("n1 goes on alone", lambda: first.is_synced(1), 30)
+    with step("the others come back with its data"):
+        for server in (second, third):
+            wait(f"{server.name} is not synced", lambda: not server.is_synced(), 10)
+            server.stop()
+            server.restart()
+        cluster.wait_synced()
+        cluster.check_equal()
 
 
 @fault("changed-row", "a row is gone at one server behind replication's back, then changed elsewhere: that server leaves, says on its"

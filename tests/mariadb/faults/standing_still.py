@@ -38,6 +38,8 @@ def back_up_while_others_write(cluster, server, megabytes):
         demand("without a restart", server.process.pid == process)
         demand("without a copy", cluster.full_copies() == copies)
         wait("the spool is empty", lambda: server.status()["hauberk_spool_bytes"] == "0")
+        shifts = re.findall(r"Shifting \S+ -> (\S+)", server.log())[-3:]
+        demand(f"its log has its states: {shifts}", shifts == ["DONOR/DESYNCED", "JOINED", "SYNCED"])
 
 
 @fault("long-backup", "a server is desynced and locked while 200 MB (--megabytes) are written, with a third"

@@ -1,0 +1,34 @@
+// How a change has ended at one server, and what several such ends say together.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <set>
+#include <string_view>
+#include <vector>
+
+namespace hauberk::wsrep {
+
+/// A server names its warnings beside its error, as many as its `max_error_count` allows. So two failures are
+/// alike if they have any code in common.
+struct ballot {
+  static constexpr std::uint32_t unnamed = 1;  ///< a failure without a code: it is like any other
+  static constexpr std::size_t others_max = 32;
+
+  std::uint32_t code = 0;            ///< the last one named; 0: the change has succeeded
+  std::set<std::uint32_t> others{};  ///< those before it
+
+  /// From what a server says of a failure.
+  [[nodiscard]] static ballot of_failure(std::string_view words);
+  [[nodiscard]] bool has_failed() const noexcept { return code != 0; }
+  [[nodiscard]] bool may_have(std::uint32_t error) const {
+    return code == unnamed || code == error || others.contains(error);
+  }
+  /// Both have failed.
+  [[nodiscard]] bool is_like(const ballot& other) const;
+};
+
+/// The largest number of failures that have one code in common.
+[[nodiscard]] std::vector<ballot> most_alike(const std::vector<ballot>& failures);
+
+}  // namespace hauberk::wsrep
