@@ -172,6 +172,8 @@ result<void> live_options::set(std::string_view assignments, group& in) {
   for (const auto& [key, value] : split_options(assignments)) {
     if (key == "evs.evict") {
       evicted.push_back(value);
+    } else if (key == "pc.bootstrap" && is_true(value) && in.wait_primary(0ms)) {
+      continue;  // scripts say it to be sure
     } else if (in.get_option(key)) {
       of_group += value.empty() ? key + "=\"\"\n" : option_line(key, value);
     } else {

@@ -58,6 +58,15 @@ TEST_F(ProviderHabits, protection_that_is_not_given_is_never_shown) {
   EXPECT_THAT(shown(), Not(HasSubstr("encryption")));
 }
 
+TEST_F(ProviderHabits, a_bootstrap_where_the_quorum_is_changes_nothing) {
+  start(2);
+  const std::string history = at(0).stats()["local_state_uuid"];
+  EXPECT_EQ(set("pc.bootstrap=YES"), abi::ok);
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
+  EXPECT_EQ(at(0).stats()["local_state_uuid"], history);
+  EXPECT_THAT(take_complaints(), testing::IsEmpty());
+}
+
 TEST_F(ProviderHabits, harmless_values_are_brought_within_the_limits_while_it_runs) {
   start(1);
   EXPECT_EQ(set("gcs.max_packet_size=64;evs.inactive_timeout=PT100M;repl.causal_read_timeout=P2D"), abi::ok);

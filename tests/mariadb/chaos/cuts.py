@@ -184,6 +184,7 @@ def busy_hiccups(site: Site) -> None:
 
 def lonely_ddl(site: Site) -> None:
     first, second = site.servers
+    wait("both have a vote", lambda: first.status()["cluster_weight"] == "2")
     with step("DDL is not sent while no other server is in reach"):
         second.clear_away()
         time.sleep(0.2)
