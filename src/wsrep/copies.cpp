@@ -257,8 +257,9 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   way.run();
   const std::string what = "takes a copy of the state from " + from.peer();
   of_.host.log(log_level::info, what);
-  if (auto sent = way.tell(*request); !sent) return sent.error();
-  const auto end = watch(taken_, way, what, true);
+  const auto sent = way.tell(*request);
+  const auto end = sent ? watch(taken_, way, what, true) : sent.error();
+  if (!end && is_of_mariabackup(*request)) way.dismiss_script(is_stopping() ? 0s : 2s);
   if (!end) return end.error();
   way.seal();  // a donor tries a dump up to three times
   if (end->code != 0 || !end->upto) {
@@ -358,16 +359,15 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
     if (clock::now() > until) return error(errc::timed_out, "no request came");
     std::this_thread::sleep_for(5ms);
   }
-  if (const auto script = script_address::find(request)) request = with_port(request, *script, *port);
+  const bool is_backup = is_of_mariabackup(request);
+  if (const auto script = script_address::find(request))
+    request = with_port(request, *script, *port, is_backup && may_need_ip6(*script));
   {
     const std::lock_guard hold(mutex_);
     given_.reset();  // of an older one
   }
   const std::string what = "gives " + peer + " a copy of the state";
   const bool is_dump = method_of(request) == "mysqldump";
-  // Custom scripts that are made from that of mariabackup keep the name of its module.
-  const bool is_backup =
-      !is_dump && (request.starts_with("mariabackup") || request.find("/xtrabackup_sst") != request.npos);
   // A dump reads one table after the other without a lock: nothing may be committed meanwhile.
   if (is_dump && !commits_.pause()) return error(errc::closed, "this server has left the group");
   // Until the script has ended.

@@ -11,6 +11,11 @@ bool is_stock_method(const std::string& method) {
   return method == "rsync" || method == "rsync_wan" || method == "mariabackup" || method == "mysqldump";
 }
 
+bool is_of_mariabackup(const std::string& request) {
+  return method_of(request) != "mysqldump" &&
+         (request.starts_with("mariabackup") || request.find("/xtrabackup_sst") != request.npos);
+}
+
 std::optional<script_address> script_address::find(const std::string& request) {
   const std::size_t begin = request.find('\0');
   if (begin == request.npos) return std::nullopt;
@@ -42,8 +47,10 @@ bool script_address::is_loopback() const {
   return host == "localhost" || host == "::1" || host.starts_with("127.");
 }
 
-std::string with_port(const std::string& request, const script_address& old, std::uint16_t port) {
-  return method_of(request) + '\0' + old.before + "127.0.0.1:" + std::to_string(port) + old.rest + '\0';
+std::string with_port(const std::string& request, const script_address& old, std::uint16_t port,
+                      bool is_for_ip6) {
+  const char* const host = is_for_ip6 ? "[::ffff:127.0.0.1]:" : "127.0.0.1:";
+  return method_of(request) + '\0' + old.before + host + std::to_string(port) + old.rest + '\0';
 }
 
 }  // namespace hauberk::wsrep

@@ -13,6 +13,9 @@ namespace hauberk::wsrep {
 /// Whether the scripts of this method come with the server.
 [[nodiscard]] bool is_stock_method(const std::string& method);
 
+/// Also of a custom script that is made from that one, and keeps the name of its module.
+[[nodiscard]] bool is_of_mariabackup(const std::string& request);
+
 /// An address of the shape `[secret@]host:port[/rest]`.
 struct script_address {
   std::string before;  ///< what precedes the host
@@ -25,8 +28,9 @@ struct script_address {
   [[nodiscard]] bool is_loopback() const;
 };
 
-/// The request with this port on loopback in the place of its address.
-[[nodiscard]] std::string with_port(const std::string& request, const script_address& old,
-                                    std::uint16_t port);
+/// The request with this port on loopback in the place of its address. `is_for_ip6`: written so that a socket
+/// of IPv6 reaches it.
+[[nodiscard]] std::string with_port(const std::string& request, const script_address& old, std::uint16_t port,
+                                    bool is_for_ip6 = false);
 
 }  // namespace hauberk::wsrep

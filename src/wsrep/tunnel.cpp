@@ -129,6 +129,15 @@ bool is_dialogue(const std::string& request) {
 
 }  // namespace
 
+bool may_need_ip6(const script_address& address) {
+  return address.host != "localhost" &&
+         with_each_address(address.host, 0, [](const addrinfo& found) {
+           const int socket =
+               found.ai_family == AF_INET6 ? ::socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0) : -1;
+           return socket < 0 ? -1 : ::close(socket);
+         }) == 0;
+}
+
 tunnel::~tunnel() {
   is_stopping_ = true;
   through_.close("the copy of the state has ended");
@@ -230,11 +239,29 @@ int tunnel::find_or_connect(std::uint32_t id) {
   return socket >= 0 && open(id, socket) ? socket : -1;
 }
 
+std::vector<std::string> tunnel::script_hosts() const {
+  const std::string& host = leads_to_->address.host;
+  if (leads_to_->may_be_translated && !is_of_this_machine(host)) return {"127.0.0.1", "::1", host};
+  return {host};
+}
+
+void tunnel::dismiss_script(std::chrono::milliseconds patience) const {
+  if (!leads_to_) return;
+  std::vector<std::string> hosts = script_hosts();
+  if (hosts.size() > 1) hosts.pop_back();  // it may be another machine's
+  for (const auto until = std::chrono::steady_clock::now() + patience;; std::this_thread::sleep_for(50ms)) {
+    for (const std::string& host : hosts)
+      if (const int socket = connect_to(host, leads_to_->address.port); socket >= 0) {
+        ::close(socket);
+        return;
+      }
+    if (std::chrono::steady_clock::now() >= until) return;
+  }
+}
+
 int tunnel::connect_to_script() {
   const script_address& address = leads_to_->address;
-  std::vector<std::string> hosts{address.host};
-  if (leads_to_->may_be_translated && !is_of_this_machine(address.host))
-    hosts.insert(hosts.begin(), {"127.0.0.1", "::1"});
+  const std::vector<std::string> hosts = script_hosts();
   for (const auto until = std::chrono::steady_clock::now() + listen_patience;
        std::chrono::steady_clock::now() < until; std::this_thread::sleep_for(50ms)) {
     if (is_stopping_ || is_sealed_) return -1;

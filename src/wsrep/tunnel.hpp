@@ -14,12 +14,16 @@
 #include <span>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "hauberk/stream.hpp"
 #include "wsrep/copy_request.hpp"
 #include "wsrep/own_port.hpp"
 
 namespace hauberk::wsrep {
+
+/// Whether a script that is to reach this address may be set to use IPv6 alone, as by `sockopt=,pf=ip6`.
+[[nodiscard]] bool may_need_ip6(const script_address& address);
 
 class tunnel {
  public:
@@ -53,6 +57,9 @@ class tunnel {
 
   /// The joiner's end: lets no new connection in.
   void seal() noexcept { is_sealed_ = true; }
+  /// The joiner's end, when the copy has broken off. A script that waits for a connection would outlive its
+  /// server, and keep the port of the next one. So it gets an empty connection, and fails.
+  void dismiss_script(std::chrono::milliseconds patience) const;
   /// The joiner's end: waits until its script has closed all connections, and the other end has all that was
   /// sent. The donor's script may need the last answer to end well.
   void drain(std::chrono::milliseconds patience);
@@ -73,6 +80,7 @@ class tunnel {
   void read_from(std::uint32_t id, int socket);
   result<void> send(std::uint32_t id, std::span<const std::byte> bytes);
   int find_or_connect(std::uint32_t id);
+  [[nodiscard]] std::vector<std::string> script_hosts() const;
   int connect_to_script();
   void handle_text(std::string text);
   void pass_on(std::uint32_t id, std::span<const std::byte> bytes);

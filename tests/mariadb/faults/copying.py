@@ -1,5 +1,5 @@
 # Copies of all data, for a backup or a server that joins: who gives them goes on, and nobody else can read them.
-import contextlib, ctypes, os, pathlib, re, signal, subprocess, time
+import contextlib, ctypes, os, pathlib, re, signal, socket, subprocess, time
 
 from asker import Asker
 from faults import AT_ONCE, bound, fault, gap_below, load
@@ -223,6 +223,42 @@ def open_port(cluster, _):
         third.start()
         cluster.wait_synced(120)
         demand("no second time", len(remarks()) == 1)
+        cluster.check_equal()
+
+
+@fault("ip6-copy", "mariabackup's script is set to use IPv6: a copy works. Where the donor's script fails, the joiner's does not"
+       " outlive its server", method="mariabackup")
+def ip6_copy(cluster, _):
+    first, second, third = cluster.servers
+
+    def restart_first(sockopt):
+        first.stop()
+        first.config = f"[sst]\nsockopt={sockopt}"
+        first.start("--wsrep-new-cluster")
+        first.wait_synced(1)
+
+    def is_port_taken():
+        with socket.socket(socket.AF_INET6) as probe:
+            probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                probe.bind(("::1", third.ports.copy))
+            except OSError:
+                return True
+        return False
+    for one in (third, second): one.stop()
+    third.wipe()
+    third.config = f"wsrep_sst_receive_address=[::1]:{third.ports.copy}\n[sst]\nsockopt=,pf=ip6"
+    with step("the donor's script cannot connect: n3 ends, and its port is free"):
+        restart_first(",nonsense")
+        third.start()
+        wait("n3 ends", lambda: third.process.poll() is not None, 60)
+        wait("the port is free", lambda: not is_port_taken(), 10)
+    with step("n3 takes a copy over IPv6"):
+        restart_first(",pf=ip6")
+        third.start()
+        third.wait_synced(2, 120)
+        second.start()
+        cluster.wait_synced()
         cluster.check_equal()
 
 
