@@ -101,6 +101,10 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   one->client = client;
   one->creates_table = one->has_whole_table && !is_part(flags) && has_statement(one->content.data());
   one->flags = flags | (one->creates_table ? abi::runs_alone : abi::flag{});
+  if (is_part(flags)) {
+    one->is_last_part = (flags & abi::ends) != 0;
+    one->has_parts = true;
+  }
   seal(*one, of_.host.card.server);
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
@@ -192,8 +196,11 @@ void clients::release(abi::handle& handle) {
     of_.running.drop(handle.transaction);
   std::unique_lock hold(one->mutex);
   if (one->end == fate::open) one->is_given_up = true;
-  if (one->end != fate::passed) return;
+  const bool has_passed = one->end == fate::passed;
   hold.unlock();
+  // The server has dropped the table again, and has not synced that: a power cut would bring half of it back.
+  if (!has_passed && one->creates_table) of_.folder.sync();
+  if (!has_passed) return;
   if (one->creates_table) {  // its client hears nothing before the tables have its position
     one->released.release();
     of_.applied.wait(one->at);
@@ -232,10 +239,15 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   return abi::node_failed;
 }
 
+// The other servers keep the locks of a transaction's parts until they are told to roll back. That has to be
+// ordered before anything that takes these locks here. The server sees to it, except in two cases. It expects
+// a change of the schema to abort the parts everywhere, though those may not have touched its table yet. And
+// it lets go of the locks of a last part before it knows whether that has passed.
 abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& victim_at) {
   victim_at = abi::no_seqno;
   const auto one = of_.running.find(victim);
   if (!one) return abi::ok;
+  bool has_passed = false;
   {
     const std::lock_guard hold(one->mutex);
     // Its own thread writes the flags until it is sent.
@@ -245,8 +257,11 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
       if (ends && (victim_at < by || one->is_committing || one->is_replayed)) return abi::not_allowed;
     }
     if (one->end == fate::lost && ends) return abi::not_allowed;  // it is about to roll back, in doubt
+    has_passed = ends && one->end == fate::passed;
     one->is_aborted = true;
   }
+  if (one->has_parts && !has_passed && (one->is_last_part || of_.schema.is_changing()))
+    of_.roll_back(victim, false);
   one->look_again();
   of_.committed.look_again(&one->is_aborted);
   return abi::ok;

@@ -31,12 +31,12 @@ class data_folder final : private folder_disk {
   /// has noted the statement's end, and of that it tells nobody. So the data stay in doubt for two seconds.
   void doubt_for_a_while();
   void await_doubts();
+  bool sync() override;
 
   const position_file file;
 
  private:
   bool write(const saved_position& now) override;
-  bool sync() override;
 
   const server& host_;
   std::mutex mutex_;

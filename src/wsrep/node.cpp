@@ -23,29 +23,34 @@ void node::roll_back(std::uint64_t transaction, bool is_known) {
     const std::lock_guard hold(mutex_);
     rollback& one = rollbacks_[transaction];
     one = {one.is_known || is_known, false};
+    owes_rollbacks = true;
   }
   pay_rollbacks();
 }
 
-void node::pay_rollbacks() {
-  std::vector<std::uint64_t> owed;
-  {
-    const std::lock_guard hold(mutex_);
-    owes_rollbacks = false;
-    for (auto& [transaction, how] : rollbacks_)
-      if (!std::exchange(how.is_sent, true)) owed.push_back(transaction);
-  }
-  for (const std::uint64_t one : owed) {
+// One thread at a time, and `owes_rollbacks` ends only when all are sent: transactions wait for that.
+bool node::pay_rollbacks() {
+  const std::lock_guard paying(rollbacks_mutex_);
+  for (;;) {
+    std::unique_lock hold(mutex_);
+    const auto owed = std::ranges::find_if(rollbacks_, [](const auto& each) { return !each.second.is_sent; });
+    if (owed == rollbacks_.end()) {
+      owes_rollbacks = false;
+      return true;
+    }
+    const std::uint64_t transaction = owed->first;
+    owed->second.is_sent = true;
+    hold.unlock();
     write_set nothing;
     wire::Message about;
     about.set_flags(abi::rolls_back | abi::runs_alone);
-    about.set_transaction(one);
+    about.set_transaction(transaction);
     about.set_server(host.card.server.bytes.data(), host.card.server.bytes.size());
     nothing.seal(about);
     if (out.send(nothing) == abi::ok) continue;
-    const std::lock_guard hold(mutex_);
-    if (const auto at = rollbacks_.find(one); at != rollbacks_.end()) at->second.is_sent = false;
-    owes_rollbacks = true;
+    hold.lock();
+    if (const auto at = rollbacks_.find(transaction); at != rollbacks_.end()) at->second.is_sent = false;
+    return false;
   }
 }
 

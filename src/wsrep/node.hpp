@@ -44,7 +44,7 @@ struct node {
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
   hiccup outage;
-  sender out{committed, outage, counted};
+  sender out{committed, outage, counted, [this] { return !owes_rollbacks || pay_rollbacks(); }};
   transactions running;
   reading_duty duty;
   apply_queue queue;
@@ -131,8 +131,8 @@ struct node {
   /// them, too.
   void roll_back(std::uint64_t transaction, bool is_known);
   std::atomic<bool> owes_rollbacks{false};  ///< some that nobody was told yet
-  void pay_rollbacks();
-  void lose_rollbacks();  ///< those on their way may never come
+  bool pay_rollbacks();                     ///< false: some are still owed
+  void lose_rollbacks();                    ///< those on their way may never come
   /// All were told. True: this server has to roll back, too.
   bool end_rollback(std::uint64_t transaction);
   /// It is on its way back into the primary component.
@@ -192,6 +192,7 @@ struct node {
     bool is_sent = false;
   };
   std::map<std::uint64_t, rollback> rollbacks_;
+  std::mutex rollbacks_mutex_;  // held while they are sent
 };
 
 /// Ends the process by a signal, after which service managers start it again, and without a core dump.

@@ -25,6 +25,11 @@ void schema_hold::begin_change() {
   ++changes_;
 }
 
+bool schema_hold::is_changing() {
+  const std::lock_guard hold(mutex_);
+  return changes_ != 0;
+}
+
 void schema_hold::end_copy() { add(copies_, -1); }
 void schema_hold::end_change() { add(changes_, -1); }
 void schema_hold::begin_pause() { add(pauses_, 1); }

@@ -18,6 +18,7 @@ class schema_hold {
   void await_copies();
   void begin_change();
   void end_change();
+  [[nodiscard]] bool is_changing();
 
   /// Between these changes run all the same: the backup waits for somebody who waits for them.
   void begin_pause();

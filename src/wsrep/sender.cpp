@@ -13,6 +13,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// Room for a message without data.
+constexpr std::size_t note_bytes = 4096;
+
 abi::status status_of(const error& why) {
   if (why.code == errc::payload_too_large) return abi::too_large;
   if (why.code == errc::interrupted) return abi::transaction_failed;
@@ -63,8 +66,8 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
     if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
-    std::size_t size = 0;
-    {
+    std::size_t size = note_bytes;
+    if (one->is_aborted || send_first_()) {
       const std::lock_guard in_order(sending_);
       // It would fail here alone.
       if ((one->flags & abi::isolated) != 0 && is_statement_killed()) return abi::connection_failed;

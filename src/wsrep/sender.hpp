@@ -3,10 +3,12 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <shared_mutex>
 #include <unordered_map>
+#include <utility>
 
 #include "hauberk/group.hpp"
 #include "wsrep/counters.hpp"
@@ -19,8 +21,9 @@ namespace hauberk::wsrep {
 
 class sender {
  public:
-  sender(const gate& committed, const hiccup& outage, counters& counted)
-      : committed_(committed), outage_(outage), counted_(counted) {}
+  /// `send_first` sends what no transaction may overtake; false: that is not possible now.
+  sender(const gate& committed, const hiccup& outage, counters& counted, std::function<bool()> send_first)
+      : committed_(committed), outage_(outage), counted_(counted), send_first_(std::move(send_first)) {}
 
   refusals_to_tell refusals;
 
@@ -74,6 +77,7 @@ class sender {
   const gate& committed_;
   const hiccup& outage_;
   counters& counted_;
+  const std::function<bool()> send_first_;
   std::atomic<std::uint64_t> blocked_{0};
   std::mutex sending_;  // the order of `seen` is that of the messages
   cookie_t numbers_ = 0;

@@ -65,6 +65,7 @@ std::shared_ptr<transaction> transactions::find(std::uint64_t id) const {
 
 std::shared_ptr<transaction> transactions::renew(std::uint64_t id) {
   auto next = std::make_shared<transaction>(id);
+  next->has_parts = true;
   const std::lock_guard hold(mutex_);
   return all_[id] = std::move(next);
 }

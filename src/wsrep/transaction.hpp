@@ -47,6 +47,8 @@ struct transaction {
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};
+  std::atomic<bool> has_parts{false};  ///< other servers may have some
+  std::atomic<bool> is_last_part{false};
 
   /// With `creates_table`: its client is done, and an applier passes its position.
   std::binary_semaphore released{0};

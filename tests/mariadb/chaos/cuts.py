@@ -226,6 +226,23 @@ def killed_ddl(site: Site) -> None:
         site.check_equal()
 
 
+def lost_creation(site: Site) -> None:
+    third = site.servers[2]
+    with step("CREATE … SELECT fails in a cut, and then the power goes"):
+        site.network.unplug(third.name)
+        with contextlib.suppress(SqlError):
+            third.query("CREATE TABLE hauberk.ghost SELECT 1 AS a")
+            demand("it fails", False)
+        third.halt(signal.SIGSTOP)
+        third.disk.cut_power()
+        third.clear_away()
+        site.network.heal()
+        third.bring_up()
+        whole(site)
+    demand("nothing is left of the table",
+           not third.query("SHOW TABLES FROM hauberk LIKE 'ghost'"))
+
+
 def overruled(site: Site) -> None:
     first, second, third = site.servers
     with step("n3 is cut off and forced, while the others commit"):
@@ -337,6 +354,7 @@ CASES = {"hiccups": (hiccups, "three", ""),
          "busy-hiccups": (busy_hiccups, "three", "gcache.size=128M"),
          "lonely-ddl": (lonely_ddl, "two", "evs.suspect_timeout=PT5S"),
          "killed-ddl": (killed_ddl, "three", ""),
+         "lost-creation": (lost_creation, "three", ""),
          "overruled": (overruled, "three", ""),
          "halves": (halves, "two", SPLIT),
          "larger-half": (larger_half, "five", SPLIT)}

@@ -143,3 +143,25 @@ def fragments(cluster, given):
                     leave()
                     one.restart()
                     cluster.wait_synced()
+
+
+@fault("fragments-ddl", "a change of the schema aborts a transaction in fragments, whose fragments are of another table: no server"
+       " keeps their locks")
+def fragments_ddl(cluster, _):
+    first, _, third = cluster.servers
+    make_table(first)
+    first.query("CREATE TABLE hauberk.other (id INT PRIMARY KEY)")
+    third.query("SELECT 1", sync=True)
+    with step("n1 changes a table that the transaction at n3 has only read"):
+        aborted = Transaction(third)
+        aborted.add(1)
+        aborted.client.query("SELECT * FROM hauberk.other")
+        first.query("ALTER TABLE hauberk.other ADD more INT")
+    with step("the fragments go everywhere, while their client says nothing"):
+        for one in cluster.servers:
+            wait(f"{one.name} has none", lambda: not one.query("SELECT 1 FROM mysql.wsrep_streaming_log", sync=True), 10)
+    with step("another transaction in fragments takes the same row"):
+        again = Transaction(third)
+        again.client.query(f"INSERT INTO {TABLE} VALUES ({aborted.rows[0]}, 'again')")
+        again.commit()
+        cluster.check_equal()
