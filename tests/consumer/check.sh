@@ -29,15 +29,15 @@ for header in boost/asio.hpp boost/config.hpp boost/version.hpp boost/system/err
   echo "#error \"<$header> is in reach of <hauberk/hauberk.hpp>\"" >"$poison/$header"
 done
 
-# The programs in README.md and examples/program.md are compiled as they stand there: those that include a header of ours.
+# The programs in README.md and docs/programming.md are compiled as they stand there: those that include a header of ours.
 shown() {  # PAGE LANGUAGE HEADER
   awk -v begin="\`\`\`$2" -v header="#include <hauberk/$3>" '$0 == begin {on = 1; text = ""; next}
     /^```$/ {if (on && index(text, header)) {printf "%s", text; exit} on = 0} {text = text $0 "\n"}' "$source/$1" | grep . ||
     fail "$1 shows no program with <hauberk/$3>"
 }
 shown README.md cpp hauberk.hpp >"$work/shown.cpp"
-shown examples/program.md c hauberk.h >"$work/shown.c"
-shown examples/program.md cpp asio.hpp >"$work/shown_asio.cpp"
+shown docs/programming.md c hauberk.h >"$work/shown.c"
+shown docs/programming.md cpp asio.hpp >"$work/shown_asio.cpp"
 
 pc=$(dirname "$(find "$work/installed" -name hauberk.pc)")
 [ "$pc" != . ] || fail "hauberk.pc is not installed"
@@ -96,7 +96,7 @@ for compiler in g++ clang++; do
     fail "$compiler: the program in README.md does not compile"
   [ "$compiler" = clang++ ] ||  # whose coroutines Boost 1.74 does not know
     "$compiler" -std=c++20 -Wall -Wextra -fsyntax-only -I "$work/installed/include" "$work/shown_asio.cpp" ||
-    fail "$compiler: the program with Boost.Asio in examples/program.md does not compile"
+    fail "$compiler: the program with Boost.Asio in docs/programming.md does not compile"
   read_files=$("$compiler" -std=c++20 -M -I "$poison" -I "$work/installed/include" "$examples/hello_group.cpp")
   ! grep -E '(boost|openssl|google/protobuf)/|lz4|zstd' <<<"$read_files" ||
     fail "$compiler: <hauberk/hauberk.hpp> reads a foreign header (above)"
@@ -109,7 +109,7 @@ done
 by_cmake c "$source/tests/consumer/c_project" -DCMAKE_C_FLAGS="-std=c99 -pedantic -Werror"
 by_pkgconfig c cc -std=c99 -pedantic -Werror "$examples/hello_group.c"
 cc -std=c99 -Wall -Wextra -pedantic -Werror -fsyntax-only -I "$work/installed/include" "$work/shown.c" ||
-  fail "the program in C in examples/program.md does not compile"
+  fail "the program in C in docs/programming.md does not compile"
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=consumer -keyout "$work/key.pem" \
   -out "$work/cert.pem" 2>"$work/openssl.log" || fail "no certificate: $(cat "$work/openssl.log")"

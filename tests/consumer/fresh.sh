@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # A fresh clone without a build, as a new user has it: an example builds what it needs, `cmake --install` builds the
-# rest of what it installs, and a project that fetches Hauberk, as examples/program.md shows, costs little to build.
+# rest of what it installs, and a project that fetches Hauberk, as docs/programming.md shows, costs little to build.
 set -euo pipefail
 source=$(cd "$(dirname "$0")/../.." && pwd)
 work=$source/build/fresh

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Runs the commands that README.md and the pages in examples/ show, as a reader would paste them: in the folder of a
+# Runs the commands that README.md and the pages in docs/ show, as a reader would paste them: in the folder of a
 # clean checkout, with the build that is there. The word behind a block's language says what to do with it:
 #
 #   ```sh run         one shell for all of a page's blocks, in their order; each has to succeed
@@ -10,7 +10,7 @@
 #   tests/consumer/pages.py BUILD_FOLDER [--night] [PAGE…]
 #
 # The ports 4567 to 4569 are replaced by free ones. Nothing that a page starts outlives this. It also follows the links
-# from page to page.
+# of every page, those beside the code included.
 import argparse
 import os
 import pathlib
@@ -28,6 +28,11 @@ SOURCE = pathlib.Path(__file__).resolve().parents[2]
 PATIENCE = 60  # seconds, for a block and for its lines
 
 
+def all_pages():
+    folders = ["docs", "examples", "bench", "proto", "src", "tests"]
+    return ["README.md", *(page for folder in folders for page in sorted((SOURCE / folder).rglob("*.md")))]
+
+
 def blocks(page, wanted):
     """Pairs of commands and the lines that they have to print."""
     found = []
@@ -42,7 +47,7 @@ def blocks(page, wanted):
 def dead_links(page):
     """Links to files that are not there, or to headings that no page has."""
     def prose(path):
-        return re.sub(r"^```.*?^```$", "", path.read_text(), flags=re.M | re.S)
+        return re.sub(r"^ *```.*?^ *```$", "", path.read_text(), flags=re.M | re.S)
 
     def anchors(path):
         titles = re.findall("^#+ (.*)$", prose(path), re.M)
@@ -130,7 +135,7 @@ def main():
     global PATIENCE
     ask = argparse.ArgumentParser(description="Runs the commands that the pages show.")
     ask.add_argument("build", type=pathlib.Path, help="the build folder")
-    ask.add_argument("pages", nargs="*", default=["README.md", *sorted(SOURCE.glob("examples/*.md"))])
+    ask.add_argument("pages", nargs="*", default=all_pages())
     ask.add_argument("--night", action="store_true", help="run the longer blocks, in a clone")
     asked = ask.parse_args()
     if asked.night:
