@@ -1,5 +1,5 @@
 # Security that changes under load: from plaintext to TLS, to certificates with names, to another CA. Each test does
-# what the log or docs/galera.md says.
+# what the log or docs/mariadb.md says.
 import subprocess
 
 from client import SqlError
