@@ -48,8 +48,8 @@ TEST_F(RotateUnderLoad, AllHaveTheSameStreamInTheSameViews) {
   for (std::size_t i = 0; i < 3; ++i) EXPECT_EQ(policy_number(i), 4U);
 }
 
-// As the runbook in src/tls/README.md has it: `hauberk certs` makes the files, they are copied to the nodes,
-// and `hauberk rotate --ca` asks the group.
+// As the runbook in docs/certificates.md has it: `hauberk certs` makes the files, they are copied to the
+// nodes, and `hauberk rotate --ca` asks the group.
 TEST_F(RotateUnderLoad, AnotherAuthorityByTheToolsAlone) {
   const std::string authority = dir_ / "authority";
   const auto certs = [&](std::vector<std::string> arguments) {

@@ -89,7 +89,7 @@ TEST_F(Rotate, TheOptionFileNamesOtherFilesAtAHangup) {
     })) << one->err();
 }
 
-// A new authority's certificates for all, by the runbook of src/tls/README.md and one word to any member a
+// A new authority's certificates for all, by the runbook of docs/certificates.md and one word to any member a
 // step.
 TEST_F(Rotate, AllMembersTakeUpNewLeavesWhenEachOfThemCan) {
   test_ca next("next-ca");
