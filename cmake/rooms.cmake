@@ -35,7 +35,7 @@ function(hauberk_room NAME)
     file(CREATE_LINK ${PROJECT_SOURCE_DIR}/include/hauberk/${header} ${root}/hauberk/${header} SYMBOLIC)
   endforeach()
 
-  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${NAME}/*.cpp
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${NAME}/*.cpp
        ${PROJECT_SOURCE_DIR}/src/${NAME}/*.hpp)
   set(target hauberk_${NAME})
   add_library(${target} OBJECT ${sources})

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "engine/engine.hpp"
-#include "engine/latest.hpp"
+#include "engine/status/latest.hpp"
 
 namespace hauberk {
 

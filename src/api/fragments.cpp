@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "api/guarded.hpp"
-#include "engine/waiting.hpp"
+#include "engine/calls/waiting.hpp"
 
 namespace hauberk {
 namespace {

@@ -21,10 +21,10 @@
 #include "api/values.hpp"
 #include "api/waiting_node.hpp"
 #include "base/limits.hpp"
+#include "engine/calls/members.hpp"
+#include "engine/calls/waiting.hpp"
 #include "engine/draw_uuid.hpp"
 #include "engine/engine.hpp"
-#include "engine/members.hpp"
-#include "engine/waiting.hpp"
 #include "net/standard_files.hpp"
 
 namespace hauberk {

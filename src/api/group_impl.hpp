@@ -12,7 +12,7 @@
 #include "api/held_engine.hpp"
 #include "api/live_options.hpp"
 #include "engine/engine.hpp"
-#include "engine/latest.hpp"
+#include "engine/status/latest.hpp"
 #include "hauberk/group.hpp"
 
 namespace hauberk {

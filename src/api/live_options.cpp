@@ -7,7 +7,7 @@
 #include "api/entering.hpp"
 #include "api/server_profile.hpp"
 #include "base/options.hpp"
-#include "engine/members.hpp"
+#include "engine/calls/members.hpp"
 
 namespace hauberk::options {
 namespace {

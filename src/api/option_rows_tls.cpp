@@ -6,7 +6,7 @@
 #include "api/option_setters.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
-#include "tls/identity.hpp"
+#include "tls/trust/identity.hpp"
 
 namespace hauberk::options {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "api/held_engine.hpp"
-#include "engine/byte_stream.hpp"
+#include "engine/streams/byte_stream.hpp"
 #include "hauberk/stream.hpp"
 
 namespace hauberk {

@@ -13,7 +13,7 @@
 
 #include "base/log.hpp"
 #include "base/time.hpp"
-#include "engine/policy.hpp"
+#include "engine/policy/policy.hpp"
 #include "engine/settings.hpp"
 #include "hauberk/config.hpp"
 #include "mesh/mesh.hpp"

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/calls/waiting.hpp"
 #include "engine/engine.hpp"
-#include "engine/waiting.hpp"
 
 namespace hauberk::engine {
 namespace {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "engine/core.hpp"
-#include "engine/donors.hpp"
+#include "engine/streams/donors.hpp"
 
 namespace hauberk::engine {
 

@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "engine/kept_state.hpp"
 #include "engine/probe.hpp"
+#include "engine/state_file/kept_state.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {

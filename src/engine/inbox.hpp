@@ -13,10 +13,10 @@
 #include <variant>
 #include <vector>
 
-#include "engine/byte_stream.hpp"
-#include "engine/donors.hpp"
-#include "engine/guard.hpp"
+#include "engine/certificates/guard.hpp"
 #include "engine/settings.hpp"
+#include "engine/streams/byte_stream.hpp"
+#include "engine/streams/donors.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::engine {

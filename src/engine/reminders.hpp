@@ -5,7 +5,7 @@
 #include <chrono>
 #include <string>
 
-#include "engine/kept_state.hpp"
+#include "engine/state_file/kept_state.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "base/log.hpp"
-#include "engine/policy.hpp"
+#include "engine/policy/policy.hpp"
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "replica/replica.hpp"

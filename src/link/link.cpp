@@ -21,7 +21,7 @@
 #include "link/greeting.hpp"
 #include "link/outbox.hpp"
 #include "link/silence.hpp"
-#include "tls/galera.hpp"
+#include "tls/diagnosis/galera.hpp"
 
 namespace hauberk::link {
 namespace {

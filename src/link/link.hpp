@@ -16,7 +16,7 @@
 #include "base/time.hpp"
 #include "hauberk/result.hpp"
 #include "mesh/messages.hpp"
-#include "tls/pipe.hpp"
+#include "tls/connection/pipe.hpp"
 #include "wire/codec.hpp"
 
 namespace hauberk::link {

@@ -2,7 +2,7 @@
 
 #include <chrono>
 
-#include "tls/galera.hpp"
+#include "tls/diagnosis/galera.hpp"
 
 namespace hauberk::link {
 

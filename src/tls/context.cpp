@@ -11,14 +11,14 @@
 
 #include "base/assert.hpp"
 #include "tls/algorithms.hpp"
-#include "tls/anchors.hpp"
-#include "tls/cause.hpp"
-#include "tls/material.hpp"
+#include "tls/connection/record_keys.hpp"
+#include "tls/diagnosis/cause.hpp"
+#include "tls/files/material.hpp"
 #include "tls/policy.hpp"
-#include "tls/record_keys.hpp"
 #include "tls/rehearsal.hpp"
-#include "tls/revocation.hpp"
-#include "tls/verify.hpp"
+#include "tls/trust/anchors.hpp"
+#include "tls/trust/revocation.hpp"
+#include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
 

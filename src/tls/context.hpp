@@ -10,8 +10,8 @@
 
 #include "base/log.hpp"
 #include "hauberk/result.hpp"
-#include "tls/lists.hpp"
 #include "tls/settings.hpp"
+#include "tls/trust/lists.hpp"
 
 struct ssl_ctx_st;
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "tls/signing.hpp"
-#include "tls/verify.hpp"
+#include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
 namespace {

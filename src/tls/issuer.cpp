@@ -11,7 +11,7 @@
 
 #include "base/utf8.hpp"
 #include "tls/signing.hpp"
-#include "tls/verify.hpp"
+#include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
 namespace {

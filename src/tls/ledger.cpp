@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <ctime>
 
-#include "tls/pem_file.hpp"
+#include "tls/files/pem_file.hpp"
 
 namespace hauberk::tls {
 namespace {

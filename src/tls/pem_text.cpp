@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include "tls/pem_file.hpp"
+#include "tls/files/pem_file.hpp"
 
 namespace hauberk::tls {
 

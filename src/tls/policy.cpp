@@ -7,7 +7,7 @@
 
 #include "base/limits.hpp"
 #include "tls/algorithms.hpp"
-#include "tls/material.hpp"
+#include "tls/files/material.hpp"
 
 namespace hauberk::tls {
 namespace {

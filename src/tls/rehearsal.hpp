@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "tls/verify.hpp"
+#include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
 

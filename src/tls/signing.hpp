@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
+#include "tls/files/pem_file.hpp"
 #include "tls/issuer.hpp"
-#include "tls/pem_file.hpp"
 
 namespace hauberk::tls {
 

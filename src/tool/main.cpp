@@ -7,17 +7,17 @@
 
 #include "net/standard_files.hpp"
 #include "tls/ledger.hpp"
-#include "tool/certs.hpp"
-#include "tool/doctor.hpp"
+#include "tool/admin/history.hpp"
+#include "tool/admin/links.hpp"
+#include "tool/admin/member.hpp"
+#include "tool/admin/option_list.hpp"
+#include "tool/admin/rotate.hpp"
+#include "tool/admin/status.hpp"
+#include "tool/certs/certs.hpp"
+#include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
-#include "tool/history.hpp"
-#include "tool/links.hpp"
 #include "tool/log.hpp"
-#include "tool/member.hpp"
-#include "tool/node.hpp"
-#include "tool/option_list.hpp"
-#include "tool/rotate.hpp"
-#include "tool/status.hpp"
+#include "tool/node/node.hpp"
 
 namespace {
 

@@ -1,9 +1,9 @@
 #include "tool/own_policy.hpp"
 
 #include "api/values.hpp"
-#include "engine/guard.hpp"
-#include "engine/policy_steps.hpp"
-#include "engine/state_file.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/policy/policy_steps.hpp"
+#include "engine/state_file/state_file.hpp"
 #include "link/greeting.hpp"
 
 namespace hauberk::tool {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "engine/policy.hpp"
+#include "engine/policy/policy.hpp"
 #include "hauberk/config.hpp"
 #include "hauberk/error.hpp"
 #include "tls/context.hpp"

@@ -1,6 +1,6 @@
 # The provider that database servers load: one file, which sees the public headers alone and exports what servers
 # look up.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 add_library(hauberk_wsrep MODULE ${sources})
 target_include_directories(hauberk_wsrep PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
 target_compile_definitions(hauberk_wsrep PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")

@@ -7,11 +7,11 @@
 #include <exception>
 #include <new>
 
-#include "wsrep/allow_list.hpp"
 #include "wsrep/capabilities.hpp"
-#include "wsrep/parameters.hpp"
+#include "wsrep/options/allow_list.hpp"
+#include "wsrep/options/parameters.hpp"
 #include "wsrep/provider.hpp"
-#include "wsrep/status.hpp"
+#include "wsrep/status/status.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -12,17 +12,17 @@
 #include <string>
 #include <vector>
 
-#include "wsrep/apply_queue.hpp"
-#include "wsrep/baton.hpp"
-#include "wsrep/counters.hpp"
-#include "wsrep/data_folder.hpp"
-#include "wsrep/gate.hpp"
-#include "wsrep/hiccup.hpp"
-#include "wsrep/schema_hold.hpp"
-#include "wsrep/sender.hpp"
+#include "wsrep/apply/apply_queue.hpp"
+#include "wsrep/apply/gate.hpp"
+#include "wsrep/apply/votes.hpp"
+#include "wsrep/commit/sender.hpp"
+#include "wsrep/commit/transaction.hpp"
+#include "wsrep/folder/data_folder.hpp"
+#include "wsrep/quorum/hiccup.hpp"
 #include "wsrep/server.hpp"
-#include "wsrep/transaction.hpp"
-#include "wsrep/votes.hpp"
+#include "wsrep/sst/schema_hold.hpp"
+#include "wsrep/status/counters.hpp"
+#include "wsrep/sync/baton.hpp"
 
 namespace hauberk::wsrep {
 

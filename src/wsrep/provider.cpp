@@ -9,11 +9,11 @@
 #include <future>
 #include <utility>
 
-#include "wsrep/advice.hpp"
-#include "wsrep/allow_list.hpp"
-#include "wsrep/member_name.hpp"
+#include "wsrep/apply/stream_reader.hpp"
+#include "wsrep/options/advice.hpp"
+#include "wsrep/options/allow_list.hpp"
+#include "wsrep/options/member_name.hpp"
 #include "wsrep/shutdown.hpp"
-#include "wsrep/stream_reader.hpp"
 
 namespace hauberk::wsrep {
 

@@ -13,13 +13,13 @@
 
 #include "hauberk/config.hpp"
 #include "hauberk/group.hpp"
-#include "wsrep/clients.hpp"
-#include "wsrep/copies.hpp"
-#include "wsrep/galera_cache.hpp"
-#include "wsrep/live_options.hpp"
-#include "wsrep/mapped_file.hpp"
+#include "wsrep/commit/clients.hpp"
+#include "wsrep/folder/galera_cache.hpp"
+#include "wsrep/folder/mapped_file.hpp"
 #include "wsrep/node.hpp"
-#include "wsrep/settings.hpp"
+#include "wsrep/options/live_options.hpp"
+#include "wsrep/options/settings.hpp"
+#include "wsrep/sst/copies.hpp"
 
 namespace hauberk::wsrep {
 

@@ -12,7 +12,7 @@
 #include "hauberk/events.hpp"
 #include "hauberk/log.hpp"
 #include "wsrep/abi.hpp"
-#include "wsrep/gtids.hpp"
+#include "wsrep/gtids/gtids.hpp"
 
 namespace hauberk::wsrep {
 

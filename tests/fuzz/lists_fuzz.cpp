@@ -11,9 +11,9 @@
 #include <string>
 
 #include "tls/context.hpp"
-#include "tls/lists.hpp"
 #include "tls/signing.hpp"
-#include "tls/told_list.hpp"
+#include "tls/trust/lists.hpp"
+#include "tls/trust/told_list.hpp"
 
 namespace {
 

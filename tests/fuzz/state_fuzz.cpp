@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "engine/state_text.hpp"
+#include "engine/state_file/state_text.hpp"
 #include "tls/context.hpp"
 
 namespace {

@@ -5,7 +5,7 @@
 #include <future>
 
 #include "loopback/group_load.hpp"
-#include "tls/pipe.hpp"
+#include "tls/connection/pipe.hpp"
 #include "unit/tls/authority.hpp"
 
 namespace hauberk::test {

@@ -1,4 +1,4 @@
-#include "tool/feed.hpp"
+#include "tool/node/feed.hpp"
 
 #include <gmock/gmock.h>
 

@@ -7,8 +7,8 @@
 #include <sstream>
 
 #include "api/option_table.hpp"
+#include "tool/admin/option_list.hpp"
 #include "tool/log.hpp"
-#include "tool/option_list.hpp"
 
 namespace hauberk::tool {
 namespace {

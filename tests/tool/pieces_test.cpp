@@ -9,11 +9,11 @@
 #include <sstream>
 #include <thread>
 
+#include "tool/admin/link_table.hpp"
 #include "tool/exit_codes.hpp"
-#include "tool/link_table.hpp"
+#include "tool/node/printer.hpp"
+#include "tool/node/source.hpp"
 #include "tool/output.hpp"
-#include "tool/printer.hpp"
-#include "tool/source.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -1,5 +1,5 @@
 // What `hauberk status` makes of answers that no healthy group of this version gives.
-#include "tool/status_table.hpp"
+#include "tool/admin/status_table.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,5 +1,5 @@
 // Who visits a node while a change of the group's policy is prepared there meets the policy that he has.
-#include "tool/visit.hpp"
+#include "tool/doctor/visit.hpp"
 
 #include <gmock/gmock.h>
 

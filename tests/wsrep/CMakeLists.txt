@@ -3,8 +3,10 @@ if(NOT TARGET hauberk_wsrep)
   return()
 endif()
 
-set(rooms allow_list certifier gate votes refusals judged_page mapped_file folder_state roll_call sequencer key_path write_set position_file apply_queue reading_duty wake_word galera_cache)
-list(APPEND rooms gtid_counter gtids own_port server_words copy_request donor_choice ballot)
+set(rooms apply/apply_queue apply/ballot apply/gate apply/reading_duty apply/votes certify/certifier certify/key_path
+  certify/refusals certify/roll_call certify/sequencer commit/write_set folder/folder_state folder/galera_cache
+  folder/judged_page folder/mapped_file folder/position_file gtids/gtid_counter gtids/gtids options/allow_list
+  server_words sst/copy_request sst/donor_choice sst/own_port sync/wake_word)
 list(TRANSFORM rooms PREPEND ${PROJECT_SOURCE_DIR}/src/wsrep/)
 list(TRANSFORM rooms APPEND .cpp)
 file(GLOB sources CONFIGURE_DEPENDS parts/*.cpp)

@@ -5,7 +5,7 @@
 
 #include "loopback/hostile/target.hpp"
 #include "loopback/net/raw_socket.hpp"
-#include "tls/pipe.hpp"
+#include "tls/connection/pipe.hpp"
 
 namespace hauberk::test {
 namespace {

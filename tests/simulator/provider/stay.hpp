@@ -9,7 +9,7 @@
 
 #include "simulator/provider/site.hpp"
 #include "simulator/provider/volume.hpp"
-#include "wsrep/sequencer.hpp"
+#include "wsrep/certify/sequencer.hpp"
 
 namespace hauberk::simulator::provider {
 

@@ -7,8 +7,8 @@
 
 #include "base/random.hpp"
 #include "simulator/provider/ledger.hpp"
-#include "wsrep/folder_state.hpp"
-#include "wsrep/judged_page.hpp"
+#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/folder/judged_page.hpp"
 
 namespace hauberk::simulator::provider {
 

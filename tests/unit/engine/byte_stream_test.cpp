@@ -1,6 +1,6 @@
 // What a peer may not do on a stream: each of these ends it, with words, and nothing grows. There is no
 // socket: frames are handed in as the connection would.
-#include "engine/byte_stream.hpp"
+#include "engine/streams/byte_stream.hpp"
 
 #include <gmock/gmock.h>
 

@@ -1,4 +1,4 @@
-#include "engine/delivery.hpp"
+#include "engine/delivery/delivery.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,12 +1,12 @@
 // When a disputed link is worth a line, and how many lines a peer may cause.
-#include "engine/disputes.hpp"
+#include "engine/status/disputes.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "engine/log_limiter.hpp"
+#include "engine/links/log_limiter.hpp"
 
 namespace hauberk::engine {
 namespace {

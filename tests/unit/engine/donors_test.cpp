@@ -1,5 +1,5 @@
 // Whom a joiner asks for a copy of the state.
-#include "engine/donors.hpp"
+#include "engine/streams/donors.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

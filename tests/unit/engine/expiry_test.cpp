@@ -1,5 +1,5 @@
 // The forecast: each end is told of 30, 7 and 1 day ahead and once it is there, whoever has the certificate.
-#include "engine/expiry.hpp"
+#include "engine/certificates/expiry.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

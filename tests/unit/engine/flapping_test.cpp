@@ -1,5 +1,5 @@
 // Whose name is lost too often.
-#include "engine/flapping.hpp"
+#include "engine/calls/flapping.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

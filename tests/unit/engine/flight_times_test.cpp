@@ -1,4 +1,4 @@
-#include "engine/flight_times.hpp"
+#include "engine/broadcasts/flight_times.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "engine/guard.hpp"
+#include "engine/certificates/guard.hpp"
 #include "support/certificates.hpp"
 #include "unit/tls/shell.hpp"
 

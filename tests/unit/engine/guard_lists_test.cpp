@@ -6,7 +6,7 @@
 #include <fstream>
 #include <functional>
 
-#include "engine/guard.hpp"
+#include "engine/certificates/guard.hpp"
 #include "unit/tls/authority.hpp"
 
 namespace hauberk::engine {

@@ -1,5 +1,5 @@
 // The file of a history ring, on a real disk.
-#include "engine/history_disk.hpp"
+#include "engine/history_file/history_disk.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

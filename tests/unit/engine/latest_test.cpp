@@ -1,4 +1,4 @@
-#include "engine/latest.hpp"
+#include "engine/status/latest.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/links.hpp"
+#include "engine/links/links.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Who asks whom for which revocation list, and which answers end a link.
-#include "engine/list_spread.hpp"
+#include "engine/certificates/list_spread.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // The link matrix: who may tell what, how two ends are compared, and what is told on when.
-#include "engine/matrix.hpp"
+#include "engine/status/matrix.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
 // The group's settings as text and back, and what a guard makes of files and policies.
-#include "engine/policy.hpp"
+#include "engine/policy/policy.hpp"
 
 #include <gmock/gmock.h>
 
 #include <fstream>
 
-#include "engine/guard.hpp"
+#include "engine/certificates/guard.hpp"
 #include "link/greeting.hpp"
 #include "support/certificates.hpp"
 #include "unit/tls/shell.hpp"

@@ -1,5 +1,5 @@
 // Members share what the group may have in flight by what each has sent lately.
-#include "engine/send_share.hpp"
+#include "engine/broadcasts/send_share.hpp"
 
 #include <gtest/gtest.h>
 

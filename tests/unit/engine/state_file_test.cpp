@@ -1,4 +1,4 @@
-#include "engine/state_file.hpp"
+#include "engine/state_file/state_file.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -12,7 +12,7 @@
 #include <sstream>
 
 #include "base/limits.hpp"
-#include "engine/state_text.hpp"
+#include "engine/state_file/state_text.hpp"
 #include "support/full_disk.hpp"
 #include "tls/context.hpp"
 

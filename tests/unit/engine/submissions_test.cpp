@@ -1,4 +1,4 @@
-#include "engine/submissions.hpp"
+#include "engine/broadcasts/submissions.hpp"
 
 #include <gtest/gtest.h>
 

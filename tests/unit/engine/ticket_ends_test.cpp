@@ -1,4 +1,4 @@
-#include "engine/ticket_ends.hpp"
+#include "engine/broadcasts/ticket_ends.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "engine/tickets.hpp"
+#include "engine/broadcasts/tickets.hpp"
 
 #include <gtest/gtest.h>
 

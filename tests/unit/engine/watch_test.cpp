@@ -1,5 +1,5 @@
 // The watch tells of files that changed and settled, once each time, and ends at once.
-#include "engine/watch.hpp"
+#include "engine/certificates/watch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 
 #include "base/limits.hpp"
 #include "support/certificates.hpp"
-#include "tls/examine.hpp"
+#include "tls/diagnosis/examine.hpp"
 #include "tls/policy.hpp"
 #include "unit/tls/shell.hpp"
 #include "unit/tls/wire.hpp"

@@ -6,9 +6,9 @@
 #include <fstream>
 
 #include "support/certificates.hpp"
-#include "tls/alerts.hpp"
-#include "tls/examine.hpp"
-#include "tls/verify.hpp"
+#include "tls/diagnosis/alerts.hpp"
+#include "tls/diagnosis/examine.hpp"
+#include "tls/trust/verify.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/bare.hpp"
 #include "unit/tls/shell.hpp"

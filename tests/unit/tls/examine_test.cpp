@@ -1,5 +1,5 @@
 // What the doctor says of a node's material: one fault at a time, each found at its own point.
-#include "tls/examine.hpp"
+#include "tls/diagnosis/examine.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "tls/crl.hpp"
-#include "tls/pem_blocks.hpp"
+#include "tls/files/pem_blocks.hpp"
 #include "unit/tls/shell.hpp"
 #include "unit/tls/wire.hpp"
 

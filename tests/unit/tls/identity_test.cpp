@@ -1,5 +1,5 @@
 // The rules of socket.ssl_identity beyond the names: lists and pins, their spellings, and what they say.
-#include "tls/identity.hpp"
+#include "tls/trust/identity.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // Lists that others tell of: which of several counts, what is refused, and that one which counts keeps out
 // whom it revokes, as if it had been in the file.
-#include "tls/lists.hpp"
+#include "tls/trust/lists.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // Pipes against each other in memory, without a socket: handshakes that pass and that must not, slices,
 // volumes, and the words for peers that speak something else.
-#include "tls/pipe.hpp"
+#include "tls/connection/pipe.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,13 +1,13 @@
 // The records of TLS 1.3: against OpenSSL's own at the other end, and against a peer that has the keys and
 // sends what it should not.
-#include "tls/records.hpp"
+#include "tls/connection/records.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "base/random.hpp"
 #include "support/certificates.hpp"
-#include "tls/words.hpp"
+#include "tls/diagnosis/words.hpp"
 #include "unit/tls/bare.hpp"
 
 namespace hauberk::tls {

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "support/certificates.hpp"
-#include "tls/pipe.hpp"
+#include "tls/connection/pipe.hpp"
 #include "unit/tls/wire.hpp"
 
 namespace hauberk::tls {

@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "support/certificates.hpp"
-#include "tls/inspect.hpp"
+#include "tls/diagnosis/inspect.hpp"
 #include "tls/issuer.hpp"
 #include "unit/tls/shell.hpp"
 

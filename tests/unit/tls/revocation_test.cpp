@@ -1,6 +1,6 @@
 // Revocation lists: whom they keep out, what a late, lacking, foreign or broken one means, and that a link
 // that is up can be judged again.
-#include "tls/revocation.hpp"
+#include "tls/trust/revocation.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
+#include "tls/connection/pipe.hpp"
 #include "tls/context.hpp"
-#include "tls/pipe.hpp"
 
 namespace hauberk::test {
 

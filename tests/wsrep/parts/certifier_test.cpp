@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "wsrep/certifier.hpp"
+#include "wsrep/certify/certifier.hpp"
 
 namespace hauberk::wsrep {
 namespace {

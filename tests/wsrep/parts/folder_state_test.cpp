@@ -1,5 +1,5 @@
 // Which position a server starts with, by grastate.dat and by its tables.
-#include "wsrep/folder_state.hpp"
+#include "wsrep/folder/folder_state.hpp"
 
 #include <gmock/gmock.h>
 
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "support/certificates.hpp"
-#include "wsrep/position_file.hpp"
+#include "wsrep/folder/position_file.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "support/certificates.hpp"
-#include "wsrep/galera_cache.hpp"
+#include "wsrep/folder/galera_cache.hpp"
 
 namespace hauberk::wsrep {
 namespace {

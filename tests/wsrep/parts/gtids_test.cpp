@@ -1,5 +1,5 @@
 // What real servers seldom or never do; tests/mariadb/faults/gtids.py has the rest.
-#include "wsrep/gtids.hpp"
+#include "wsrep/gtids/gtids.hpp"
 
 #include <gtest/gtest.h>
 

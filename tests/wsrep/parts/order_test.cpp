@@ -5,8 +5,8 @@
 #include <thread>
 
 #include "support/poll.hpp"
-#include "wsrep/apply_queue.hpp"
-#include "wsrep/gate.hpp"
+#include "wsrep/apply/apply_queue.hpp"
+#include "wsrep/apply/gate.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -1,5 +1,5 @@
 // The test has one account: it is a stranger to a port that expects another one.
-#include "wsrep/own_port.hpp"
+#include "wsrep/sst/own_port.hpp"
 
 #include <arpa/inet.h>
 #include <gtest/gtest.h>

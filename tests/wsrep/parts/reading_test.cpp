@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-#include "wsrep/reading_duty.hpp"
+#include "wsrep/apply/reading_duty.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "support/certificates.hpp"
-#include "wsrep/mapped_file.hpp"
-#include "wsrep/refusals.hpp"
+#include "wsrep/certify/refusals.hpp"
+#include "wsrep/folder/mapped_file.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -1,5 +1,5 @@
 // What a server does that lacks a verdict, or whose data are apart.
-#include "wsrep/roll_call.hpp"
+#include "wsrep/certify/roll_call.hpp"
 
 #include <gtest/gtest.h>
 

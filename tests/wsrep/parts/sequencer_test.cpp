@@ -1,5 +1,5 @@
 // Rules of the sequence that random faults reach too rarely.
-#include "wsrep/sequencer.hpp"
+#include "wsrep/certify/sequencer.hpp"
 
 #include <gmock/gmock.h>
 

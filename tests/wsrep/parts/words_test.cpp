@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "support/certificates.hpp"
-#include "wsrep/allow_list.hpp"
-#include "wsrep/key_path.hpp"
-#include "wsrep/position_file.hpp"
-#include "wsrep/votes.hpp"
-#include "wsrep/write_set.hpp"
+#include "wsrep/apply/votes.hpp"
+#include "wsrep/certify/key_path.hpp"
+#include "wsrep/commit/write_set.hpp"
+#include "wsrep/folder/position_file.hpp"
+#include "wsrep/options/allow_list.hpp"
 
 namespace hauberk::wsrep {
 namespace {

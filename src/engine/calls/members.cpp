@@ -1,0 +1,47 @@
+#include "engine/calls/members.hpp"
+
+#include "base/limits.hpp"
+#include "base/options.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+result<replica::seat_id> seat_of(const replica::view& in, const std::string& name) {
+  if (const replica::member* found = in.find_name(name)) return found->seat;
+  std::string names;
+  for (const replica::member& one : in.members) names += (names.empty() ? "" : ", ") + one.name;
+  return error(errc::bad_option, "no member of the group is called '" + name + "': they are " + names);
+}
+
+}  // namespace
+
+result<replica::change> weigh(const replica::view& in, const std::string& name, std::uint8_t weight) {
+  const auto seat = seat_of(in, name);
+  if (!seat) return seat.error();
+  return replica::change(replica::weight_change{*seat, weight});
+}
+
+result<replica::change> evict(const replica::view& in, const std::string& name, const std::string& why) {
+  const auto seat = seat_of(in, name);
+  if (!seat) return seat.error();
+  return replica::change(replica::eviction{*seat, name, why.substr(0, base::limits::ban_text_bytes_max)});
+}
+
+bool is_about_member(const wish& wanted) { return !wanted.empty() && wanted.front().first == "member"; }
+
+result<replica::change> change_of_member(const replica::view& in, const wish& wanted) {
+  const std::string& name = wanted.front().second;
+  if (wanted.size() == 2 && name.size() <= base::limits::name_bytes_max) {
+    const auto& [what, value] = wanted.back();
+    const auto number = base::options::parse_number(value);
+    if (what == "evict") return evict(in, name, value);
+    if (what == "allow" && in.find_ban(name) == nullptr)
+      return error(errc::bad_option, "'" + name + "' is not banned");
+    if (what == "allow") return replica::change(replica::permission{name});
+    if (what == "weight" && number && *number <= 255)
+      return weigh(in, name, static_cast<std::uint8_t>(*number));
+  }
+  return error(errc::bad_option, "of a member can be asked evict=WHY, allow=yes, or weight=0 to 255");
+}
+
+}  // namespace hauberk::engine

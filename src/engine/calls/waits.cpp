@@ -1,0 +1,77 @@
+// Waiting, and the errors that say why a call has given up.
+#include "engine/calls/waits.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+std::string joined(const std::vector<std::string>& lines) {
+  std::string text;
+  for (const std::string& line : lines) text += "; " + line;
+  return text;
+}
+
+}  // namespace
+
+result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
+  std::unique_lock hold(mutex_);
+  wait_at_most(changed_, hold, timeout, [&] { return was_primary_ || was_full_ || end_ || is_stopping(); });
+  if (was_primary_ || (was_full_ && !end_)) return {};
+  if (end_) return *end_;
+  return too_late(
+      "no primary view of group " + settings_.group +
+      (is_stopping() ? " yet" : " within " + std::to_string(timeout.count()) + " ms (pc.wait_prim_timeout)") +
+      (troubles_.empty()
+           ? std::string(settings_.meshing.seeds.empty() && !settings_.bootstrap
+                             ? "; no gmcast.peers are configured, and no node has connected to this one: set "
+                               "gmcast.peers, or pc.bootstrap=yes at the first node"
+                             : "; links are up, but no member of a primary view was found")
+           : joined(troubles_)));
+}
+
+bool waits::wait_out(std::chrono::milliseconds timeout, bool heeds_host) {
+  std::unique_lock hold(mutex_);
+  wait_at_most(changed_, hold, timeout, [&] { return end_ || (heeds_host && is_stopping()); });
+  return end_.has_value();
+}
+
+void waits::pause(std::chrono::milliseconds most) {
+  std::unique_lock hold(mutex_);
+  changed_.wait_for(hold, most);
+}
+
+void waits::look_again() {
+  const std::lock_guard hold(mutex_);
+  changed_.notify_all();
+}
+
+error waits::too_late(const std::string& text) const {
+  return is_stopping() ? error(errc::interrupted, interrupted().text + ": " + text)
+                       : error(errc::timed_out, text);
+}
+
+result<void> waits::end() const {
+  const std::lock_guard hold(mutex_);
+  if (end_ && end_->code != errc::closed) return *end_;
+  return {};
+}
+
+void waits::note_state(bool is_primary, bool is_full) {
+  if ((!is_primary || was_primary_) && (!is_full || was_full_)) return;
+  const std::lock_guard hold(mutex_);
+  was_primary_ = was_primary_ || is_primary;
+  was_full_ = was_full_ || is_full;
+  changed_.notify_all();
+}
+
+void waits::note_troubles(std::vector<std::string> all) {
+  const std::lock_guard hold(mutex_);
+  troubles_ = std::move(all);
+}
+
+void waits::note_out(error why) {
+  const std::lock_guard hold(mutex_);
+  end_ = std::move(why);
+  changed_.notify_all();
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,74 @@
+// The certificate files of this node. They are loaded again on request, when they change, and every minute
+// after a failure. If new files are bad, the old certificates stay in force.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+
+#include "engine/broadcasts/submissions.hpp"
+#include "engine/certificates/file_record.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/certificates/watch.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class certificate_files {
+ public:
+  /// Both are called on the strand: `loaded` when certificates are in force that were loaded again, `looked`
+  /// when the files were looked at without anybody's asking, with whether they were loaded.
+  certificate_files(const settings& settings, strand& strand, guard& guard, const submissions& submissions,
+                    std::function<void(std::uint64_t number)> loaded, std::function<void(bool)> looked)
+      : settings_(settings),
+        strand_(strand),
+        guard_(guard),
+        submissions_(submissions),
+        loaded_(std::move(loaded)),
+        looked_(std::move(looked)) {}
+
+  // Any thread.
+
+  /// The files are about to be loaded for the first time.
+  void begin() { record_.note_loaded(state_of(guard_.files())); }
+  /// Errors: refused in a plaintext group; as `guard::reload`. What other trust anchors come to is left to
+  /// the caller.
+  result<guard::reloaded> load(bool is_asked);
+  /// One step of `hauberk rotate --leaves`, or a trial of it; on the worker's thread. The answer is for
+  /// people.
+  result<std::string> load_for_visitor(bool is_trial);
+  /// From the next load on.
+  void set_file(std::string tls::settings::*which, std::string path);
+  /// Loads them whenever one changes, or no longer. Errors: refused in a plaintext group.
+  result<void> watch(bool wanted);
+  [[nodiscard]] std::uint64_t loads() const { return loads_; }
+  [[nodiscard]] std::uint64_t failures() const { return failures_; }
+
+  // The strand.
+
+  void handle_time();
+  [[nodiscard]] base::time_point next_deadline() const { return retry_at_; }
+
+ private:
+  void load_what_changed();
+  void note_refused(std::int64_t begins);
+  [[nodiscard]] std::unique_ptr<file_watch> make_watch(std::string seen = {});
+
+  const settings& settings_;
+  strand& strand_;
+  guard& guard_;
+  const submissions& submissions_;
+  const std::function<void(std::uint64_t)> loaded_;
+  const std::function<void(bool)> looked_;
+
+  file_record record_;
+  std::atomic<std::uint64_t> loads_{0}, failures_{0};
+  base::time_point retry_at_ = base::never;  // the strand's: to load what could not be loaded
+
+  std::mutex watch_mutex_;
+  std::unique_ptr<file_watch> watch_;
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,63 @@
+// Revocation lists: the strand exchanges them with peers, and the worker's thread checks them. A list that
+// counts is in force for new links at once, and for existing links soon after. For the strand only.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "engine/certificates/guard.hpp"
+#include "engine/certificates/list_spread.hpp"
+#include "engine/links/connections.hpp"
+#include "engine/links/link_log.hpp"
+#include "engine/links/links.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class revocations {
+ public:
+  revocations(const settings& settings, strand& strand, guard& guard, const links& links,
+              const connections& connections, link_log& link_log)
+      : settings_(settings),
+        strand_(strand),
+        guard_(guard),
+        links_(links),
+        connections_(connections),
+        link_log_(link_log) {}
+
+  /// Of the encrypted link to a peer that is in use from now on, or no longer.
+  void handle_up(net::connection_id id, const std::string& name);
+  void handle_down(net::connection_id id) { spread_.handle_down(id); }
+  /// False: `said` is not about lists.
+  bool hear(net::connection_id id, const wire::message& said);
+  /// Files, peers or the policy may have changed what is in force.
+  void follow();
+  void handle_time();
+  [[nodiscard]] base::time_point next_deadline() const {
+    return std::min(spread_.next_deadline(), review_at_);
+  }
+  /// All links are about to be judged by new lists.
+  [[nodiscard]] bool is_review_due() const { return review_at_ != base::never; }
+
+ private:
+  void judge(net::connection_id id, const base::buffer& list);
+  void hear_judged(net::connection_id from, const guard::judged_list& what);
+  result<void> tell_spread(net::connection_id from, const guard::judged_list& what);
+  void say();
+  void tell_revoked();
+
+  const settings& settings_;
+  strand& strand_;
+  guard& guard_;
+  const links& links_;
+  const connections& connections_;
+  link_log& link_log_;
+
+  list_spread spread_;
+  base::time_point review_at_ = base::never;  // of every link, by lists that are new
+  std::set<std::string> seen_;                // digests of the lists in force
+  std::vector<std::string> revoked_members_;  // by these, as the log knows
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,113 @@
+// A batch is a head, and for each item an entry, the sender's name if that has changed, and the payload.
+#include "engine/delivery/spooled_batches.hpp"
+
+#include <cstring>
+#include <vector>
+
+#include "wire/checksum.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+struct head {
+  std::uint64_t bytes = 0;  ///< that follow
+  std::uint32_t checksum = 0, bytes_checksum = 0;
+};
+struct entry {
+  static constexpr std::uint64_t same_sender = ~std::uint64_t{0};
+  position_t position = 0;  ///< 0 = no message
+  std::uint64_t ticket = 0, name_bytes = 0, payload_bytes = 0;
+};
+
+/// Larger payloads are written from where they are.
+constexpr std::size_t copied_bytes_max = 16U << 10U;
+
+template <typename Plain>
+std::span<const std::byte> bytes_of(const Plain& value) {
+  return std::as_bytes(std::span(&value, 1));
+}
+
+}  // namespace
+
+result<void> spooled_batches::push(const batch& events) {
+  std::vector<std::byte> copied;
+  const auto copy = [&](std::span<const std::byte> bytes) {
+    copied.insert(copied.end(), bytes.begin(), bytes.end());
+  };
+  std::vector<std::pair<std::size_t, std::span<const std::byte>>> large;  // with their places in `copied`
+  const std::string* sender = nullptr;
+  for (const item& one : events.items) {
+    const auto* message = std::get_if<message_item>(&one);
+    if (message == nullptr) {
+      copy(bytes_of(entry{}));
+      continue;
+    }
+    const bool is_same = std::exchange(sender, message->sender) == message->sender;
+    copy(bytes_of(entry{message->position, message->ticket, is_same ? entry::same_sender : sender->size(),
+                        message->payload.size()}));
+    if (!is_same) copy(std::as_bytes(std::span(*sender)));
+    if (message->payload.size() <= copied_bytes_max)
+      copy(message->payload.bytes());
+    else
+      large.emplace_back(copied.size(), message->payload.bytes());
+  }
+
+  head front;
+  std::vector<std::span<const std::byte>> pieces{bytes_of(front)};
+  const auto add = [&](std::span<const std::byte> piece) {
+    front.bytes += piece.size();
+    front.checksum = wire::crc32c(piece, front.checksum);
+    pieces.push_back(piece);
+  };
+  std::size_t added = 0;
+  for (const auto& [place, payload] : large) {
+    add(std::span(copied).subspan(added, place - added));
+    add(payload);
+    added = place;
+  }
+  add(std::span(copied).subspan(added));
+  front.bytes_checksum = wire::crc32c(bytes_of(front.bytes));
+  const auto at = file_.append(pieces);
+  if (!at) return at.error();
+  if (count_++ == 0) oldest_at_ = *at;
+  return {};
+}
+
+result<batch> spooled_batches::pop() {
+  HAUBERK_ASSERT(count_ != 0, "what is read was written");
+  const error damaged(errc::bad_file, "the spool is damaged: the disk has returned other bytes than it got");
+  head front;
+  if (auto done = file_.read(oldest_at_, std::as_writable_bytes(std::span(&front, 1))); !done)
+    return done.error();
+  if (front.bytes_checksum != wire::crc32c(bytes_of(front.bytes))) return damaged;
+  base::block* const memory = base::block::allocate(front.bytes);
+  const auto all = base::buffer::adopt(memory, {memory->data(), front.bytes});
+  if (auto done = file_.read(oldest_at_ + sizeof front, {memory->data(), front.bytes}); !done)
+    return done.error();
+  if (front.checksum != wire::crc32c(all.bytes())) return damaged;
+  oldest_at_ += sizeof front + front.bytes;
+  --count_;
+  file_.release(oldest_at_);
+
+  batch events;
+  base::sharer shares;
+  for (std::size_t at = 0; at < all.size();) {
+    entry next;
+    std::memcpy(&next, all.data() + at, sizeof next);
+    at += sizeof next;
+    if (next.position == 0) {
+      events.items.emplace_back(filler_item{});
+      continue;
+    }
+    if (next.name_bytes != entry::same_sender) {
+      events.names.push_back(std::make_shared<const std::string>(all.text().substr(at, next.name_bytes)));
+      at += next.name_bytes;
+    }
+    events.items.emplace_back(message_item{next.position, next.ticket, events.names.back().get(),
+                                           shares.slice(all, at, next.payload_bytes)});
+    at += next.payload_bytes;
+  }
+  return events;
+}
+
+}  // namespace hauberk::engine

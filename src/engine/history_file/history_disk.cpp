@@ -1,0 +1,178 @@
+#include "engine/history_file/history_disk.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <string_view>
+#include <utility>
+
+#include "history/ring.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+constexpr std::uint64_t first_page_bytes = 4096;
+constexpr std::string_view kind = "hauberk history ", format = "1\n";
+constexpr std::uint64_t looks_after =
+    4U << 20U;  ///< bytes that the file grows by between two looks at its volume
+
+}  // namespace
+
+result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path, std::uint64_t bytes) {
+  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+  if (file < 0)
+    return error(errc::bad_file,
+                 "cannot open the history file " + path + ": " + std::string(std::strerror(errno)));
+  std::unique_ptr<history_disk> made(new history_disk(file, path));
+  if (::flock(file, LOCK_EX | LOCK_NB) != 0)
+    return error(errc::bad_file, errno == EWOULDBLOCK
+                                     ? "the history file " + path + " is that of another process"
+                                     : made->trouble("lock").text);
+  if (auto done = made->identify(); !done) return done.error();
+  if (auto done = made->fit(bytes); !done) return done.error();
+  return made;
+}
+
+result<std::unique_ptr<history_disk>> history_disk::open_to_read(const std::string& path) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+  if (file < 0)
+    return error(errc::bad_file,
+                 "cannot open the history file " + path + ": " + std::string(std::strerror(errno)));
+  std::unique_ptr<history_disk> made(new history_disk(file, path));
+  made->is_to_read_ = true;
+  made->is_in_use_ = ::flock(file, LOCK_SH | LOCK_NB) != 0;
+  struct stat about {};
+  if (::fstat(file, &about) != 0) return made->trouble("look at");
+  if (about.st_size == 0) return error(errc::refused, path + " is empty");
+  if (auto done = made->identify(); !done) return done.error();
+  const auto size = static_cast<std::uint64_t>(about.st_size);
+  made->bytes_ = size - std::min(size, first_page_bytes);
+  return made;
+}
+
+history_disk::~history_disk() {
+  if (::getpid() == owner_) (void)::flock(file_, LOCK_UN);  // a child that was forked has the file open, too
+  ::close(file_);
+}
+
+result<void> history_disk::identify() {
+  struct stat about {};
+  if (::fstat(file_, &about) != 0) return trouble("look at");
+  if (!S_ISREG(about.st_mode))
+    return error(errc::refused, path_ + " is no regular file: it is left as it is");
+  std::string page(kind.size() + format.size(), '\0');
+  if (::pread(file_, page.data(), page.size(), 0) < 0) return trouble("read");
+  if (page == std::string(kind).append(format)) return {};
+  if (page.starts_with(kind))
+    return error(errc::refused, "the history file " + path_ + " is of a newer version: it is left as it is");
+  if (about.st_size != 0)
+    return error(errc::refused, path_ + " is no history file of Hauberk: it is left as it is");
+  page = std::string(kind).append(format);
+  page.resize(first_page_bytes, '\0');
+  const auto got = ::pwrite(file_, page.data(), page.size(), 0);
+  if (got != static_cast<ssize_t>(page.size())) {
+    if (got >= 0) errno = ENOSPC;
+    const error why = trouble("write");
+    (void)::ftruncate(file_, 0);  // a part of it would be something else the next time
+    return why;
+  }
+  return {};
+}
+
+result<void> history_disk::fit(std::uint64_t bytes) {
+  const auto free = room();
+  if (!free) return free.error();
+  struct stat about {};
+  if (::fstat(file_, &about) != 0) return trouble("look at");
+  const auto size = static_cast<std::uint64_t>(about.st_size);
+  bytes = std::min(bytes, std::max(*free, size));  // what it has stays
+  if (bytes < first_page_bytes + history::ring::bytes_min)
+    return error(errc::bad_file,
+                 "the volume of " + path_ + " has no room for a history file: it has to have " +
+                     std::to_string((first_page_bytes + history::ring::bytes_min + spared_bytes) >> 20U) +
+                     " MiB free");
+  bytes_ = bytes - first_page_bytes;
+  checked_ = std::min(size, bytes);
+  if (checked_ < size && ::ftruncate(file_, static_cast<off_t>(bytes)) != 0) return trouble("shorten");
+  return {};
+}
+
+result<std::uint64_t> history_disk::room() const {
+  struct statvfs volume {};
+  struct stat about {};
+  if (::fstatvfs(file_, &volume) != 0 || ::fstat(file_, &about) != 0) return trouble("look at");
+  const std::uint64_t own = static_cast<std::uint64_t>(about.st_blocks) * 512;
+  const std::uint64_t free = static_cast<std::uint64_t>(volume.f_bavail) * volume.f_frsize + own;
+  return free - std::min(free, spared_bytes);
+}
+
+result<void> history_disk::read(std::uint64_t at, std::span<std::byte> into) {
+  at += first_page_bytes;
+  while (!into.empty()) {
+    const ssize_t got = ::pread(file_, into.data(), into.size(), static_cast<off_t>(at));
+    if (got < 0 && errno == EINTR) continue;
+    if (got < 0) return trouble("read");
+    if (got == 0) break;
+    into = into.subspan(static_cast<std::size_t>(got));
+    at += static_cast<std::uint64_t>(got);
+  }
+  std::ranges::fill(into, std::byte{0});
+  return {};
+}
+
+result<void> history_disk::write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) {
+  if (is_to_read_) return {};
+  at += first_page_bytes;
+  std::array<iovec, 64> parts{};
+  std::size_t taken = 0;  // of the first piece
+  while (!pieces.empty()) {
+    std::size_t count = 0;
+    std::uint64_t bytes = 0;
+    for (std::size_t i = 0; i < std::min(pieces.size(), parts.size()); ++i) {
+      const std::span<const std::byte> one = pieces[i].subspan(i == 0 ? taken : 0);
+      // The system only reads from there.
+      parts[count++] = {const_cast<std::byte*>(one.data()), one.size()};  // NOLINT(*-const-cast)
+      bytes += one.size();
+    }
+    if (at + bytes > checked_) {
+      const auto free = room();
+      if (!free) return free.error();
+      if (at + bytes > *free) {
+        errno = ENOSPC;
+        return trouble("write");
+      }
+      checked_ = at + bytes + looks_after;
+    }
+    ssize_t got = ::pwritev(file_, parts.data(), static_cast<int>(count), static_cast<off_t>(at));
+    if (got < 0 && errno == EINTR) continue;
+    if (got == 0 && bytes > 0) errno = ENOSPC;
+    if (got < 0 || (got == 0 && bytes > 0)) return trouble("write");
+    at += static_cast<std::uint64_t>(got);
+    while (!pieces.empty() && static_cast<std::size_t>(got) >= pieces.front().size() - taken) {
+      got -= static_cast<ssize_t>(pieces.front().size() - taken);
+      taken = 0;
+      pieces = pieces.subspan(1);
+    }
+    taken += static_cast<std::size_t>(got);
+  }
+  return {};
+}
+
+result<void> history_disk::sync() {
+  if (::fdatasync(file_) != 0) return trouble("sync");
+  return {};
+}
+
+error history_disk::trouble(const char* doing) const {
+  return {errc::bad_file,
+          "cannot " + std::string(doing) + " the history file " + path_ + ": " + std::strerror(errno)};
+}
+
+}  // namespace hauberk::engine

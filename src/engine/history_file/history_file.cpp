@@ -1,0 +1,303 @@
+#include "engine/history_file/history_file.hpp"
+
+#include <algorithm>
+#include <future>
+#include <utility>
+
+#include "replica/log.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr base::duration rest_least = 1ms, looks_again = 100ms;
+constexpr std::uint64_t batch_bytes = 1U << 20U, batch_bytes_max = 8U << 20U;
+/// On the way to a disk that is slow. What does not fit stays in the window; what leaves that is brought out
+/// of other members' files.
+constexpr std::uint64_t waiting_bytes_max = 32U << 20U;
+/// Of one answer to a reader.
+constexpr std::uint64_t turn_bytes = 1U << 20U;
+constexpr auto ends_within = 2s;
+
+std::uint64_t bytes_of(const replica::past& what) {
+  std::uint64_t bytes = 64;
+  for (const base::buffer& one : what.payloads) bytes += one.size() + sizeof one;
+  return bytes;
+}
+
+}  // namespace
+
+std::string range_text(position_t first, position_t last) {
+  return first == 0 ? "nothing yet" : "positions " + std::to_string(first) + " to " + std::to_string(last);
+}
+
+result<replica::past> history_range::next(const history::ring* all) {
+  if (all == nullptr) return error(errc::bad_file, "the history file cannot be used any more");
+  if (!from_) {
+    if (all->first() == 0 || next_ < all->first() || next_ > all->last())
+      return error(errc::refused, "the history file no longer has position " + std::to_string(next_));
+    from_.emplace(all->read(next_));
+  }
+  auto record = from_->next();
+  if (!record) return record.error();
+  if (!*record || (*record)->first() > last_) return error(errc::refused, "the history file ends too early");
+  next_ = (*record)->last() + 1;
+  return next_ > last_ + 1 ? (*record)->until(last_) : std::move(**record);
+}
+
+class history_file::own_source final : public past_source {
+ public:
+  own_source(history_file& of, position_t first, const recovered_position& upto)
+      : of_(of), range_(std::make_shared<history_range>(first, upto.position)), upto_(upto) {}
+
+  [[nodiscard]] std::string name() const override { return of_.settings_.name; }
+  [[nodiscard]] recovered_position brings() const override { return upto_; }
+  void read(std::function<void(portion)> then) override {
+    of_.look([range = range_, then = std::move(then)](const history::ring* all) {
+      portion made;
+      for (std::uint64_t bytes = 0; bytes < turn_bytes && !range->is_done();) {
+        auto record = range->next(all);
+        if (!record) {
+          made.why = record.error();
+          break;
+        }
+        bytes += bytes_of(*record);
+        made.records.push_back(std::move(*record));
+      }
+      made.is_last = range->is_done();
+      then(std::move(made));
+    });
+  }
+  void close(const std::string&) override {}
+
+ private:
+  history_file& of_;
+  const std::shared_ptr<history_range> range_;
+  const recovered_position upto_;
+};
+
+bool history_file::open(replica::view_ptr decided, std::optional<position_t> end) {
+  if (settings_.history_file.empty() || settings_.arbitrator || settings_.is_guest) return false;
+  auto disk = history_disk::open(settings_.history_file, settings_.history_bytes);
+  if (!disk) {
+    settings_.log(base::level::warning, disk.error().text + "; the history is kept only in memory");
+    return false;
+  }
+  disk_ = std::move(*disk);
+  ring_.emplace(*disk_, disk_->bytes());
+  if (end && !ring_->cut(*end)) ring_->clear({});
+  fed_ = {ring_->history(), ring_->last()};
+  last_written_ = ring_->last();
+  opened_ = {std::move(decided), ring_->first(), ring_->last_message()};
+  settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +
+                                       range_text(ring_->first(), ring_->last()) + ", and room for " +
+                                       std::to_string(disk_->bytes() >> 20U) + " MiB");
+  thread_.emplace(settings_.sockets.threads, "hauberk-history");
+  ages_.push_back({fed_.position, net::transport::now()});
+  use(settings_.replication.batch_delay);
+  is_open_ = true;
+  return true;
+}
+
+void history_file::stop() {
+  if (!thread_) return;
+  const auto written = std::make_shared<std::promise<void>>();
+  const bool was_open = is_open_.exchange(false);
+  thread_->run([written] { written->set_value(); });
+  (void)written->get_future().wait_for(was_open ? ends_within : 0s);
+  thread_->stop();
+}
+
+// ---- the strand ----
+
+// Entries wait for so long, or until they fill a batch: one write for each would cost more than the group's
+// own work. What waits when all nodes die is in no file, and an application may have made it durable.
+base::duration history_file::rest() const {
+  return strand_.now < hurries_until_ ? 0ms : std::max<base::duration>(rest_least, 2 * batch_delay_);
+}
+
+/// As the window counts them.
+std::uint64_t history_file::delivered_bytes() const {
+  return numbers_.count.delivered_bytes + numbers_.count.delivered_messages * replica::log::entry_bytes;
+}
+
+void history_file::forget() {
+  if (!is_open_) return;
+  fed_ = {};
+  opened_ = {};
+  first_ = last_written_ = 0;
+  thread_->run([this] {
+    if (ring_) ring_->clear({});
+    first_ = last_written_ = 0;
+  });
+}
+
+void history_file::hurry() { hurries_until_ = strand_.now + 1s; }
+
+bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max; }
+
+void history_file::feed() {
+  const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
+  const bool is_due = strand_.now >= fed_at_ + rest() || delivered_bytes() - fed_bytes_ >= enough;
+  if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
+  if (auto by = strand_.replica->current_view()) take(std::move(by));
+}
+
+void history_file::feed_rest() {
+  if (const auto by = strand_.replica->current_view(); by && is_open_ && gap_ == gap::none)
+    while (take(by)) continue;
+}
+
+bool history_file::take(replica::view_ptr by) {
+  if (history::is_older(*by, opened_.decided)) {
+    fed_at_ = strand_.now + looks_again;
+    return false;
+  }
+  batch made{std::move(by), {}};
+  fed_at_ = strand_.now;
+  fed_bytes_ = delivered_bytes();
+  follow(*made.by);
+  while (made.bytes < batch_bytes_max) {
+    auto one = strand_.replica->next_past(fed_.position);
+    if (!one) break;
+    if (fed_.position != 0 && one->first() > fed_.position + 1 && !may_skip_) {
+      gap_ = gap::found;
+      break;
+    }
+    may_skip_ = false;
+    add(made, std::move(*one));
+  }
+  if (made.records.empty()) return false;
+  if (made.bytes >= batch_bytes_max) fed_at_ = {};  // there is more
+  hand_over(std::move(made));
+  return true;
+}
+
+void history_file::take_brought(const replica::past& what, const replica::view_ptr& of) {
+  if (!is_open_) return;
+  follow(*of);
+  if (what.last() <= fed_.position || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
+  batch made{of, {}};
+  add(made, what);
+  hand_over(std::move(made));
+}
+
+/// What it has of another history is as good as gone.
+void history_file::follow(const replica::view& by) {
+  if (const position_t kept = last_of(by); kept != fed_.position) fed_ = {by.history, kept};
+}
+
+position_t history_file::last_of(const replica::view& by) const { return history::kept_by(by, fed_); }
+
+void history_file::add(batch& to, replica::past what) {
+  // What is passed over may have the view that began another history.
+  if (fed_.position == 0 || what.first() > fed_.position + 1)
+    fed_.history = history::history_before(*to.by, what.first());
+  fed_ = {what.history_after(fed_.history), what.last()};
+  to.bytes += bytes_of(what);
+  to.records.push_back(std::move(what));
+}
+
+void history_file::note_age() {
+  constexpr auto usual = 1min;
+  while (ages_.size() > 1 && ages_[1].position < first_) ages_.pop_front();
+  if (strand_.now >= ages_.back().at + std::max<base::duration>(usual, age() / 1000))
+    ages_.push_back({fed_.position, strand_.now});
+}
+
+void history_file::hand_over(batch what) {
+  note_age();
+  waiting_bytes_ += what.bytes;
+  thread_->run([this, what = std::move(what)]() mutable {
+    const std::uint64_t bytes = what.bytes;
+    write(std::move(what));
+    const bool was_behind = is_behind();
+    waiting_bytes_ -= bytes;
+    if (was_behind && !is_behind()) strand_.post([] {});  // it takes more
+  });
+}
+
+void history_file::look(std::function<void(const history::ring*)> task) {
+  thread_->run([this, task = std::move(task)] { task(ring_ ? &*ring_ : nullptr); });
+}
+
+// Batches that wait for the disk go by it, too.
+void history_file::keep_from(position_t first) {
+  if (!is_open_ || settings_.spool_bytes == std::uint64_t{0} || kept_from_.exchange(first) == first) return;
+  thread_->run([this] {
+    if (!ring_) return;
+    ring_->keep_from(kept_from_, spool_);
+    first_ = ring_->first();
+    is_loss_told_ = false;
+  });
+}
+
+std::optional<recovered_position> history_file::take_gap() {
+  if (!is_open_ || gap_ != gap::found) return std::nullopt;
+  gap_ = gap::asked;
+  return fed_;
+}
+
+void history_file::note_filled(bool is_filled) {
+  gap_ = gap::none;
+  may_skip_ = !is_filled;
+}
+
+recovered_position history_file::beyond(const recovered_position& from) const {
+  const auto& [decided, first, last_message] = opened_;
+  if (!is_open_ || !decided || from.history.is_nil() || !decided->continues(from)) return {};
+  const position_t upto = std::min(last_of(*decided), last_message);
+  if (from.position + 1 < first || upto <= from.position) return {};
+  return {decided->history, upto};
+}
+
+past_source_ptr history_file::source(const recovered_position& from, const recovered_position& upto) {
+  return std::make_shared<own_source>(*this, from.position + 1, upto);
+}
+
+base::time_point history_file::next_deadline() const {
+  const bool is_waiting = is_open_ && gap_ == gap::none && !is_behind() && !strand_.is_out &&
+                          numbers_.count.group.committed > fed_.position && strand_.replica->current_view();
+  return is_waiting ? std::max(fed_at_, strand_.now) + std::max(rest(), rest_least) : base::never;
+}
+
+// ---- its thread ----
+
+void history_file::write(batch what) {
+  if (!ring_) return;
+  ring_->keep_from(kept_from_, spool_);
+  if (const auto done = keep(std::move(what)); !done) {
+    settings_.log(base::level::error, done.error().text + "; from now on the history is kept only in memory");
+    is_open_ = false;
+    first_ = 0;
+    ring_.reset();
+    return spool_.release(history::spool::everything);
+  }
+  if (const auto loss = ring_->take_loss(); loss && !std::exchange(is_loss_told_, true))
+    settings_.log(base::level::warning,
+                  loss->text + ". A node that joins may need another copy of the state");
+  first_ = ring_->first();
+  last_written_ = ring_->last();
+}
+
+result<void> history_file::keep(batch what) {
+  if (std::exchange(settled_by_, what.by) != what.by) {
+    if (auto done = history::settle(*ring_, *what.by); !done) {
+      if (done.error().code != errc::refused) return done;
+      settings_.log(base::level::warning, done.error().text + ": the file begins anew");
+      ring_->clear(what.by->history);
+    }
+  }
+  for (replica::past& one : what.records) {
+    const position_t last = ring_->last();
+    if (last != 0 && one.first() > last + 1 && !std::exchange(is_gap_told_, true))
+      settings_.log(base::level::info, "the history file begins anew at position " +
+                                           std::to_string(one.first()) +
+                                           ": no node in reach has the events before that");
+    if (auto done = history::keep(*ring_, std::move(one), *what.by); !done) return done;
+  }
+  return {};
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,164 @@
+// What this node has committed, in a file: written behind the delivery, on a thread of its own, and read
+// there. Trouble with the disk is logged, and the group goes on without the file.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/delivery/spool_file.hpp"
+#include "engine/history_file/history_disk.hpp"
+#include "engine/history_file/past_source.hpp"
+#include "engine/settings.hpp"
+#include "engine/status/numbers.hpp"
+#include "engine/strand.hpp"
+#include "history/ring.hpp"
+#include "net/worker.hpp"
+
+namespace hauberk::engine {
+
+/// For people.
+[[nodiscard]] std::string range_text(position_t first, position_t last);
+
+/// Reads what stands in a file between two positions, a record at a time; on the file's thread.
+class history_range {
+ public:
+  history_range(position_t first, position_t last) : next_(first), last_(last) {}
+
+  [[nodiscard]] bool is_done() const { return next_ > last_; }
+  /// Errors: the file cannot be used, or has that no more.
+  [[nodiscard]] result<replica::past> next(const history::ring* all);
+
+ private:
+  position_t next_;
+  const position_t last_;
+  std::optional<history::ring::cursor> from_;
+};
+
+class history_file {
+ public:
+  history_file(const settings& settings, strand& strand, const numbers& numbers, spool_space& space)
+      : settings_(settings), strand_(strand), numbers_(numbers), spool_(space) {}
+
+  /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
+  /// committed, if any. What the file has behind `end` is dropped.
+  [[nodiscard]] bool open(replica::view_ptr decided, std::optional<position_t> end = {});
+  /// Its thread ends, with a little time for what is still to be written. Whoever calls it has ended all
+  /// streams.
+  void stop();
+
+  // The strand.
+
+  void use(base::duration batch_delay) { batch_delay_ = batch_delay; }
+  /// All that it has is of a line that the group has not followed.
+  void forget();
+  /// A peer is gone, and this node may be next: for a while entries are written at once.
+  void hurry();
+  /// Takes what was committed since the last time, once that is worth it.
+  void feed();
+  /// All of it: nothing comes after that.
+  void feed_rest();
+  /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,
+  /// later.
+  void take_brought(const replica::past& what, const replica::view_ptr& of);
+  /// The disk is slow: nothing is taken for now.
+  [[nodiscard]] bool is_behind() const;
+  /// When something waits for `feed`.
+  [[nodiscard]] base::time_point next_deadline() const;
+
+  /// Once, when the log does not go on from the file: what lies between has to be brought, from behind that
+  /// position on. Nothing is taken before `note_filled`.
+  [[nodiscard]] std::optional<recovered_position> take_gap();
+  /// False: nobody has it.
+  void note_filled(bool is_filled);
+
+  /// Up to here this node has it, or will in a moment.
+  [[nodiscard]] const recovered_position& newest() const { return fed_; }
+  /// The same, as far as it is of the history of `by`.
+  [[nodiscard]] position_t last_of(const replica::view& by) const;
+  /// Of that, what is on its disk.
+  [[nodiscard]] position_t last_written() const { return last_written_; }
+  /// 0 = nothing may be read.
+  [[nodiscard]] position_t first() const { return first_; }
+  /// Since when it has what it begins with, as far as this process knows.
+  [[nodiscard]] base::duration age() const {
+    return first_ == 0 ? base::duration{} : strand_.now - ages_.front().at;
+  }
+  /// False: it may soon have more than it says, since it is being filled, or was not compared with the group
+  /// yet.
+  [[nodiscard]] bool is_settled() const {
+    return !is_open_ || (gap_ == gap::none && (first_ != 0 || fed_.position == 0));
+  }
+  /// Up to its last message, where that is more than `from` and the state file shows that the group went on
+  /// from there; nil = no more.
+  [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
+  /// For this node's own application: what follows `from`, up to `upto`, which `beyond` has told.
+  [[nodiscard]] past_source_ptr source(const recovered_position& from, const recovered_position& upto);
+
+  /// Any thread: `task` runs on the file's, behind what is to be written now. Null = the file cannot be used.
+  void look(std::function<void(const history::ring*)> task);
+  /// The strand: the entries from `first` on are kept, in the spool where the file has no room. 0 = none.
+  void keep_from(position_t first);
+
+ private:
+  class own_source;
+  struct batch {
+    replica::view_ptr by;  ///< in force when it was taken
+    std::vector<replica::past> records;
+    std::uint64_t bytes = 0;
+  };
+
+  [[nodiscard]] base::duration rest() const;
+  [[nodiscard]] std::uint64_t delivered_bytes() const;
+  /// False: there was nothing.
+  bool take(replica::view_ptr by);
+  void follow(const replica::view& by);
+  void add(batch& to, replica::past what);
+  void hand_over(batch what);
+  void note_age();
+
+  // Its thread.
+  void write(batch what);
+  [[nodiscard]] result<void> keep(batch what);
+
+  const settings& settings_;
+  strand& strand_;
+  const numbers& numbers_;
+
+  std::optional<net::worker> thread_;
+  std::atomic<bool> is_open_{false};
+  std::atomic<std::uint64_t> waiting_bytes_{0};
+  std::atomic<position_t> kept_from_{0};
+  std::atomic<position_t> first_{0}, last_written_{0};
+
+  // The strand's.
+  recovered_position fed_;  ///< up to here
+  struct {
+    replica::view_ptr decided;
+    position_t first = 0, last_message = 0;
+  } opened_;  ///< how it was
+  enum class gap { none, found, asked } gap_ = gap::none;
+  bool may_skip_ = false;  ///< nobody has what is missing
+  struct mark {
+    position_t position;
+    base::time_point at;
+  };
+  std::deque<mark> ages_;  ///< when it had come to some positions, from what it begins with on
+  base::duration batch_delay_{};
+  base::time_point hurries_until_{}, fed_at_{};
+  std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
+
+  // Its thread's.
+  std::unique_ptr<history_disk> disk_;
+  spool_file spool_;
+  std::optional<history::ring> ring_;
+  replica::view_ptr settled_by_;
+  bool is_gap_told_ = false, is_loss_told_ = false;
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,160 @@
+#include "engine/history_file/history_guests.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::engine {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// To one guest, before the next one, and what is to be written, has its turn.
+constexpr std::size_t guest_turn_bytes = 1U << 20U;
+constexpr std::size_t guests_max = 16;
+/// A guest that takes nothing for so long makes place for others.
+constexpr auto guests_rest = 60s;
+constexpr std::size_t claims_max = 64;
+constexpr auto claims_checked_after = 500ms;
+
+}  // namespace
+
+void history_guests::serve(stream_links::stream_ptr to, const recovered_position& behind) {
+  const auto by = strand_.replica->current_view();
+  const auto refuse = [&](errc code, const std::string& why) {
+    strand_.transport->close(to->id(), error(code, settings_.name + " sends no history: " + why));
+  };
+  if (!strand_.is_primary || !by) return refuse(errc::not_primary, "it is not in the primary component");
+  if (!by->continues(behind))
+    return refuse(errc::refused, "the history went on without position " + std::to_string(behind.position));
+  const position_t first = file_.first();
+  position_t last = std::min(file_.last_of(*by), file_.last_written());
+  if (first == 0 || behind.position + 1 < first || behind.position > last) {
+    if (file_.is_settled() || !is_log_behind(behind.position))
+      return refuse(file_.is_settled() ? errc::refused : errc::window_full,
+                    "its file has " + range_text(first, last));
+    last = behind.position;
+  }
+  if (!has_place_for(to->peer())) return refuse(errc::window_full, "it is sending it to other nodes already");
+  settings_.log(base::level::info, "sends " + to->peer() + " what it missed, from the history file: " +
+                                       range_text(behind.position + 1, last));
+  to->set_past({by->history, last});
+  const auto one = std::make_shared<guest>(std::move(to), behind.position + 1, last, strand_.now);
+  guests_.push_back(one);
+  keep_for(one->to->peer(), behind.position + 1, nullptr);
+  file_.look([this, one](const history::ring* all) { serve_some(one, all); });
+}
+
+// After a crash of all, the founder's file may lack what the asker's own file has. That one then only has to
+// hear that the group went on from its end.
+bool history_guests::is_log_behind(position_t at) const {
+  const replica::status now = strand_.replica->current();
+  return at + 1 >= now.log_start && at <= now.committed;
+}
+
+/// One for each name, and none that has stopped reading.
+bool history_guests::has_place_for(const std::string& name) {
+  std::erase_if(guests_, [&](const std::weak_ptr<guest>& each) {
+    const auto one = each.lock();
+    if (!one) return true;
+    const bool is_over = one->to->peer() == name || strand_.now > one->moved_at.load() + guests_rest;
+    if (is_over) one->to->close("another one takes its place");
+    return is_over;
+  });
+  return guests_.size() < guests_max;
+}
+
+// ---- what the file keeps for them ----
+
+void history_guests::keep_for_copy(const stream_links::stream_ptr& to) {
+  keep_for(to->peer(), strand_.replica->current().delivered + 1, to);
+}
+
+// A node's newest request says what it still lacks.
+void history_guests::keep_for(const std::string& name, position_t first,
+                              const stream_links::stream_ptr& copy) {
+  if (claims_.size() >= claims_max && !claims_.contains(name)) return;
+  claims_[name] = {first, copy, copy ? copy->was_used : nullptr, strand_.now};
+  keep_for_all();
+}
+
+void history_guests::keep_for_all() {
+  const auto oldest = std::ranges::min_element(claims_, {}, [](const auto& one) { return one.second.first; });
+  file_.keep_from(oldest == claims_.end() ? 0 : oldest->second.first);
+}
+
+// A joiner has links under its name during its copy, and others afterwards.
+void history_guests::handle_time() {
+  if (claims_.empty() || strand_.now < looks_at_) return;
+  looks_at_ = strand_.now + claims_checked_after;
+  for (auto at = claims_.begin(); at != claims_.end();) {
+    auto& [name, one] = *at;
+    const bool is_busy = is_served(name, one);
+    const auto link = strand_.mesh->find(name);
+    if (is_busy || link) one.seen_at = strand_.now;
+    const bool is_gone = strand_.now > one.seen_at + 3 * settings_.replication.inactive_timeout;
+    const bool is_refused = one.is_accepted && !*one.is_accepted;
+    const bool is_over = !is_busy && (is_gone || is_refused || (link && has_caught_up(link->process)));
+    at = is_over ? claims_.erase(at) : std::next(at);
+  }
+  keep_for_all();
+}
+
+bool history_guests::is_served(const std::string& name, const claim& of) const {
+  if (const auto copy = of.copy.lock(); copy && copy->gives_state()) return true;
+  return std::ranges::any_of(guests_, [&](const std::weak_ptr<guest>& each) {
+    const auto one = each.lock();
+    return one && one->to->peer() == name;
+  });
+}
+
+/// It is a member, and the log has all that it lacks.
+bool history_guests::has_caught_up(const uuid& process) const {
+  const position_t log_start = strand_.replica->current().log_start;
+  return std::ranges::any_of(strand_.replica->member_statuses(), [&](const replica::member_status& one) {
+    return one.seat.process == process && one.held != 0 && one.held + 1 >= log_start;
+  });
+}
+
+// ---- the file's thread ----
+
+void history_guests::serve_some(const std::shared_ptr<guest>& one, const history::ring* all) {
+  const auto go_on = [this, one] {
+    file_.look([this, one](const history::ring* now) { serve_some(one, now); });
+  };
+  for (std::size_t sent = 0; sent < guest_turn_bytes;) {
+    if (one->left.empty() && !take_record(*one, all)) return;
+    auto& next = one->left.back();
+    const auto count = one->to->write_some(next);
+    if (!count) return;  // it has ended
+    if (*count == 0) return one->to->call_when(byte_stream::wait::write, go_on);
+    next = next.subspan(*count);
+    if (next.empty()) one->left.pop_back();
+    one->moved_at = net::transport::now();
+    sent += *count;
+  }
+  go_on();
+}
+
+/// False: there is no more, and its stream has been told so.
+bool history_guests::take_record(guest& one, const history::ring* all) {
+  if (one.from.is_done()) {
+    (void)one.to->finish(std::chrono::milliseconds(0));
+    one.to->call_when(byte_stream::wait::finish, [keeps = one.to] {});
+    return false;
+  }
+  auto record = one.from.next(all);
+  if (!record) {
+    one.to->close(record.error().text);
+    return false;
+  }
+  one.frames = history::frames_of(std::move(*record));
+  for (const auto& frame : one.frames) {
+    one.left.push_back(frame->head.bytes());
+    for (const base::buffer& piece : frame->payload) one.left.push_back(piece.bytes());
+  }
+  std::erase_if(one.left, [](const auto& piece) { return piece.empty(); });
+  std::ranges::reverse(one.left);
+  return true;
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,253 @@
+#include "engine/history_file/history_transfer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/streams/donors.hpp"
+#include "history/past.hpp"
+#include "history/store.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// So long it asks again where somebody may still come who has it, or have it later.
+constexpr auto waits_least = 15s, asks_again = 1s;
+/// A donor that has taken the stream and brings nothing for so long is given up.
+constexpr auto patience = 30s;
+/// The same for one that brings bytes, and no whole record: the largest payload over a slow link.
+constexpr auto record_patience = 10min;
+
+/// Another member, over a stream.
+class member_source final : public past_source {
+ public:
+  member_source(net::worker& worker, stream_links::stream_ptr from)
+      : worker_(worker), from_(std::make_shared<reading>(std::move(from))) {}
+
+  [[nodiscard]] std::string name() const override { return from_->stream->peer(); }
+  [[nodiscard]] recovered_position brings() const override { return from_->stream->brings(); }
+  void read(std::function<void(portion)> then) override {
+    from_->stream->call_when(byte_stream::wait::read, [&worker = worker_, one = from_, then] {
+      worker.run([one, then] { then(one->take()); });
+    });
+  }
+  void close(const std::string& why) override { from_->stream->close(why); }
+
+ private:
+  struct reading {
+    explicit reading(stream_links::stream_ptr from) : stream(std::move(from)) {}
+    portion take();
+
+    stream_links::stream_ptr stream;
+    history::past_reader reader{base::limits::payload_bytes_max};  ///< of the worker's thread
+  };
+
+  net::worker& worker_;
+  const std::shared_ptr<reading> from_;
+};
+
+/// There is something to read, or an end.
+past_source::portion member_source::reading::take() {
+  portion made;
+  const auto count = stream->read(reader.space(), std::chrono::milliseconds(0));
+  if (!count) {
+    made.why = count.error();
+    return made;
+  }
+  made.is_last = *count == 0;
+  reader.filled(*count);
+  for (;;) {
+    auto one = reader.next();
+    if (!one) made.why = one.error();
+    if (!one || !*one) return made;
+    made.records.push_back(std::move(**one));
+  }
+}
+
+}  // namespace
+
+void history_transfer::begin(const recovered_position& behind, const recovered_position& rather,
+                             past_source_ptr own) {
+  is_under_way_ = true;
+  begun_at_ = at_ = filed_ = behind;
+  rather_ = rather;
+  own_ = std::move(own);
+  gives_up_at_ = strand_.now + patience_for_others();
+  begin_round();
+}
+
+void history_transfer::begin_with(const recovered_position& behind, past_source_ptr own) {
+  stop();
+  is_under_way_ = true;
+  begun_at_ = at_ = filed_ = asked_ = behind;
+  gives_up_at_ = {};
+  own_ = own;
+  own ? use(std::move(own)) : end();
+}
+
+void history_transfer::stop() {
+  ++turn_;
+  source_.reset();
+  next_.reset();
+  own_.reset();
+  came_.clear();
+  left_.clear();
+  asks_again_at_ = base::never;
+  is_under_way_ = false;
+}
+
+/// A founder is not primary before it has waited for the others.
+base::duration history_transfer::patience_for_others() const {
+  return std::max<base::duration>(waits_least, settings_.replication.inactive_timeout + 5s);
+}
+
+void history_transfer::begin_round() {
+  may_change_ = false;
+  asks_again_at_ = base::never;
+  ask_all(at_ == begun_at_ ? rather_ : at_);
+}
+
+void history_transfer::ask_all(const recovered_position& behind) {
+  std::vector<donor> linked;
+  for (std::string& name : strand_.mesh->names()) linked.push_back({std::move(name), 0});
+  left_ = in_order(std::move(linked), settings_.name, {}, {});
+  std::ranges::reverse(left_);
+  asked_ = behind;
+  ask_next();
+}
+
+void history_transfer::ask_next() {
+  ++turn_;
+  if (source_ && source_ != own_) gives_up_at_ = strand_.now + patience_for_others();  // it has to come back
+  source_.reset();
+  next_.reset();
+  why_.reset();
+  if (at_.position > asked_.position) asked_ = at_;
+  if (left_.empty()) return asked_ != at_ ? ask_all(at_) : end();
+  const std::string name = std::move(left_.back());
+  left_.pop_back();
+  streams_.ask_past(name, asked_, [this, turn = turn_](const result<stream_links::stream_ptr>& answer) {
+    if (!answer) settings_.log(base::level::debug, answer.error().text);
+    const bool brings = answer && !(*answer)->brings().history.is_nil();
+    const bool has_none = !answer && answer.error().code == errc::refused;
+    strand_.post([this, turn, has_none,
+                  from = brings ? std::make_shared<member_source>(strand_.worker, *answer) : nullptr] {
+      if (turn != turn_ || strand_.is_out) return;
+      may_change_ = may_change_ || (!from && !has_none);
+      hear(from);
+    });
+  });
+}
+
+void history_transfer::hear(past_source_ptr answer) {
+  if (!answer) return ask_next();
+  if (asked_.position <= at_.position) return use(std::move(answer));
+  next_ = std::move(answer);  // which shows that the group has what is in the own file
+  use(own_);
+}
+
+void history_transfer::use(past_source_ptr source) {
+  source_ = std::move(source);
+  came_.clear();
+  why_.reset();
+  is_last_ = false;
+  const recovered_position upto = source_->brings();
+  history_ = upto.history;
+  line_ = source_ == own_
+              ? nullptr
+              : std::make_shared<const replica::view>(history::line_from(upto.history, {asked_, filed_}));
+  if (upto.position > at_.position)
+    settings_.log(base::level::info, "gets what it missed from the history file of " + source_->name() +
+                                         ": positions " + std::to_string(at_.position + 1) + " to " +
+                                         std::to_string(upto.position));
+  moved_at_ = strand_.now;
+  read_more();
+}
+
+void history_transfer::read_more() {
+  is_reading_ = true;
+  heard_at_ = strand_.now;
+  source_->read([this, turn = turn_](past_source::portion what) {
+    strand_.post([this, turn, what = std::move(what)]() mutable { hear(turn, std::move(what)); });
+  });
+}
+
+void history_transfer::hear(std::uint64_t turn, past_source::portion what) {
+  if (turn != turn_ || strand_.is_out) return;
+  is_reading_ = false;
+  std::ranges::move(what.records, std::back_inserter(came_));
+  is_last_ = what.is_last;
+  why_ = std::move(what.why);  // the run that this is part of hands over what came before that
+}
+
+void history_transfer::advance() {
+  if (!source_) return;
+  for (; !came_.empty(); came_.pop_front()) {
+    if (!to_.has_room()) return;
+    const replica::past& one = came_.front();
+    if (!to_.take(one, line_)) {
+      settings_.log(base::level::warning, source_->name() +
+                                              " sent history that does not continue from position " +
+                                              std::to_string(at_.position));
+      source_->close("that does not continue the history here");
+      return ask_next();
+    }
+    if (one.last() <= at_.position) continue;
+    at_ = {history_, one.last()};
+    filed_ = {one.history_after(filed_.history), one.last()};
+    moved_at_ = strand_.now;
+  }
+  if (why_) {
+    settings_.log(base::level::warning, source_->name() + " sends no more history: " + why_->text);
+    return ask_next();
+  }
+  if (is_last_) return finish_source();
+  if (!is_reading_) read_more();
+}
+
+void history_transfer::finish_source() {
+  if (next_ && at_.position >= asked_.position) return use(std::exchange(next_, nullptr));
+  at_.position > begun_at_.position ? end() : ask_next();
+}
+
+void history_transfer::end() {
+  const bool is_done = at_.position > begun_at_.position;
+  if (!is_done && waits_for_others()) return;
+  stop();
+  if (is_done) settings_.log(base::level::info, "has caught up to position " + std::to_string(at_.position));
+  to_.end(is_done ? history_ : uuid{});
+}
+
+/// After a crash of all they come back one after the other, and the first is primary a while later.
+bool history_transfer::waits_for_others() {
+  std::string missing;
+  const std::vector<std::string> here = strand_.mesh->names();
+  for (const std::string& name : kept_.others_known()) {
+    if (std::ranges::find(here, name) == here.end()) missing += (missing.empty() ? "" : ", ") + name;
+  }
+  if (strand_.now >= gives_up_at_ || (missing.empty() && !may_change_)) return false;
+  if (gives_up_at_ - strand_.now + asks_again > patience_for_others())
+    settings_.log(base::level::info,
+                  "no node in reach can send what follows position " + std::to_string(begun_at_.position) +
+                      ": asks again for up to " + std::to_string(patience_for_others() / 1s) + " s" +
+                      (missing.empty() ? "" : "; these may have it, and do not answer: " + missing));
+  asks_again_at_ = strand_.now + asks_again;
+  return true;
+}
+
+void history_transfer::handle_time() {
+  if (strand_.now >= asks_again_at_) return begin_round();
+  if (strand_.now < next_deadline()) return;
+  settings_.log(base::level::warning, source_->name() + " sends nothing");
+  source_->close("nothing came");
+  ask_next();
+}
+
+base::time_point history_transfer::next_deadline() const {
+  return source_ && is_reading_
+             ? std::min<base::time_point>(heard_at_ + patience, moved_at_ + record_patience)
+             : asks_again_at_;
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,66 @@
+// All connections that are up, and when the certificates end that their peers have shown. For the strand
+// only.
+#pragma once
+
+#include <functional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/certificates/expiry.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/delivery/delivery.hpp"
+#include "engine/status/numbers.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class connections {
+ public:
+  /// `tell` takes what the application should hear.
+  connections(const settings& settings, strand& strand, const guard& guard, numbers& numbers,
+              std::function<void(expiry_item)> tell)
+      : settings_(settings), strand_(strand), guard_(guard), numbers_(numbers), tell_(std::move(tell)) {}
+
+  void add(net::connection_id id) { up_.insert(id); }
+  void remove(net::connection_id id) {
+    up_.erase(id);
+    expiry_.remove(id);
+  }
+  /// Of one that is encrypted.
+  void note_certificate(net::connection_id id, std::string name, tls::certificate shown) {
+    expiry_.add(id, std::move(name), std::move(shown));
+    look_soon();
+  }
+  [[nodiscard]] bool is_encrypted(net::connection_id id) const { return expiry_.knows(id); }
+  /// See `expiry::names_of`.
+  [[nodiscard]] std::vector<std::string> names_of(
+      const std::function<bool(const tls::certificate&)>& is_such) const {
+    return expiry_.names_of(is_such);
+  }
+  void close_all(const error& why);
+
+  /// Certificates or members are others.
+  void look_soon() {
+    if (guard_.current()->security) next_look_ = strand_.now;
+  }
+  void handle_time() {
+    if (strand_.now >= next_look_) look();
+  }
+  [[nodiscard]] base::time_point next_deadline() const { return next_look_; }
+
+ private:
+  void look();
+
+  const settings& settings_;
+  strand& strand_;
+  const guard& guard_;
+  numbers& numbers_;
+  const std::function<void(expiry_item)> tell_;
+  std::set<net::connection_id> up_;
+  expiry expiry_;
+  base::time_point next_look_ = base::never;  // at the certificates' ends
+};
+
+}  // namespace hauberk::engine

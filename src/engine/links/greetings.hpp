@@ -1,0 +1,44 @@
+// What this node says when a link is made, by the policy in force and by a prepared one; and who may have
+// a link. For any thread.
+#pragma once
+
+#include <cstdint>
+#include <mutex>
+#include <string>
+
+#include "engine/broadcasts/submissions.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/settings.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+/// What others dial, `port` being the one that is listened on.
+[[nodiscard]] std::string own_address(const settings& settings, std::uint16_t port);
+
+class greetings {
+ public:
+  greetings(const settings& settings, const strand& strand, const guard& guard,
+            const submissions& submissions)
+      : settings_(settings),
+        strand_(strand),
+        guard_(guard),
+        submissions_(submissions),
+        entry_(settings.entry) {}
+
+  [[nodiscard]] link::settings make() const;
+  /// See `engine::set_entry`.
+  void set_entry(entry_rules rules);
+
+ private:
+  [[nodiscard]] link::face face_of(const protection& by) const;
+
+  const settings& settings_;
+  const strand& strand_;
+  const guard& guard_;
+  const submissions& submissions_;
+  mutable std::mutex mutex_;
+  entry_rules entry_;
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,56 @@
+// Sends the replica's frames to the peers' links. Each is encoded once for all peers, and off the strand
+// if compression takes long. Credit goes back to the replica when bulk was written.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "engine/inbox.hpp"
+#include "engine/links/links.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class sending {
+ public:
+  /// `run_again` asks for another run of the strand.
+  sending(strand& strand, links& links, std::function<void()> run_again)
+      : strand_(strand), links_(links), run_again_(std::move(run_again)) {}
+
+  /// The transport's threads. False: the strand has to be told.
+  bool note_written(const link_written& one);
+
+  // The strand.
+
+  void use(const wire::compression& compression) { compression_ = compression; }
+  void send(const replica::send& one);
+  /// What is small is written meanwhile, by this very thread.
+  void send_queued();
+  /// Returns the credit that this gives back to the replica.
+  std::uint64_t take_credit(const link_written& one);
+
+ private:
+  struct packed {
+    std::shared_ptr<const wire::encoded> frame;
+    std::vector<std::pair<uuid, net::connection_id>> to;  // the links that these had when it was sent
+    std::uint64_t credit_bytes = 0;
+  };
+  [[nodiscard]] bool is_packed_later(const replica::envelope& message) const;
+  void pack_later(const replica::send& one);
+  void queue(const packed& one);
+
+  strand& strand_;
+  links& links_;
+  const std::function<void()> run_again_;
+  wire::compression compression_;   // in force
+  std::size_t frames_packing_ = 0;  // beside the strand
+
+  std::atomic<std::thread::id> sender_;  // the thread that runs the strand, while it hands frames to links
+  std::vector<link_written> written_;    // by that thread itself
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,69 @@
+// Visitors: connections that make one request and are neither member nor peer. Mesh and replica do not
+// know of them. Anyone with a certificate of the group may ask for what a member may ask for. For the
+// strand only.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/calls/changes.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/inbox.hpp"
+#include "engine/status/matrix.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class visitors {
+ public:
+  /// Loads the certificate files again, or tries to, on the worker's thread; the answer is for people.
+  using loader = std::function<result<std::string>(bool is_trial)>;
+
+  visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
+           loader load)
+      : settings_(settings),
+        strand_(strand),
+        guard_(guard),
+        changes_(changes),
+        matrix_(matrix),
+        load_(std::move(load)) {}
+
+  void welcome(const link_up& one);
+  /// False: this is no visitor's link.
+  bool hear(net::connection_id id, const std::vector<wire::message>& batch);
+  /// The same.
+  bool remove(net::connection_id id) { return all_.erase(id) != 0; }
+  /// This node goes by another policy now: some wait for that.
+  void note_policy();
+
+ private:
+  struct visitor {
+    std::string name;
+    bool has_asked = false;
+    mesh::visitor_request wanted{};
+    int tries = 0;       // made again, since the policy was changed meanwhile
+    bool waits = false;  // for this node to follow the group
+  };
+  void hear(net::connection_id id, visitor& who, const wire::message& said);
+  void load_files(net::connection_id id, const visitor& who, bool is_trial);
+  void change_member(net::connection_id id, const visitor& who, const wish& wanted, bool is_trial);
+  void change_policy(net::connection_id id, visitor& who);
+  bool change_policy_again(net::connection_id id, visitor& who);
+  /// Asks the group for what `make` makes of the view in force; the visitor gets the answer.
+  void ask_group(net::connection_id id, const changes::maker_t& make);
+  void tell_matrix(net::connection_id id);
+  void answer(net::connection_id id, const result<std::string>& what);
+  void say(net::connection_id id, mesh::visitor_answer&& said);
+
+  const settings& settings_;
+  strand& strand_;
+  guard& guard_;
+  changes& changes_;
+  matrix& matrix_;
+  const loader load_;
+  std::map<net::connection_id, visitor> all_;
+};
+
+}  // namespace hauberk::engine

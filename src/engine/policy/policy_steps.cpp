@@ -1,0 +1,172 @@
+// The steps, one at a time, each of which may load files first.
+#include "engine/policy/policy_steps.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "link/greeting.hpp"
+
+namespace hauberk::engine {
+
+void policy_steps::follow(replica::view_ptr what) {
+  wanted_ = std::move(what);
+  follow();
+}
+
+// Each step that has to be taken, one at a time: what is loaded off the strand comes back to `hear_loaded`.
+void policy_steps::follow() {
+  if (is_loading_ || !wanted_ || strand_.is_out) return;
+  const replica::group_policy& wanted = wanted_->policy;
+  const auto has = guard_.both();
+  const bool is_prepared = has.prepared != nullptr && has.prepared->policy_text == wanted.prepared;
+  if (wanted.text != has.now->policy_text) {
+    if (has.prepared == nullptr || has.prepared->policy_text != wanted.text) return load(0, wanted.text);
+    guard_.activate();
+    if (settings_.watches_files && !has.now->security) (void)files_.watch(true);
+    enter();
+  } else if (has.prepared != nullptr && !is_prepared) {
+    guard_.drop();
+    then_.use_policies();
+    settings_.log(base::level::info, "the prepared policy is dropped");
+  }
+  const bool has_failed = failed_in_ == wanted.prepared_in;
+  if (!wanted.prepared.empty() && !is_prepared && !has_failed) load(wanted.prepared_in, wanted.prepared);
+  if (wanted.text == guard_.current()->policy_text) follow_anchors();
+}
+
+/// `prepared_in`: number of the view that prepared it; 0 = it is in force.
+void policy_steps::load(std::uint64_t prepared_in, const std::string& text) {
+  is_loading_ = true;
+  strand_.work_beside(
+      [this, prepared_in, text] {
+        const auto loaded = prepared_in == 0 ? guard_.load(text) : guard_.prepare(text);
+        if (!loaded) return result<void>(loaded.error());
+        guard_.settle_lists();
+        return result<void>();
+      },
+      [this, prepared_in](const result<void>& done) { hear_loaded(prepared_in, done); });
+}
+
+void policy_steps::hear_loaded(std::uint64_t prepared_in, result<void> done) {
+  is_loading_ = false;
+  if (strand_.is_out) return;
+  const bool is_preparing = prepared_in != 0;
+  if (!done) done = error(done.error().code, guard_.with_names(done.error().text));
+  if (!done && !is_preparing)
+    return then_.give_up(
+        errc::bad_file,
+        "this node cannot carry out the policy that the group has agreed on: " + done.error().text);
+  if (!done) {
+    settings_.log(base::level::error,
+                  "this node cannot carry out the policy that is proposed: " + done.error().text);
+    failed_in_ = prepared_in;
+    strand_.replica->handle_policy_proof(strand_.now, prepared_in, replica::proof::cannot, done.error().text);
+  } else if (is_preparing) {
+    settings_.log(base::level::info, "a policy is prepared: links are made with it, beside those in use");
+    then_.use_policies();
+  } else {
+    enter();
+  }
+  follow();
+}
+
+// What was loaded or prepared is in force.
+void policy_steps::enter() {
+  const protection_ptr now = guard_.current();
+  strand_.material = std::max(strand_.material, now->number);
+  then_.enter_policy();
+  settings_.log(base::level::info, "the group's policy number " + std::to_string(wanted_->policy.number) +
+                                       " is in force, digest " + now->policy_digest.substr(0, 16));
+}
+
+// With every member of the newest view a link made with what is prepared: then this member can.
+void policy_steps::prove() {
+  if (!wanted_ || is_loading_ || strand_.is_out || wanted_->policy.prepared.empty()) return;
+  const protection_ptr next = guard_.prepared();
+  const auto view = strand_.replica->newest_view();
+  if (next == nullptr || !view || next->policy_text != wanted_->policy.prepared) return;
+  std::string missing;
+  for (const replica::member& one : view->members) {
+    const uuid& process = one.seat.process;
+    if (process == settings_.meshing.self || strand_.mesh->is_linked_by(process, next->policy_digest))
+      continue;
+    const std::string why = strand_.mesh->trouble_with(process);
+    missing += (missing.empty() ? "no link made with it to " : ", nor to ") + one.name +
+               (why.empty() ? "" : " (" + why + ")");
+  }
+  if (said_proof_ == missing) return;
+  said_proof_ = missing;
+  const auto state = missing.empty() ? replica::proof::proved : replica::proof::pending;
+  strand_.replica->handle_policy_proof(strand_.now, wanted_->policy.prepared_in, state, std::move(missing));
+}
+
+// A node that is outside goes by the group's anchors, as far as its own files have them: that makes it trust
+// nobody whom it did not trust before. With `follows_timing` it also goes by the group's timeouts, and by
+// nothing else of a peer's policy.
+void policy_steps::hear(const mesh::told_policy& told) {
+  const protection_ptr now = guard_.current();
+  if (wanted_ || strand_.is_out || is_loading_) return;
+  const std::string own = settings_.follows_timing && told.is_member
+                              ? with_timing(now->policy_text, told.text)
+                              : now->policy_text;
+  const bool has_other_timing = own != now->policy_text;
+  if (!has_other_timing && (!now->security || !is_encrypted(told.text))) return;
+  const bool is_of_old_version = told.anchors.empty();
+  if (!told.is_member && !is_of_old_version) return;
+  if (told.text == now->policy_text || told.text == declined_ ||
+      without_anchors(told.text) != without_anchors(own))
+    return;
+  is_loading_ = true;
+  strand_.work_beside(
+      [this, told] {
+        guard_.hear_anchors(told.anchors);
+        const auto loaded = guard_.load(told.text);
+        if (!loaded) return result<void>(loaded.error());
+        guard_.settle_lists();
+        return result<void>();
+      },
+      [this, text = told.text, has_other_timing](const result<void>& done) {
+        hear_adopted(text, has_other_timing, done);
+      });
+}
+
+bool policy_steps::is_settled_by_timing(const mesh::told_policy& told) const {
+  return settings_.follows_timing && !told.text.empty() && told.is_member != strand_.is_primary &&
+         with_timing(guard_.current()->policy_text, told.text) == told.text;
+}
+
+void policy_steps::hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done) {
+  is_loading_ = false;
+  if (strand_.is_out) return;
+  if (done) {
+    strand_.material = std::max(strand_.material, guard_.current()->number);
+    then_.use_policies();
+    settings_.log(
+        base::level::info,
+        has_other_timing
+            ? "this node takes over the group's timeouts, and connects again"
+            : "the group's trust anchors are in force here; others in socket.ssl_ca come into force "
+              "once all members have them");
+  } else {
+    declined_ = text;
+    settings_.log(base::level::warning, std::string("this node cannot use the group's ") +
+                                            (has_other_timing ? "timeouts: " : "trust anchors: ") +
+                                            done.error().text);
+  }
+  follow();
+}
+
+// The group has gone over to another policy, while this node was there or before it came back.
+void policy_steps::follow_anchors() {
+  const std::string text = guard_.current()->policy_text;
+  if (text == followed_) return;
+  guard_.drop_anchors(std::exchange(followed_, text));
+  for (const base::anchor_id& one : guard_.dropped_anchors())
+    settings_.log(base::level::warning,
+                  "socket.ssl_ca here still has " +
+                      (one.words.empty() ? one.fingerprint : link::printable(one.words)) +
+                      ", which the group no longer trusts: remove it");
+  kept_.save_anchors(guard_);
+}
+
+}  // namespace hauberk::engine

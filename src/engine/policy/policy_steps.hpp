@@ -1,0 +1,87 @@
+// Carries out the steps of the group's policy on this member (PROTOCOL 11). A prepared policy is loaded
+// beside the one in force, off the strand. A link made with it to every member proves that this member can
+// use it. Once it is activated, everything goes by it. A node outside the group goes by the group's trust
+// anchors, too. For the strand only.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "engine/certificates/certificate_files.hpp"
+#include "engine/certificates/guard.hpp"
+#include "engine/state_file/kept_state.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+/// Puts into force in `by` what a node begins with whose group had the policy `known`: that one, but for the
+/// options that were edited since the node began last. `before` is what they said then, and `configured` what
+/// they say now. Errors: refused, when that would be plaintext after TLS; as `guard::load`.
+result<protection_ptr> load_known(guard& by, const std::string& known, const std::string& before,
+                                  const std::string& configured);
+
+class policy_steps {
+ public:
+  /// What the engine does.
+  struct actions {
+    std::function<void()> use_policies;  ///< what is in force or prepared is something else now
+    std::function<void()> enter_policy;  ///< the same, and it is another policy that is in force
+    std::function<void(errc reason, const std::string& why)> give_up;
+  };
+
+  policy_steps(const settings& settings, strand& strand, guard& guard, kept_state& kept,
+               certificate_files& files, actions then)
+      : settings_(settings),
+        strand_(strand),
+        guard_(guard),
+        kept_(kept),
+        files_(files),
+        then_(std::move(then)) {}
+
+  /// Before the node starts: chooses the policy that it begins with, and notes it in `who`
+  /// (policy_start.cpp). Errors: what keeps it from going on with the group's.
+  result<void> begin(replica::identity& who);
+  /// Goes by the policy of `what`.
+  void follow(replica::view_ptr what);
+  /// Of a member whose policy is another one than ours.
+  void hear(const mesh::told_policy& told);
+  /// Of the two nodes one is in the group and one is not, and that one will take over the other's timeouts.
+  [[nodiscard]] bool is_settled_by_timing(const mesh::told_policy& told) const;
+  /// Proves that this member can carry out what is prepared, once it has a link made with it to every member
+  /// of the newest view: in each run.
+  void prove();
+  /// All policies, certificates and files are new: what was said of them does not count any more.
+  void forget_proof() { said_proof_.reset(); }
+  void forget_declined() { declined_.clear(); }
+  /// The options have other timeouts than at the node's last start.
+  [[nodiscard]] bool is_timing_edited() const { return is_timing_edited_; }
+
+ private:
+  result<void> go_on_with(const replica::group_policy& known, const std::string& before,
+                          const std::string& configured);
+  void follow();
+  void load(std::uint64_t prepared_in, const std::string& text);
+  void hear_loaded(std::uint64_t prepared_in, result<void> done);
+  void hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done);
+  void enter();
+  void follow_anchors();
+
+  const settings& settings_;
+  strand& strand_;
+  guard& guard_;
+  kept_state& kept_;
+  certificate_files& files_;
+  const actions then_;
+
+  replica::view_ptr wanted_;               // has the policy to be followed
+  bool is_loading_ = false;                // a part of it, off the strand
+  std::uint64_t failed_in_ = 0;            // number of the view that prepared what this node cannot do
+  std::optional<std::string> said_proof_;  // what was missing; empty = nothing
+  std::string followed_;                   // the group's policy when this node was last in it
+  std::string declined_;                   // a policy that was told, and is of no use here
+  bool is_timing_edited_ = false;
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,118 @@
+// Reading and writing what a restart needs.
+#include "engine/state_file/kept_state.hpp"
+
+#include <algorithm>
+
+namespace hauberk::engine {
+
+result<void> kept_state::open() {
+  if (settings_.state_dir.empty()) {
+    settings_.log(base::level::info,
+                  "node.state_dir is not set: after a restart this node is a new one to the group");
+  } else {
+    auto opened = state_file::open(settings_.state_dir + "/" + settings_.state_file, settings_.log);
+    if (!opened) return opened.error();
+    state_file file = std::move(opened.value());
+    auto past = file.past_of(settings_.name, settings_.group, settings_.log);
+    if (!past) return past.error();
+    saved_ = std::move(past.value());
+    if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
+      forget_departure();
+      if (auto written = file.save(saved_); !written) return written;
+    }
+    begun_with_ = saved_.known;
+    writer_.emplace(std::move(file), strand_.worker, [this](std::uint64_t number, const result<void>& how) {
+      strand_.post([this, number, how] { handle_saved(number, how); });
+    });
+  }
+  last_message_ = settings_.recovered ? settings_.recovered->position : saved_.last_message;
+  return {};
+}
+
+std::set<std::string> kept_state::others_known() const {
+  std::set<std::string> others;
+  for (const replica::view_ptr& last : {saved_.known.decided, saved_.known.pending}) {
+    if (!last) continue;
+    for (const replica::member& one : last->members)
+      if (one.name != settings_.name) others.insert(one.name);
+  }
+  return others;
+}
+
+bool kept_state::has_all(const recovered_position& what) const {
+  if (saved_.last_message == 0) return what == saved_.left_at;
+  return what.history == saved_.left_at.history && what.position >= saved_.last_message &&
+         what.position <= saved_.left_at.position;
+}
+
+std::optional<position_t> kept_state::history_end() const {
+  if (saved_.known.given_up) return 0;
+  return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
+}
+
+void kept_state::forget_departure() {
+  saved_.is_safe = false;
+  saved_.left_at = {};
+  saved_.last_message = 0;
+}
+
+void kept_state::save_views(replica::persist what, const guard& by) {
+  saved_.known = std::move(what.what);
+  forget_departure();
+  keep_anchors(by);
+  newest_ = what.number;
+  writes_.push_back({newest_, net::transport::now()});
+  if (what.is_awaited)
+    handle_saved(newest_, writer_->save_now(saved_));
+  else
+    writer_->save(newest_, saved_);
+}
+
+void kept_state::handle_saved(std::uint64_t number, const result<void>& how) {
+  const auto now = net::transport::now();
+  base::duration took{};
+  const std::size_t before = writes_.size();
+  for (; !writes_.empty() && writes_.front().number <= number; writes_.pop_front())
+    took = now - writes_.front().began;
+  for (write& next : writes_) next.began = now;
+  if (how || writes_.size() < before) return recorded_(number, took, how);
+  settings_.log(base::level::error, how.error().text);  // trust anchors alone: nobody relies on them
+}
+
+bool kept_state::is_stuck(base::duration patience) {
+  constexpr auto looks_again = std::chrono::seconds(1);
+  if (strand_.now < looks_at(patience)) return false;
+  const bool is_second = again_at_ > writes_.front().began;
+  again_at_ = strand_.now + looks_again;
+  return is_second;
+}
+
+void kept_state::keep_anchors(const guard& by) {
+  saved_.anchors = by.anchors();
+  saved_.dropped = by.dropped_anchors();
+  for (auto* all : {&saved_.anchors, &saved_.dropped})
+    for (base::anchor_id& one : *all) one.words.clear();
+}
+
+void kept_state::save_anchors(const guard& by) {
+  const auto before = std::pair(saved_.anchors, saved_.dropped);
+  keep_anchors(by);
+  if (writer_ && before != std::pair(saved_.anchors, saved_.dropped)) writer_->save(newest_, saved_);
+}
+
+// After a clean leave the file's own position is worth something; the last one of all with data may start the
+// group anew.
+result<void> kept_state::save_departure(const uuid& process, const recovered_position& delivered) {
+  const replica::record& known = saved_.known;
+  if (!writer_ || known.seat().process != process) return {};
+  saved_.left_at = delivered;
+  saved_.last_message = last_message_;
+  const auto is_ahead = [&](const replica::member& m) {
+    return m.seat != known.seat() && !m.arbitrator && m.weight_wanted > 0;
+  };
+  saved_.is_safe = known.decided && !known.pending && known.decided->find(known.seat()) != nullptr &&
+                   std::ranges::none_of(known.decided->members, is_ahead);
+  return writer_->save_now(saved_);
+}
+
+}  // namespace hauberk::engine

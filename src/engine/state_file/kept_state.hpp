@@ -1,0 +1,90 @@
+// What survives a restart, in the state file if there is one: the newest views that this node knew, and
+// what its application had when it left. For the strand only.
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "engine/certificates/guard.hpp"
+#include "engine/settings.hpp"
+#include "engine/state_file/state_writer.hpp"
+#include "engine/strand.hpp"
+
+namespace hauberk::engine {
+
+class kept_state {
+ public:
+  /// On the strand: the records up to this number are on the disk, and the last one took so long; or why they
+  /// are not.
+  using recorded_t = std::function<void(std::uint64_t number, base::duration took, const result<void>& how)>;
+
+  /// `settings` and `strand` must outlive it.
+  kept_state(const settings& settings, strand& strand, recorded_t recorded)
+      : settings_(settings), strand_(strand), recorded_(std::move(recorded)) {}
+
+  /// Before anything else. Errors: bad_file.
+  result<void> open();
+  [[nodiscard]] const saved_state& saved() const { return saved_; }
+  /// What the file said of the group when this node started.
+  [[nodiscard]] const replica::record& begun_with() const { return begun_with_; }
+  [[nodiscard]] bool has_file() const { return writer_.has_value(); }
+  [[nodiscard]] const std::string& path() const { return writer_->path(); }
+
+  /// The other members of this node's last view.
+  [[nodiscard]] std::set<std::string> others_known() const;
+  /// Whether `what` has all messages that there were when this node left, and nothing that came later: then
+  /// the history went on without this file, which may be an old copy.
+  [[nodiscard]] bool has_all(const recovered_position& what) const;
+
+  /// What the history file has behind this position may be of another line than the state file, as when only
+  /// that was restored. Nothing: the state file does not tell.
+  [[nodiscard]] std::optional<position_t> history_end() const;
+
+  /// The policy as the options have it takes the place of the one that this returns.
+  std::string exchange_configured(std::string policy) {
+    return std::exchange(saved_.configured, std::move(policy));
+  }
+  /// With what `by` knows of trust anchors. `recorded` tells when: from here, where that is awaited.
+  void save_views(replica::persist what, const guard& by);
+  /// The trust anchors alone, where they have changed.
+  void save_anchors(const guard& by);
+  /// A clean leave with all up to `delivered`: on the disk when this returns. Errors: bad_file.
+  result<void> save_departure(const uuid& process, const recovered_position& delivered);
+  /// The disk has had so much time for one write, and a little more: this process may just have woken.
+  [[nodiscard]] bool is_stuck(base::duration patience);
+  /// When that may be so.
+  [[nodiscard]] base::time_point looks_at(base::duration patience) const {
+    return writes_.empty() ? base::never : std::max(writes_.front().began + patience, again_at_);
+  }
+  void note_message(position_t at) { last_message_ = at; }
+  void note_view(position_t at) {
+    if (last_message_ == 0) last_message_ = at;  // the beginning
+  }
+
+ private:
+  void forget_departure();
+  void keep_anchors(const guard& by);
+  void handle_saved(std::uint64_t number, const result<void>& how);
+
+  const settings& settings_;
+  strand& strand_;
+  const recorded_t recorded_;
+  std::optional<state_writer> writer_;
+  struct write {
+    std::uint64_t number;
+    base::time_point began;  ///< or when the one before it ended
+  };
+  std::deque<write> writes_;  // under way
+  std::uint64_t newest_ = 0;  // number of the last
+  base::time_point again_at_{};
+  saved_state saved_;  // what the file says
+  replica::record begun_with_;
+  position_t last_message_ = 0;  // of those that were delivered
+};
+
+}  // namespace hauberk::engine

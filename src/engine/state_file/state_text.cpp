@@ -1,0 +1,279 @@
+#include "engine/state_file/state_text.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <memory>
+#include <utility>
+
+#include "base/limits.hpp"
+#include "tls/context.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+constexpr std::string_view first_line = "hauberk state, version 4\n";
+constexpr std::string_view title = first_line.substr(0, first_line.size() - 2);
+
+// Names may be any bytes: what is no plain letter is written as %XX.
+std::string escaped(const std::string& name) {
+  std::string text;
+  for (const char c : name) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte > 0x20 && byte < 0x7f && c != '%') {
+      text += c;
+    } else {
+      static constexpr char digits[] = "0123456789abcdef";
+      text += '%';
+      text += digits[byte >> 4U];
+      text += digits[byte & 15U];
+    }
+  }
+  return text;
+}
+
+std::string seat_text(const base::seat_id& seat) {
+  return to_string(seat.process) + " " + std::to_string(seat.number);
+}
+
+class writer {
+ public:
+  std::string text{first_line};
+
+  void line(std::string_view key, const std::string& value) {
+    text.append(key).append("=").append(value).append("\n");
+  }
+  void line(std::string_view key, std::uint64_t value) { line(key, std::to_string(value)); }
+  void line(std::string_view key, const recovered_position& value) {
+    line(key, to_string(value.history) + " " + std::to_string(value.position));
+  }
+  void view(const std::string& key, const replica::view_ptr& what) {
+    if (!what) return;
+    line(key, to_string(what->history) + " " + std::to_string(what->number));
+    line(key + ".root", to_string(what->root));
+    for (const auto& fork : what->forks) line(key + ".fork", fork);
+    for (const auto& m : what->members) {
+      line(key + ".member", seat_text(m.seat) + " " + std::to_string(m.weight) + " " +
+                                std::to_string(m.weight_wanted) + " " + (m.catching_up ? "1 " : "0 ") +
+                                (m.arbitrator ? "1 " : "0 ") + escaped(m.name));
+    }
+    policy(key + ".policy", what->policy);
+    for (const auto& b : what->bans)
+      line(key + ".ban", escaped(b.name) + " " + escaped(b.by) + " " + escaped(b.text));
+  }
+  void anchors(const std::string& key, const std::vector<base::anchor_id>& all) {
+    for (const base::anchor_id& one : all) line(key, one.fingerprint + " " + one.identity);
+  }
+  void policy(const std::string& key, const replica::group_policy& what) {
+    line(key, std::to_string(what.number) + " " + escaped(what.text));
+    if (what.prepared.empty()) return;
+    line(key + ".prepared", std::to_string(what.prepared_in) + (what.is_trial ? " 1 " : " 0 ") +
+                                escaped(what.by) + " " + escaped(what.prepared));
+  }
+};
+
+template <typename Number>
+bool read_number(std::string_view text, Number& into) {
+  const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), into);
+  return problem == std::errc() && end == text.data() + text.size();
+}
+
+bool read_uuid(std::string_view text, uuid& into) {
+  const auto parsed = parse_uuid(text);
+  if (parsed) into = *parsed;
+  return parsed.has_value();
+}
+
+// The words of one value, one after the other.
+class fields {
+ public:
+  explicit fields(std::string_view text) : rest_(text) {}
+
+  std::string_view next() {
+    const std::string_view word = rest_.substr(0, rest_.find(' '));
+    rest_.remove_prefix(std::min(word.size() + 1, rest_.size()));
+    return word;
+  }
+  bool read(uuid& into) { return read_uuid(next(), into); }
+  template <typename Number>
+  bool read(Number& into) {
+    return read_number(next(), into);
+  }
+  bool read(bool& into) {
+    const std::string_view word = next();
+    into = word == "1";
+    return word == "0" || word == "1";
+  }
+  bool read(base::seat_id& into) { return read(into.process) && read(into.number); }
+  bool read(recovered_position& into) { return read(into.history) && read(into.position); }
+  bool read(std::string& into,
+            std::size_t most = std::max(base::limits::name_bytes_max, base::limits::ban_text_bytes_max)) {
+    const std::string_view word = next();
+    for (std::size_t i = 0; i < word.size(); ++i) {
+      if (word[i] != '%') {
+        into += word[i];
+        continue;
+      }
+      unsigned byte = 0;
+      const auto digits = word.substr(i + 1, 2);
+      const auto [end, problem] = std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16);
+      if (problem != std::errc() || digits.size() != 2 || end != digits.data() + 2) return false;
+      into += static_cast<char>(byte);
+      i += 2;
+    }
+    return into.size() <= most;
+  }
+  void skip() { rest_ = {}; }
+  [[nodiscard]] bool is_done() const { return rest_.empty(); }
+
+ private:
+  std::string_view rest_;
+};
+
+bool read_view(std::string_view key, fields& from, std::shared_ptr<replica::view>& into) {
+  if (key.empty()) {
+    into = std::make_shared<replica::view>();
+    return from.read(into->history) && from.read(into->number);
+  }
+  if (!into) return false;
+  if (key == ".root") return from.read(into->root);
+  if (key == ".fork") {
+    return into->forks.size() < base::limits::forks_max && from.read(into->forks.emplace_back());
+  }
+  if (key == ".ban") {
+    if (into->bans.size() >= base::limits::bans_max) return false;
+    replica::ban& b = into->bans.emplace_back();
+    return from.read(b.name) && from.read(b.by) && from.read(b.text);
+  }
+  if (key == ".policy") {
+    return from.read(into->policy.number) && from.read(into->policy.text, base::limits::policy_bytes_max);
+  }
+  if (key == ".policy.prepared") {
+    replica::group_policy& p = into->policy;
+    return from.read(p.prepared_in) && from.read(p.is_trial) && from.read(p.by) &&
+           from.read(p.prepared, base::limits::policy_bytes_max);
+  }
+  if (key != ".member" || into->members.size() >= base::limits::members_max) return false;
+  replica::member& m = into->members.emplace_back();
+  return from.read(m.seat) && from.read(m.weight) && from.read(m.weight_wanted) && from.read(m.catching_up) &&
+         from.read(m.arbitrator) && from.read(m.name);
+}
+
+bool read_anchor(fields& from, std::vector<base::anchor_id>& into) {
+  if (into.size() >= base::limits::anchors_max) return false;
+  base::anchor_id& made = into.emplace_back();
+  constexpr std::size_t digits = 2 * base::limits::sha256_bytes;
+  return from.read(made.fingerprint, digits) && from.read(made.identity, digits);
+}
+
+bool read_departure(fields& from, std::vector<replica::departure>& into) {
+  if (into.size() >= base::limits::departures_max) return false;
+  replica::departure& made = into.emplace_back();
+  return from.read(made.upto) && from.read(made.view_number) &&
+         from.read(made.name, base::limits::name_bytes_max);
+}
+
+bool read_launch(fields& from, std::vector<replica::launch>& into) {
+  if (into.size() >= base::limits::launches_max) return false;
+  replica::launch& made = into.emplace_back();
+  return from.read(made.by) && from.read(made.behind);
+}
+
+struct draft {
+  state_slot made;
+  std::shared_ptr<replica::view> decided, pending;
+};
+
+bool read_field(std::string_view key, fields& from, draft& into) {
+  constexpr std::string_view decided = "decided", pending = "pending";
+  saved_state& what = into.made.what;
+  replica::record& known = what.known;
+  if (key == "number") return from.read(into.made.number);
+  if (key == "name") return from.read(what.name);
+  if (key == "group") return from.read(what.group);
+  if (key == "configured") return from.read(what.configured, base::limits::policy_bytes_max);
+  if (key == "seat")
+    return known.seats.size() < base::limits::record_seats_max && from.read(known.seats.emplace_back());
+  if (key == "epoch") return from.read(known.epoch);
+  if (key == "pending_epoch") return from.read(known.pending_epoch);
+  if (key == "pending_at") return from.read(known.pending_at);
+  if (key == "messages_upto") return from.read(known.messages_upto);
+  if (key == "departure") return read_departure(from, known.departures);
+  if (key == "launch") return read_launch(from, known.line.launches);
+  if (key == "seen") return from.read(known.line.seen);
+  if (key == "given_up") return from.read(known.given_up.emplace());
+  if (key == "safe_to_bootstrap") return from.read(what.is_safe);
+  if (key == "left_at") return from.read(what.left_at);
+  if (key == "last_message") return from.read(what.last_message);
+  if (key == "anchor") return read_anchor(from, what.anchors);
+  if (key == "dropped_anchor") return read_anchor(from, what.dropped);
+  if (key == decided || key.starts_with("decided."))
+    return read_view(key.substr(decided.size()), from, into.decided);
+  if (key == pending || key.starts_with("pending."))
+    return read_view(key.substr(pending.size()), from, into.pending);
+  from.skip();  // a later version wrote it, and came before this one
+  return true;
+}
+
+}  // namespace
+
+std::string state_text(const state_slot& from) {
+  writer to;
+  const auto& known = from.what.known;
+  to.line("number", from.number);
+  to.line("name", escaped(from.what.name));
+  to.line("group", escaped(from.what.group));
+  to.line("configured", escaped(from.what.configured));
+  for (const auto& seat : known.seats) to.line("seat", seat_text(seat));
+  to.line("epoch", known.epoch);
+  to.view("decided", known.decided);
+  to.view("pending", known.pending);
+  to.line("pending_epoch", known.pending_epoch);
+  to.line("pending_at", known.pending_at);
+  to.line("messages_upto", known.messages_upto);
+  for (const replica::departure& one : known.departures) {
+    to.line("departure", to_string(one.upto.history) + " " + std::to_string(one.upto.position) + " " +
+                             std::to_string(one.view_number) + " " + escaped(one.name));
+  }
+  for (const replica::launch& one : known.line.launches)
+    to.line("launch", to_string(one.by) + " " + std::to_string(one.behind));
+  if (known.line.seen != recovered_position{}) to.line("seen", known.line.seen);
+  if (known.given_up) to.line("given_up", *known.given_up);
+  to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
+  to.line("left_at", from.what.left_at);
+  to.line("last_message", from.what.last_message);
+  to.anchors("anchor", from.what.anchors);
+  to.anchors("dropped_anchor", from.what.dropped);
+  return to.text + "sha256=" + tls::sha256_hex(to.text) + "\n";
+}
+
+std::optional<state_slot> parse_state(std::string_view page) {
+  const std::string_view text = page.substr(0, page.find('\0'));
+  constexpr std::string_view key = "sha256=";
+  const std::size_t sum = text.rfind(key);
+  if (sum == std::string_view::npos ||
+      text.substr(sum) != std::string(key) + tls::sha256_hex(text.substr(0, sum)) + "\n")
+    return std::nullopt;
+  std::string_view lines = text.substr(0, sum);
+  if (!lines.starts_with(first_line) || !lines.ends_with('\n')) return std::nullopt;
+  lines.remove_prefix(first_line.size());
+  draft made;
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    lines.remove_prefix(line.size() + 1);
+    const std::size_t equals = line.find('=');
+    if (equals == std::string_view::npos) return std::nullopt;
+    fields values(line.substr(equals + 1));
+    if (!read_field(line.substr(0, equals), values, made) || !values.is_done()) return std::nullopt;
+  }
+  made.made.what.known.decided = std::move(made.decided);
+  made.made.what.known.pending = std::move(made.pending);
+  return std::move(made.made);
+}
+
+std::string_view foreign_version(std::string_view page) {
+  if (!page.starts_with(title) || page.starts_with(first_line)) return {};
+  const std::string_view rest = page.substr(title.size(), 8);
+  return rest.substr(0, rest.find_first_not_of("0123456789."));
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,106 @@
+// Asking one member after the other for its state.
+#include "engine/streams/state_copies.hpp"
+
+#include <algorithm>
+#include <future>
+#include <utility>
+
+namespace hauberk::engine {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr auto asks_again_after = 200ms;
+/// An application that chooses may ask each member several times in a round.
+constexpr auto chooses_again_after = 500ms;
+constexpr auto tells_every = 10s;
+/// For links with those that may be asked first: they come one after the other.
+constexpr auto first_donor_max = 1s;
+constexpr auto looks_again_after = 5ms;
+/// An application that is behind has to take what waits for it before it hears of the request.
+constexpr std::chrono::milliseconds answer_max = 10s;
+
+}  // namespace
+
+result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
+                                                   std::chrono::milliseconds timeout,
+                                                   std::chrono::milliseconds patience) {
+  const auto begun = std::chrono::steady_clock::now();
+  auto end = begun + std::min<std::chrono::milliseconds>(timeout, 24h);
+  const std::vector<std::string>& first = wishes.preferred;
+  const auto named = std::ranges::find_if(first, [&](const std::string& name) {
+    return name != settings_.name && !wishes.failed.contains(name);
+  });
+  const auto is_ready = [&] {
+    const std::vector<donor> all = donors();
+    if (named == first.end()) return all.size() >= settings_.meshing.seeds.size();
+    return std::ranges::find(all, *named, &donor::name) != all.end();
+  };
+  const auto waits_for_first = [&] {
+    return !waits_.is_stopping() && std::chrono::steady_clock::now() < std::min(begun + first_donor_max, end);
+  };
+  while (waits_for_first() && !is_ready()) waits_.pause(looks_again_after);
+  for (auto told = begun;;) {
+    std::map<std::string, std::string> refusals;  // the last one of each member
+    std::set<std::string> silent;                 // not waited for twice in a round
+    for (const auto& [name, purpose, is_notice] : next_round(wishes)) {
+      if (silent.contains(name)) continue;
+      auto made = streams_.open(name, purpose, answer_max, true);
+      // Its link may just be replaced by the one that both ends keep.
+      while (!made && made.error().code != errc::refused && named != first.end() && name == *named &&
+             waits_for_first()) {
+        waits_.pause(looks_again_after);
+        made = streams_.open(name, purpose, answer_max, true);
+      }
+      if (made && !is_notice && !(*made)->brings().history.is_nil()) return made;
+      if (made ? is_notice : made.error().code == errc::refused)  // a live group, and only busy
+        end = std::min(begun + std::min<std::chrono::milliseconds>(patience, 24h),
+                       std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
+      else
+        silent.insert(name);
+      refusals[name] = !made ? made.error().text : name + (is_notice ? " is not chosen" : " offers none");
+    }
+    std::string answers;
+    for (const auto& [name, refusal] : refusals) answers += "; " + refusal;
+    if (answers.empty()) answers = "; there is no link with any that may be asked";
+    if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");
+    const auto now = std::chrono::steady_clock::now();
+    if (now >= end) return error(errc::timed_out, "no member gives its state" + answers);
+    if (now - told >= tells_every) {
+      told = now;
+      settings_.log(base::level::info, "waits for a member that gives a copy of its state" + answers);
+    }
+    waits_.pause(wishes.choose ? chooses_again_after : asks_again_after);
+  }
+}
+
+std::vector<state_question> state_copies::next_round(const donor_wishes& wishes) {
+  const std::vector<std::string> members =
+      in_order(donors(), settings_.name, wishes.preferred, wishes.failed);
+  if (wishes.choose) return wishes.choose(members);
+  std::vector<state_question> round;
+  round.reserve(members.size());
+  for (const std::string& name : members) round.push_back({name});
+  return round;
+}
+
+void state_copies::hear(const uuid& process, const replica::envelope& said) {
+  if (const auto* beat = std::get_if<replica::beat>(&said.what)) backlogs_[process] = beat->backlog;
+}
+
+std::vector<donor> state_copies::donors() {
+  const auto asked = std::make_shared<std::promise<std::vector<donor>>>();
+  auto answer = asked->get_future();
+  strand_.post([this, asked] {
+    std::vector<donor> all;
+    for (std::string& name : strand_.mesh->names()) {
+      const auto at = strand_.mesh->find(name);
+      const auto heard = at ? backlogs_.find(at->process) : backlogs_.end();
+      if (heard != backlogs_.end()) all.push_back({std::move(name), heard->second});
+    }
+    asked->set_value(std::move(all));
+  });
+  return answer.get();
+}
+
+}  // namespace hauberk::engine

@@ -1,0 +1,111 @@
+// Opens and accepts streams between applications. A stream is a link with the same greeting as any other
+// (certificate, name, group, policy, allow lists) that says what it is for. The strand hears of its
+// beginning and its end, since what ends links ends streams, too. It sees none of the data.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/broadcasts/submissions.hpp"
+#include "engine/delivery/delivery.hpp"
+#include "engine/links/connections.hpp"
+#include "engine/strand.hpp"
+#include "engine/streams/streams.hpp"
+
+namespace hauberk::engine {
+
+class stream_links {
+ public:
+  using stream_ptr = std::shared_ptr<byte_stream>;
+  using answer_t = std::function<void(result<stream_ptr>)>;
+
+  /// Somebody wants what was committed behind that position: to be served or refused, on the strand.
+  using past_server = std::function<void(stream_ptr to, const recovered_position& behind)>;
+
+  /// `offer` takes those that peers have opened, for the application.
+  stream_links(const settings& settings, strand& strand, const submissions& submissions,
+               connections& connections, std::function<void(item)> offer, past_server serve_past)
+      : settings_(settings),
+        strand_(strand),
+        submissions_(submissions),
+        connections_(connections),
+        offer_(std::move(offer)),
+        serve_past_(std::move(serve_past)) {}
+
+  /// Before the transport starts, which the strand has by then.
+  void begin() { table_.begin(strand_.transport); }
+  /// For those that begin from now on.
+  void use(const wire::compression& compression) { table_.use(compression); }
+
+  // The application's threads: see `engine::open_stream`.
+
+  result<stream_ptr> open(const std::string& member, const std::string& purpose,
+                          std::chrono::milliseconds timeout, bool asks_state);
+  void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
+            const answer_t& answer);
+  /// What `member` has of the past behind that position. The answer comes on any thread.
+  void ask_past(const std::string& member, const recovered_position& behind, const answer_t& answer);
+  /// All end, and none can be opened.
+  void end(const error& why) { table_.end(why); }
+
+  // The transport's threads. True: the connection is a stream's, and the strand need not hear of this.
+
+  bool hear_up(net::connection_id id, link::up& peer);
+  bool hear_messages(net::connection_id id, const std::vector<wire::message>& batch);
+  bool hear_written(net::connection_id id, std::size_t bulk_bytes);
+  bool hear_worn(net::connection_id id);
+  bool hear_down(net::connection_id id, link::down& why);
+  bool hear_dial_failed(std::uint64_t dial, net::dial_failure why, const std::string& text);
+
+  // The strand.
+
+  void end_all(const error& why);
+  void end_with(const uuid& process, const error& why);
+  /// All that were made by another policy than the one with this digest.
+  void end_others(const std::string& policy, const error& why);
+
+ private:
+  struct peer {
+    uuid process;
+    std::string policy;  // digest of the one that the link was made by
+  };
+  void hear_end(const stream_ptr& one, net::connection_id which, error why, bool is_final);
+  /// What a stream is for, beside the application's own purposes.
+  struct request {
+    bool asks_state = false;
+    std::optional<recovered_position> asks_past{};
+  };
+  void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
+            const request& wanted, const answer_t& answer);
+  void dial(const stream_ptr& one, const request& wanted, bool goes_on);
+  /// The dials for one connection of a stream: one address of its peer after the other.
+  struct attempt {
+    request wanted;
+    bool goes_on = false;
+    std::vector<std::string> addresses;  ///< the first is being dialled
+    std::optional<error> failure{};      ///< of those before
+    bool is_final = true;                ///< none of those is worth another try
+  };
+  void dial(const stream_ptr& one, attempt next);
+  void dial_next(const stream_ptr& one, net::connection_id failed, const error& why, bool is_final);
+  void begin(net::connection_id id, link::up& with, stream_ptr offered, bool goes_on);
+  void end_those(const error& why, const std::function<bool(const peer&)>& which);
+  [[nodiscard]] result<void> can_give_state() const;
+
+  const settings& settings_;
+  strand& strand_;
+  const submissions& submissions_;
+  connections& connections_;
+  const std::function<void(item)> offer_;
+  const past_server serve_past_;
+  streams table_;                                // any thread
+  std::map<net::connection_id, peer> open_;      // the strand's
+  std::map<net::connection_id, attempt> dials_;  // the strand's
+};
+
+}  // namespace hauberk::engine

@@ -1,0 +1,366 @@
+// PEM goes through `read_blocks`, whose blocks are in the usual form; DER is tried kind by kind.
+#include "tls/files/file_objects.hpp"
+
+#include <openssl/pem.h>
+#include <openssl/pkcs12.h>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string_view>
+
+#include "tls/files/containers.hpp"
+#include "tls/files/pem_blocks.hpp"
+
+namespace hauberk::tls {
+namespace {
+
+constexpr std::array<std::string_view, 3> certificate_labels{"CERTIFICATE", "X509 CERTIFICATE",
+                                                             "TRUSTED CERTIFICATE"};
+constexpr std::array<std::string_view, 2> pkcs7_labels{"PKCS7", "CMS"};
+constexpr std::string_view list_label = "X509 CRL";
+
+template <typename Labels>
+bool is_one_of(const std::string& label, const Labels& labels) {
+  return std::ranges::find(labels, label) != labels.end();
+}
+
+std::string on_line(const pem_block& one) { return "line " + std::to_string(one.line) + ": "; }
+
+bool is_der(std::string_view file) { return file.starts_with('\x30'); }
+
+template <typename Pointer, auto Decode>
+Pointer decode(std::string_view der) {
+  const auto* at = reinterpret_cast<const unsigned char*>(der.data());
+  Pointer made(Decode(nullptr, &at, static_cast<long>(der.size())));
+  return made;
+}
+
+/// What is between the lines of a block; empty for what is locked or damaged.
+secret_text contents_of(const pem_block& one) {
+  const bio_ptr from(BIO_new_mem_buf(one.text.text.data(), static_cast<int>(one.text.text.size())));
+  char *name = nullptr, *header = nullptr;
+  unsigned char* data = nullptr;
+  long size = 0;
+  secret_text made;
+  if (PEM_read_bio(from.get(), &name, &header, &data, &size) == 1 && *header == '\0')
+    made.text.assign(reinterpret_cast<const char*>(data), static_cast<std::size_t>(size));
+  OPENSSL_free(name);
+  OPENSSL_free(header);
+  OPENSSL_clear_free(data, static_cast<std::size_t>(std::max(0L, size)));
+  return made;
+}
+
+bool rejects_nodes(X509* one) {
+  const STACK_OF(ASN1_OBJECT)* all = X509_get0_reject_objects(one);
+  for (int i = 0; i < sk_ASN1_OBJECT_num(all); ++i) {
+    const int what = OBJ_obj2nid(sk_ASN1_OBJECT_value(all, i));
+    if (what == NID_server_auth || what == NID_client_auth || what == NID_anyExtendedKeyUsage) return true;
+  }
+  return false;
+}
+
+/// Adds what is in a block. One that other programs pass over, and that cannot be read, is left out with a
+/// word; any other that cannot be read is an error.
+template <auto Decode, typename Pointer>
+result<void> take(const pem_block& one, const char* kind, found_in_file<Pointer>& into) {
+  std::string why = one.fault.empty() ? "" : "the block " + one.fault;
+  if (why.empty()) {
+    ERR_clear_error();
+    const secret_text der = contents_of(one);
+    if (!der.text.empty())
+      if (Pointer made = decode<Pointer, Decode>(der.text); made != nullptr) {
+        into.all.push_back(std::move(made));
+        if (one.is_hidden) into.remarks.push_back({on_line(one) + "the block " + one.remark, false});
+        return {};
+      }
+    why = take_openssl_reason();
+  }
+  if (!one.is_hidden)
+    return error(errc::bad_file, std::string(kind) + " " + std::to_string(into.all.size() + 1) +
+                                     " in the file cannot be read (" + on_line(one) + why +
+                                     "): copy the file again");
+  into.remarks.push_back({on_line(one) + why + "; it is left out", true});
+  return {};
+}
+
+void take_pkcs7(std::vector<x509_ptr>&& all, found_in_file<x509_ptr>& into) {
+  std::move(all.begin(), all.end(), std::back_inserter(into.all));
+  into.has_order = false;
+}
+
+error locked_store(lock by, const std::string& path) {
+  return {errc::bad_file,
+          std::string("is PKCS #12 (.p12, .pfx) and locked, and ") +
+              (by == lock::no_passphrase ? "no passphrase is given" : "the passphrase is another one") +
+              ": give it in socket.ssl_password_file, or convert the file: " +
+              conversion("openssl pkcs12 -nodes", path, ".pem", {})};
+}
+
+result<found_in_file<x509_ptr>> certificates_in_der(std::string_view file, const std::string& path,
+                                                    const passphrase_source& passphrase) {
+  found_in_file<x509_ptr> made;
+  const auto* at = reinterpret_cast<const unsigned char*>(file.data());
+  const auto* const end = at + file.size();
+  while (at != end) {
+    x509_ptr one(d2i_X509(nullptr, &at, end - at));
+    if (one == nullptr) break;
+    made.all.push_back(std::move(one));
+  }
+  ERR_clear_error();
+  if (!made.all.empty()) return made;
+  take_pkcs7(read_pkcs7(file), made);
+  if (!made.all.empty() || !is_pkcs12(file)) return made;
+  auto store = read_pkcs12(file, path, passphrase);
+  if (!store) return store.error();
+  if (store->by != lock::open) return locked_store(store->by, path);
+  take_pkcs7(std::move(store->certificates), made);
+  return made;
+}
+
+// ---- keys ----
+
+/// The old cipher that a key is locked with, where this OpenSSL lacks it; else nothing.
+std::string lacking_cipher(const pem_block& one) {
+  std::string name, scheme;
+  if (const std::size_t at = one.text.text.find("DEK-Info: "); at != std::string::npos) {
+    name = one.text.text.substr(at + 10, one.text.text.find_first_of(",\n", at) - at - 10);
+  } else if (one.label == "ENCRYPTED PRIVATE KEY") {
+    using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
+    const sealed_ptr sealed = decode<sealed_ptr, d2i_X509_SIG>(contents_of(one).text);
+    const X509_ALGOR* how = nullptr;
+    if (sealed != nullptr) X509_SIG_get0(sealed.get(), &how, nullptr);
+    const int by = how == nullptr ? NID_undef : OBJ_obj2nid(how->algorithm);
+    int cipher = NID_undef;
+    if (by != NID_pbes2 && EVP_PBE_find(EVP_PBE_TYPE_OUTER, by, &cipher, nullptr, nullptr) == 1 &&
+        cipher > 0) {
+      name = OBJ_nid2sn(cipher);
+      scheme = std::string(" (") + OBJ_nid2ln(by) + ")";
+    }
+  }
+  if (name.empty()) return {};
+  const std::unique_ptr<EVP_CIPHER, freer<EVP_CIPHER_free>> here(
+      EVP_CIPHER_fetch(nullptr, name.c_str(), nullptr));
+  ERR_clear_error();
+  return here == nullptr ? name + scheme : std::string();
+}
+
+struct question {
+  const passphrase_source& source;
+  secret_text answer{};
+  bool is_asked = false;
+};
+
+/// OpenSSL's own answer to a missing callback is to ask on the terminal; ours never does.
+int answer_question(char* into, int room, int, void* about) {
+  auto* const asked = static_cast<question*>(about);
+  if (!std::exchange(asked->is_asked, true) && asked->source.ask) asked->answer = asked->source.ask();
+  const std::string& text = asked->answer.text;
+  if (text.empty() || static_cast<int>(text.size()) > room) return -1;
+  std::copy(text.begin(), text.end(), into);
+  return static_cast<int>(text.size());
+}
+
+/// "ML-DSA-65" for kinds that this OpenSSL has no name for.
+std::string kind_words(const ASN1_OBJECT* kind) {
+  std::array<char, 80> text{};
+  OBJ_obj2txt(text.data(), text.size(), kind, 0);
+  constexpr std::array<std::array<std::string_view, 2>, 3> names{{{"2.16.840.1.101.3.4.3.17", "ML-DSA-44"},
+                                                                  {"2.16.840.1.101.3.4.3.18", "ML-DSA-65"},
+                                                                  {"2.16.840.1.101.3.4.3.19", "ML-DSA-87"}}};
+  for (const auto& [number, name] : names)
+    if (number == text.data()) return std::string(name);
+  return text.data();
+}
+
+/// Of an unlocked key that cannot be read: that its kind is not known here; else nothing.
+std::string unknown_kind(std::string_view der) {
+  using plain_ptr = std::unique_ptr<PKCS8_PRIV_KEY_INFO, freer<PKCS8_PRIV_KEY_INFO_free>>;
+  const plain_ptr plain = decode<plain_ptr, d2i_PKCS8_PRIV_KEY_INFO>(der);
+  const ASN1_OBJECT* kind = nullptr;
+  if (plain != nullptr) PKCS8_pkey_get0(&kind, nullptr, nullptr, nullptr, plain.get());
+  ERR_clear_error();
+  if (kind == nullptr) return {};
+  return "the private key is of a kind that " + std::string(OpenSSL_version(OPENSSL_VERSION)) +
+         " cannot use, " + kind_words(kind) +
+         ": have a certificate made with a key on P-256 (hauberk certs makes such)";
+}
+
+/// A DER key as a PEM block; no text for what is none.
+pem_block block_of(std::string_view der) {
+  pem_block made;
+  using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
+  const key_ptr open = decode<key_ptr, d2i_AutoPrivateKey>(der);
+  const bool is_sealed = open == nullptr && decode<sealed_ptr, d2i_X509_SIG>(der) != nullptr;
+  const bio_ptr into(BIO_new(BIO_s_secmem()));
+  if (open != nullptr)
+    PEM_write_bio_PKCS8PrivateKey(into.get(), open.get(), nullptr, nullptr, 0, nullptr, nullptr);
+  else if (is_sealed)
+    PEM_write_bio(into.get(), "ENCRYPTED PRIVATE KEY", "", reinterpret_cast<const unsigned char*>(der.data()),
+                  static_cast<long>(der.size()));
+  char* text = nullptr;
+  const long size = BIO_get_mem_data(into.get(), &text);
+  if (size > 0) made.text.text.assign(text, static_cast<std::size_t>(size));
+  made.label = is_sealed ? "ENCRYPTED PRIVATE KEY" : "PRIVATE KEY";
+  ERR_clear_error();
+  return made;
+}
+
+result<found_key> open_key(const pem_block& one, const std::string& path,
+                           const passphrase_source& passphrase) {
+  const auto wrong = [](const std::string& what) { return error(errc::bad_file, what); };
+  if (!one.fault.empty())
+    return wrong("the private key cannot be read (" + on_line(one) + "the block " + one.fault +
+                 "): copy the file again");
+  question about{passphrase};
+  const bio_ptr from(BIO_new_mem_buf(one.text.text.data(), static_cast<int>(one.text.text.size())));
+  ERR_clear_error();
+  found_key made{key_ptr(PEM_read_bio_PrivateKey(from.get(), nullptr, answer_question, &about))};
+  const std::string reason = take_openssl_reason();
+  if (made.is != nullptr) return made;
+  if (const std::string cipher = lacking_cipher(one); !cipher.empty())
+    return wrong("the key is locked with an old cipher that this OpenSSL does not have, " + cipher +
+                 ": take that lock away with " +
+                 conversion("openssl pkey -provider legacy -provider default", path, ".new", passphrase));
+  if (about.is_asked) {
+    made.by = about.answer.text.empty() ? lock::no_passphrase : lock::wrong_passphrase;
+    return made;
+  }
+  const std::string kind = unknown_kind(contents_of(one).text);
+  return wrong(kind.empty() ? "the private key cannot be read (" + reason + "): copy the file again" : kind);
+}
+
+/// What a block holds, as one says it; nothing for what is of no interest here.
+std::string block_words(const std::string& label) {
+  if (is_one_of(label, certificate_labels) || is_one_of(label, pkcs7_labels)) return "a certificate";
+  if (label.ends_with("PRIVATE KEY")) return "a private key";
+  if (label.ends_with("CERTIFICATE REQUEST")) return "a certificate request";
+  if (label.ends_with("PUBLIC KEY")) return "a public key";
+  return label == list_label ? "a revocation list" : "";
+}
+
+std::string der_words(std::string_view file) {
+  using request_ptr = std::unique_ptr<X509_REQ, freer<X509_REQ_free>>;
+  std::string made;
+  if (decode<x509_ptr, d2i_X509>(file) != nullptr || !read_pkcs7(file).empty())
+    made = "a certificate";
+  else if (decode<crl_ptr, d2i_X509_CRL>(file) != nullptr)
+    made = "a revocation list";
+  else if (decode<request_ptr, d2i_X509_REQ>(file) != nullptr)
+    made = "a certificate request";
+  else if (is_pkcs12(file))
+    made = "PKCS #12 (.p12, .pfx)";
+  else if (!block_of(file).text.text.empty())
+    made = "a private key";
+  ERR_clear_error();
+  return made;
+}
+
+/// What other programs' files begin with, or have in them.
+std::string foreign_words(const std::string& file, const std::string& path) {
+  const auto has = [&](std::string_view part) { return file.find(part) != std::string::npos; };
+  if (has("BEGIN OPENSSH PRIVATE KEY"))
+    return "is an OpenSSH key, which is not for TLS: give the key that the certificate was made with";
+  if (file.starts_with("PuTTY-User-Key-File"))
+    return "is a PuTTY key, which is not for TLS: give the key that the certificate was made with";
+  if (file.starts_with("\xfe\xed\xfe\xed"))
+    return "is a Java keystore: convert it with keytool -importkeystore -deststoretype PKCS12 -srckeystore " +
+           shell_word(path) + " -destkeystore " + shell_word(path + ".p12") + ", which can be given here";
+  if (file.starts_with("LS0tLS1CRUdJTi"))
+    return "is PEM in base64 once more, as in a Kubernetes secret: decode it with base64 -d " +
+           shell_word(path) + " > " + shell_word(path + ".pem");
+  return {};
+}
+
+}  // namespace
+
+std::string conversion(const std::string& program, const std::string& path, const std::string& suffix,
+                       const passphrase_source& passphrase) {
+  return program + (passphrase.file.empty() ? "" : " -passin " + shell_word("file:" + passphrase.file)) +
+         " -in " + shell_word(path) + " -out " + shell_word(path + suffix);
+}
+
+result<found_in_file<x509_ptr>> certificates_of(const std::string& file, const std::string& path,
+                                                const passphrase_source& passphrase) {
+  if (is_der(file)) return certificates_in_der(file, path, passphrase);
+  found_in_file<x509_ptr> made;
+  for (const pem_block& one : read_blocks(file)) {
+    const bool is_pkcs7 = is_one_of(one.label, pkcs7_labels);
+    if (!is_pkcs7 && !is_one_of(one.label, certificate_labels)) continue;
+    if (is_pkcs7 && one.fault.empty()) {
+      take_pkcs7(read_pkcs7(contents_of(one).text), made);
+      continue;
+    }
+    const std::size_t before = made.all.size();
+    const auto done = one.label == "TRUSTED CERTIFICATE" ? take<d2i_X509_AUX>(one, "certificate", made)
+                                                         : take<d2i_X509>(one, "certificate", made);
+    if (!done) return done.error();
+    if (made.all.size() == before) continue;
+    X509* const last = made.all.back().get();
+    if (rejects_nodes(last)) {
+      made.all.pop_back();
+      made.remarks.push_back(
+          {on_line(one) + "the certificate is marked as not to be trusted for TLS, and left out", false});
+    } else {
+      X509_trust_clear(last);
+    }
+  }
+  return made;
+}
+
+result<found_in_file<crl_ptr>> lists_of(const std::string& file) {
+  found_in_file<crl_ptr> made;
+  if (is_der(file)) {
+    if (auto one = decode<crl_ptr, d2i_X509_CRL>(file); one != nullptr) made.all.push_back(std::move(one));
+    ERR_clear_error();
+    return made;
+  }
+  for (const pem_block& one : read_blocks(file))
+    if (one.label == list_label)
+      if (auto done = take<d2i_X509_CRL>(one, "revocation list", made); !done) return done.error();
+  return made;
+}
+
+result<found_key> key_of(const std::string& file, const std::string& path,
+                         const passphrase_source& passphrase) {
+  if (is_der(file)) {
+    if (!is_pkcs12(file)) {
+      const pem_block one = block_of(file);
+      if (!one.text.text.empty()) return open_key(one, path, passphrase);
+      return error(errc::bad_file, words_for_none(file, path, "a private key", "PRIVATE KEY"));
+    }
+    auto store = read_pkcs12(file, path, passphrase);
+    if (!store) return store.error();
+    if (store->by != lock::open) return locked_store(store->by, path);
+    if (store->key == nullptr)
+      return error(errc::bad_file, "is PKCS #12 (.p12, .pfx) without a private key: export it with its key");
+    return found_key{std::move(store->key)};
+  }
+  const auto all = read_blocks(file);
+  const auto first = std::ranges::find_if(all, [](const pem_block& one) {
+    return one.label.ends_with("PRIVATE KEY") && !one.label.starts_with("OPENSSH");
+  });
+  if (first != all.end()) return open_key(*first, path, passphrase);
+  return error(errc::bad_file, words_for_none(file, path, "a private key", "PRIVATE KEY"));
+}
+
+std::string words_for_none(const std::string& file, const std::string& path, const std::string& expected,
+                           const std::string& label) {
+  if (std::string foreign = foreign_words(file, path); !foreign.empty()) return foreign;
+  std::string damaged;
+  std::vector<std::string> seen;
+  if (is_der(file)) seen.push_back(der_words(file));
+  for (const pem_block& one : read_blocks(file)) {
+    seen.push_back(block_words(one.label));
+    if (damaged.empty() && seen.back() == expected)
+      damaged = on_line(one) + "the block " + (one.fault.empty() ? "is damaged" : one.fault);
+  }
+  if (!damaged.empty()) return damaged;
+  const auto other = std::ranges::find_if(seen, [](const std::string& what) { return !what.empty(); });
+  if (other == seen.end())
+    return "is not PEM: expected a block that starts with -----BEGIN " + label + "-----";
+  return "holds " + *other + ", expected " + expected +
+         (*other == "a certificate request" ? ": have the CA sign it first" : ": are the files swapped?");
+}
+
+}  // namespace hauberk::tls

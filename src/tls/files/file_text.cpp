@@ -1,0 +1,76 @@
+#include "tls/files/file_text.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <optional>
+#include <system_error>
+
+namespace hauberk::tls {
+namespace {
+
+error wrong(const std::string& what) { return {errc::bad_file, what}; }
+
+error failed(const std::string& what, int reason) {
+  return wrong("cannot " + what + " the file: " + std::generic_category().message(reason) +
+               (reason == ENOENT   ? ": check the path"
+                : reason == EACCES ? ": give this user the right to read it"
+                                   : ""));
+}
+
+std::optional<error> read_from(int file, file_text& into) {
+  struct stat about {};
+  if (::fstat(file, &about) != 0 || !S_ISREG(about.st_mode))
+    return wrong("this is not a regular file: give the path of a PEM file");
+  if (about.st_size > static_cast<off_t>(file_bytes_max))
+    return wrong("the file has " + std::to_string(about.st_size) +
+                 " bytes, expected at most 4 MiB: is it the right file?");
+  into.mode = about.st_mode;
+  std::string& text = into.is.text;
+  text.resize(static_cast<std::size_t>(about.st_size));
+  std::size_t done = 0;
+  while (done < text.size()) {
+    const ssize_t count = ::read(file, text.data() + done, text.size() - done);
+    if (count < 0 && errno == EINTR) continue;
+    if (count < 0) return failed("read", errno);
+    if (count == 0) break;
+    done += static_cast<std::size_t>(count);
+  }
+  text.resize(done);
+  return std::nullopt;
+}
+
+}  // namespace
+
+result<file_text> read_whole(const std::string& path) {
+  // Non-blocking, or a FIFO in this place would hang us.
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY);
+  if (file < 0) return failed("open", errno);
+  file_text made;
+  const auto trouble = read_from(file, made);
+  ::close(file);
+  if (trouble) return *trouble;
+  return made;
+}
+
+std::string shell_word(std::string_view path) {
+  constexpr std::string_view plain =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./-+,:@%";
+  if (!path.empty() && path.find_first_not_of(plain) == std::string_view::npos) return std::string(path);
+  std::string made = "'";
+  for (const char one : path) one == '\'' ? made += "'\\''" : made += one;
+  return made + "'";
+}
+
+std::string octal(mode_t mode) {
+  std::array<char, 8> text{};
+  std::snprintf(text.data(), text.size(), "%04o", static_cast<unsigned>(mode & 07777U));
+  return text.data();
+}
+
+}  // namespace hauberk::tls

@@ -1,0 +1,171 @@
+// A file is written under a name of its own in the same folder, synced, and only then given its real name.
+#include "tls/files/pem_file.hpp"
+
+#include <fcntl.h>
+#include <openssl/pem.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <system_error>
+
+#include "tls/files/folder.hpp"
+
+namespace hauberk::tls {
+namespace {
+
+bool write_all(int file, std::string_view text) {
+  while (!text.empty()) {
+    const ssize_t count = ::write(file, text.data(), text.size());
+    if (count < 0 && errno == EINTR) continue;
+    if (count <= 0) return false;
+    text.remove_prefix(static_cast<std::size_t>(count));
+  }
+  return true;
+}
+
+/// The name under which a file is written before it is whole.
+std::string draft_of(const std::string& path) {
+  return path + std::string(draft_mark) + std::to_string(::getpid());
+}
+
+result<void> write_draft(const std::string& path, std::string_view text, mode_t mode) {
+  const std::string draft = draft_of(path);
+  ::unlink(draft.c_str());  // of a process with our id that died
+  const int file = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+  if (file < 0) return file_failed(path, "create the file");
+  // The umask may only take rights away, and a key must be ours alone whatever it says.
+  const bool good = ::fchmod(file, mode) == 0 && write_all(file, text) && ::fsync(file) == 0;
+  const int reason = errno;
+  ::close(file);
+  if (good) return {};
+  ::unlink(draft.c_str());
+  errno = reason;
+  return file_failed(path, "write the file");
+}
+
+/// Renames, but not over another file. Not every file system can do it in one step; a second name and then
+/// one less comes to the same.
+bool rename_to_new(const std::string& from, const std::string& to) {
+  if (::renameat2(AT_FDCWD, from.c_str(), AT_FDCWD, to.c_str(), RENAME_NOREPLACE) == 0) return true;
+  if (errno != EINVAL && errno != ENOSYS) return false;
+  if (::link(from.c_str(), to.c_str()) != 0) return false;
+  ::unlink(from.c_str());
+  return true;
+}
+
+template <typename Write>
+std::string text_by(Write write) {
+  const bio_ptr out(BIO_new(BIO_s_mem()));
+  if (out == nullptr || write(out.get()) != 1) return {};
+  char* bytes = nullptr;
+  const long size = BIO_get_mem_data(out.get(), &bytes);
+  return {bytes, static_cast<std::size_t>(std::max(0L, size))};
+}
+
+}  // namespace
+
+error file_failed(const std::string& path, const std::string& what) {
+  return {errc::bad_file, path + ": cannot " + what + ": " + std::generic_category().message(errno)};
+}
+
+result<std::string> read_text(const std::string& path) {
+  auto read = read_whole(path);
+  if (!read) return error(errc::bad_file, path + ": " + read.error().text);
+  return std::move(read->is.text);
+}
+
+result<std::vector<x509_ptr>> certificates_in(const std::string& text, const std::string& path) {
+  auto found = certificates_of(text, path);
+  if (!found) return error(errc::bad_file, path + ": " + found.error().text);
+  return std::move(found->all);
+}
+
+result<std::vector<crl_ptr>> crls_in(const std::string& text, const std::string& path) {
+  auto found = lists_of(text);
+  if (!found) return error(errc::bad_file, path + ": " + found.error().text);
+  return std::move(found->all);
+}
+
+result<x509_ptr> read_certificate(const std::string& path) {
+  const auto text = read_text(path);
+  if (!text) return text.error();
+  auto all = certificates_in(*text, path);
+  if (!all) return all.error();
+  if (all->empty())
+    return error(errc::bad_file, path + ": " + words_for_none(*text, path, "a certificate", "CERTIFICATE"));
+  return std::move(all->front());
+}
+
+result<secret_text> read_passphrase(const std::string& path) {
+  secret_text line;
+  if (path.empty()) return line;
+  auto text = read_text(path);
+  if (!text) return text.error();
+  const secret_text all(std::move(*text));
+  line.text = all.text.substr(0, all.text.find('\n'));
+  if (!line.text.empty() && line.text.back() == '\r') line.text.pop_back();
+  if (!line.text.empty() && line.text.size() < PEM_BUFSIZE) return line;
+  return error(errc::bad_file, path + ": expected a passphrase of 1 to 1023 bytes in the first line");
+}
+
+result<key_ptr> read_private_key(const std::string& path, const secret_text& passphrase) {
+  auto text = read_text(path);
+  if (!text) return text.error();
+  const secret_text all(std::move(*text));
+  auto key = key_of(all.text, path, {[&] { return secret_text(passphrase.text); }});
+  if (!key) return error(errc::bad_file, path + ": " + key.error().text);
+  if (key->is != nullptr) return std::move(key->is);
+  return error(errc::bad_file,
+               path + (key->by == lock::wrong_passphrase
+                           ? ": the passphrase does not open this key"
+                           : ": the key is locked: give the file with its passphrase (--ca-password-file)"));
+}
+
+std::string pem_of(const X509* certificate) {
+  return text_by([&](BIO* out) { return PEM_write_bio_X509(out, certificate); });
+}
+
+std::string pem_of(const X509_CRL* list) {
+  return text_by([&](BIO* out) { return PEM_write_bio_X509_CRL(out, list); });
+}
+
+secret_text pem_of(const EVP_PKEY* key, const secret_text& passphrase) {
+  const EVP_CIPHER* lock = passphrase.text.empty() ? nullptr : EVP_aes_256_cbc();
+  return secret_text(text_by([&](BIO* out) {
+    return PEM_write_bio_PKCS8PrivateKey(out, key, lock, passphrase.text.data(),
+                                         static_cast<int>(passphrase.text.size()), nullptr, nullptr);
+  }));
+}
+
+result<void> create_file(const std::string& path, std::string_view text, mode_t mode) {
+  if (auto written = write_draft(path, text, mode); !written) return written;
+  if (rename_to_new(draft_of(path), path)) {
+    sync_folder_of(path);
+    return {};
+  }
+  const int reason = errno;
+  ::unlink(draft_of(path).c_str());
+  errno = reason;
+  if (reason != EEXIST) return file_failed(path, "create the file");
+  return error(errc::bad_file,
+               path + ": exists already and is not overwritten: remove it or choose another name");
+}
+
+result<void> replace_file(const std::string& path, std::string_view text, mode_t mode) {
+  if (auto written = write_draft(path, text, mode); !written) return written;
+  auto moved = move_file(draft_of(path), path);
+  if (!moved) ::unlink(draft_of(path).c_str());
+  return moved;
+}
+
+result<void> move_file(const std::string& from, const std::string& to) {
+  if (std::rename(from.c_str(), to.c_str()) != 0) return file_failed(to, "rename " + from + " to it");
+  sync_folder_of(to);
+  return {};
+}
+
+}  // namespace hauberk::tls

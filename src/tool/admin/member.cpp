@@ -1,0 +1,46 @@
+#include "tool/admin/member.hpp"
+
+#include <iostream>
+
+#include "link/greeting.hpp"
+#include "tool/client/request.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
+#include "tool/options.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Who does not answer is evicted when its lease has run out, and a change may be before this one.
+constexpr auto change_patience = 30s;
+
+std::string success_of(const member_request& what) {
+  if (what.action == "evict")
+    return what.name + " is out, and no node with that name can join before 'hauberk member allow'";
+  if (what.action == "allow") return what.name + " may join";
+  return what.name + " has the weight " + what.value;
+}
+
+}  // namespace
+
+int run_member(const member_request& what) {
+  logger log("info");
+  const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
+  const auto options = read_options(what.config_file, what.options);
+  if (!options) return failed(options.error());
+  const auto with = asking_with(*options, what.peer);
+  if (!with) return failed(with.error());
+  mesh::visitor_request wish;
+  wish.options =
+      assignment("member", what.name) + assignment(what.action, what.action == "allow" ? "yes" : what.value);
+  const auto said = ask(*with, wish, change_patience);
+  if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
+  if (const errc reason = reason_of(said->last); reason != errc::ok)
+    return failed({reason, link::printable(said->last.text)});
+  std::cout << "done: " << success_of(what) << '\n';
+  return done;
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,56 @@
+#include "tool/admin/option_list.hpp"
+
+#include <algorithm>
+#include <iostream>
+#include <nlohmann/json.hpp>
+
+#include "api/option_change.hpp"
+#include "api/option_table.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+std::string wide(std::string_view text, std::size_t width) {
+  std::string made(text);
+  made.resize(std::max(width, made.size()), ' ');
+  return made + "  ";
+}
+
+std::string line_of(const options::row& one, const options_request& what) {
+  const std::string_view scope = options::scope_of(one.change);
+  if (what.json)
+    return nlohmann::ordered_json{{"key", one.key},
+                                  {"default", one.fallback},
+                                  {"allowed", one.allowed},
+                                  {"changes", scope},
+                                  {"meaning", one.meaning}}
+               .dump() +
+           '\n';
+  std::string text = wide(one.key, 25) + wide(one.fallback.empty() ? "-" : one.fallback, 13) +
+                     wide(scope, 13) + std::string(one.meaning) + '\n';
+  if (!what.keys.empty() && !one.allowed.empty()) text += "  allowed: " + std::string(one.allowed) + '\n';
+  return text;
+}
+
+}  // namespace
+
+std::string list_options(const options_request& what) {
+  std::string text;
+  if (!what.json) text = wide("KEY", 25) + wide("DEFAULT", 13) + wide("CHANGES", 13) + "MEANING\n";
+  for (const options::row& one : options::rows()) {
+    const auto is_it = [&](const std::string& key) { return options::find(key) == &one; };
+    if (what.keys.empty() || std::ranges::any_of(what.keys, is_it)) text += line_of(one, what);
+  }
+  return text;
+}
+
+int run_options(const options_request& what) {
+  for (const std::string& key : what.keys)
+    if (const auto row = options::known(key); !row) return logger("info").said(bad_usage, row.error().text);
+  std::cout << list_options(what);
+  return done;
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,194 @@
+#include "tool/admin/status_table.hpp"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <vector>
+
+#include "link/greeting.hpp"
+#include "tls/diagnosis/inspect.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+using json = nlohmann::ordered_json;
+
+constexpr const char* not_known = "not known";
+constexpr std::size_t columns = 6, date_characters = 10;
+
+using row = std::array<std::string, columns>;
+
+/// What a peer calls itself, fit for a terminal.
+std::string fit(const std::string& text) { return link::printable(text, 255); }
+
+/// Characters, not bytes.
+std::size_t width_of(const std::string& text) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
+}
+
+std::string mebibytes(std::uint64_t bytes) {
+  const bool has_rest = (bytes & ((1U << 20U) - 1)) != 0;
+  return std::to_string((bytes >> 20U) + (has_rest ? 1 : 0)) + " MiB";
+}
+
+void add(std::string& list, const std::string& word) { list += (list.empty() ? "" : ", ") + word; }
+
+class group_report {
+ public:
+  group_report(answer said, std::string group, std::int64_t now, std::size_t members_least)
+      : said_(std::move(said)), group_(std::move(group)), now_(now) {
+    std::ranges::sort(said_.members, {}, &mesh::member_report::name);
+    for (const mesh::member_report& one : said_.members)
+      if (one.state) newest_ = std::max(newest_, one.state->position);
+    judge(members_least);
+  }
+
+  [[nodiscard]] std::string text() const {
+    std::string made = fit(group_) + ": " + primary_words() + ", as " + fit(said_.name) + " knows it at " +
+                       tls::date_words(now_) + '\n';
+    if (const auto& group = said_.last.group)
+      made += "view " + std::to_string(group->view_number) + ", history " + to_string(group->history) + '\n';
+    if (!said_.members.empty()) made += '\n' + aligned() + '\n';
+    return made + words() + '\n';
+  }
+  [[nodiscard]] std::string objects() const {
+    std::string made;
+    const auto put = [&](const json& one) {
+      made += one.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
+    };
+    for (const mesh::member_report& one : said_.members) put(object_of(one));
+    const auto& group = said_.last.group;
+    put({{"event", "summary"},
+         {"group", group_},
+         {"asked", said_.name},
+         {"time", now_},
+         {"primary", is_in_no_view() ? json(false)
+                     : group         ? json(group->is_primary)
+                                     : json()},
+         {"view", group ? json(group->view_number) : json()},
+         {"history", group ? json(to_string(group->history)) : json()},
+         {"members", said_.members.size()},
+         {"newest", newest_ == 0 ? json() : json(newest_)},
+         {"well", is_well()},
+         {"words", words()}});
+    return made;
+  }
+  [[nodiscard]] bool is_well() const { return problems_.empty(); }
+
+ private:
+  [[nodiscard]] bool is_in_no_view() const { return reason_of(said_.last) != errc::ok; }
+  [[nodiscard]] std::string primary_words() const {
+    if (is_in_no_view()) return "not primary";
+    if (!said_.last.group) return "primary or not is not known";
+    return said_.last.group->is_primary ? "primary" : "not primary";
+  }
+
+  void judge(std::size_t members_least) {
+    if (is_in_no_view()) {
+      problems_.push_back(fit(said_.last.text));
+      return;
+    }
+    if (!said_.last.group)
+      problems_.push_back(fit(said_.name) + " runs an older version, which does not tell all of this");
+    else if (!said_.last.group->is_primary)
+      problems_.emplace_back("the group has no quorum here");
+    if (const std::size_t count = said_.members.size(); count < members_least)
+      problems_.push_back(std::to_string(count) + " of " + std::to_string(members_least) + " members");
+    for (const mesh::member_report& one : said_.members)
+      if (const std::string against = trouble_of(one); !against.empty())
+        problems_.push_back(fit(one.name) + ": " + against);
+  }
+
+  /// What there is to say against this member; mostly nothing.
+  [[nodiscard]] std::string trouble_of(const mesh::member_report& one) const {
+    std::string list;
+    if (one.not_after != 0 && one.not_after <= now_) add(list, "its certificate has ended");
+    if (!one.state) return list;
+    if (one.state->is_silent) add(list, "does not answer");
+    if (one.state->is_catching_up) add(list, "is catching up");
+    if (one.state->is_behind)
+      add(list, "its application is " + mebibytes(one.state->backlog_bytes) + " behind");
+    return list;
+  }
+
+  [[nodiscard]] row row_of(const mesh::member_report& one) const {
+    const std::string ends =
+        one.fingerprint.empty() ? "-" : tls::date_words(one.not_after).substr(0, date_characters);
+    if (!one.state) return {fit(one.name), not_known, not_known, not_known, ends, not_known};
+    const mesh::member_state& is = *one.state;
+    std::string state;
+    if (is.is_leader) add(state, "leads");
+    if (is.is_arbitrator) add(state, "arbitrator");
+    if (is.weight_wanted == 0) add(state, "observer");
+    if (const std::string against = trouble_of(one); !against.empty()) add(state, against);
+    const bool has_position = is.position != 0;
+    return {fit(one.name),
+            has_position ? std::to_string(is.position) : not_known,
+            has_position ? std::to_string(newest_ - is.position) : not_known,
+            std::to_string(is.weight) +
+                (is.weight == is.weight_wanted ? "" : " of " + std::to_string(is.weight_wanted)),
+            ends,
+            state.empty() ? "ok" : state};
+  }
+
+  [[nodiscard]] std::string aligned() const {
+    std::vector<row> rows{{"member", "position", "behind", "weight", "certificate ends", "state"}};
+    for (const mesh::member_report& one : said_.members) rows.push_back(row_of(one));
+    std::array<std::size_t, columns> widths{};
+    for (const row& each : rows)
+      for (std::size_t i = 0; i < columns; ++i) widths[i] = std::max(widths[i], width_of(each[i]));
+    std::string made;
+    for (const row& each : rows) {
+      for (std::size_t i = 0; i + 1 < columns; ++i) {
+        const std::string space(widths[i] - width_of(each[i]), ' ');
+        const bool is_number = i >= 1 && i <= 3;
+        made += (is_number ? space + each[i] : each[i] + space) + "  ";
+      }
+      made += each.back() + '\n';
+    }
+    return made;
+  }
+
+  [[nodiscard]] json object_of(const mesh::member_report& one) const {
+    json made{{"event", "member"}, {"name", one.name}, {"id", to_string(one.process)}};
+    const auto put = [&](const char* key, const auto& value) {
+      made[key] = one.state ? json(value(*one.state)) : json();
+    };
+    using state = mesh::member_state;
+    made["position"] = one.state && one.state->position != 0 ? json(one.state->position) : json();
+    made["behind"] = one.state && one.state->position != 0 ? json(newest_ - one.state->position) : json();
+    put("weight", [](const state& is) { return is.weight; });
+    put("weight_wanted", [](const state& is) { return is.weight_wanted; });
+    put("leader", [](const state& is) { return is.is_leader; });
+    put("arbitrator", [](const state& is) { return is.is_arbitrator; });
+    put("catching_up", [](const state& is) { return is.is_catching_up; });
+    put("silent", [](const state& is) { return is.is_silent; });
+    put("application_behind", [](const state& is) { return is.is_behind; });
+    put("backlog_bytes", [](const state& is) { return is.backlog_bytes; });
+    made["not_after"] = one.fingerprint.empty() ? json() : json(one.not_after);
+    return made;
+  }
+
+  [[nodiscard]] std::string words() const {
+    std::string list;
+    for (const std::string& one : problems_) list += (list.empty() ? "" : "; ") + one;
+    return list.empty() ? "all well" : list;
+  }
+
+  answer said_;
+  const std::string group_;
+  const std::int64_t now_;
+  position_t newest_ = 0;
+  std::vector<std::string> problems_;
+};
+
+}  // namespace
+
+status_table status_of(answer said, const std::string& group, std::int64_t now, std::size_t members_least,
+                       bool as_json) {
+  const group_report made(std::move(said), group, now, members_least);
+  return {as_json ? made.objects() : made.text(), made.is_well()};
+}
+
+}  // namespace hauberk::tool

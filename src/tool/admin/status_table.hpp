@@ -1,0 +1,21 @@
+// What a member tells of its group as text: a line for each member, and whether all is well.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "tool/client/request.hpp"
+
+namespace hauberk::tool {
+
+struct status_table {
+  std::string text;
+  bool is_well = false;  ///< primary, and there is nothing to say against any member
+};
+
+/// `group` is its name, `now` in seconds since 1970; fewer than `members_least` members are not all well.
+[[nodiscard]] status_table status_of(answer said, const std::string& group, std::int64_t now,
+                                     std::size_t members_least, bool as_json);
+
+}  // namespace hauberk::tool

@@ -1,0 +1,105 @@
+#include "tool/client/request.hpp"
+
+#include <ctime>
+#include <utility>
+#include <variant>
+
+#include "api/values.hpp"
+#include "base/limits.hpp"
+#include "base/options.hpp"
+#include "link/greeting.hpp"
+#include "tool/client/conversation.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+/// Where the node of these options listens, seen from its own machine.
+std::string address_of(const config::values& node) {
+  auto where = base::options::parse_address(node.listen.front());
+  const std::uint16_t port = where->port.value_or(usual_port);
+  if (where->host == "::" || where->host.empty()) where->host = "localhost";
+  if (where->host == "0.0.0.0") where->host = "127.0.0.1";
+  return base::options::join_address(where->host, port);
+}
+
+/// What the peer said that is no answer.
+error unexpected(const wire::message& got) {
+  if (const auto* refused = std::get_if<mesh::goodbye>(&got))
+    return {errc::refused, "the peer says: " + link::printable(refused->text)};
+  return {errc::refused, "the peer sent a frame out of turn: is it of this version?"};
+}
+
+/// The peer's name.
+result<std::string> greet(const visitor& who, conversation& with) {
+  with.set_patience(who.patience);
+  if (auto done = with.secure(); !done) return done.error();
+  if (auto done = with.say(who.mine); !done) return done.error();
+  const auto greeting = with.next_message();
+  if (!greeting)
+    return error(greeting.error().code,
+                 greeting.error().text +
+                     (who.security ? "" : "; if it speaks TLS by now, say so: --options socket.ssl=yes"));
+  const auto* theirs = std::get_if<mesh::hello>(&*greeting);
+  if (theirs == nullptr) return unexpected(*greeting);
+  const auto peer = with.peer();
+  const link::channel through{who.security ? &*who.security : nullptr, peer ? &*peer : nullptr};
+  if (const auto why = link::check_hello(who.mine, *theirs, through)) return error(why->code, why->here);
+  if (auto done = with.say(mesh::welcome{}); !done) return done.error();
+  return theirs->name;
+}
+
+}  // namespace
+
+result<asking> asking_with(const config& options, const std::string& peer) {
+  const config::values& node = options.inside();
+  own_policy by = own_policy_of(options, node.state_dir);
+  if (by.problem) by = own_policy_of(options, "");  // it may do for a question
+  if (by.problem) return *by.problem;
+  asking made{visitor_of(options, std::move(by), std::time(nullptr)), peer.empty() ? address_of(node) : peer};
+  made.who.mine.is_visitor = true;
+  made.who.mine.address.clear();
+  return made;
+}
+
+result<answer> ask(const asking& with, const mesh::visitor_request& wish,
+                   std::chrono::milliseconds patience) {
+  auto line = caller::dial(with.address, with.who.dial_patience);
+  if (!line)
+    return error(line.error().code, "cannot be reached: " + line.error().text +
+                                        " (is that node running? --peer asks another one)");
+  conversation open(std::move(*line), with.who.security, with.who.mine);
+  auto name = greet(with.who, open);
+  if (!name) return name.error();
+  if (auto done = open.say(wish); !done) return done.error();
+  open.set_patience(patience);
+  answer made;
+  made.name = std::move(*name);
+  for (;;) {
+    auto said = open.next_message();
+    if (!said)
+      return error(said.error().code,
+                   said.error().text + "; the members' logs say whether the change was made");
+    if (auto* one = std::get_if<mesh::member_report>(&*said);
+        one != nullptr && made.members.size() < base::limits::members_max) {
+      made.members.push_back(std::move(*one));
+    } else if (auto* last = std::get_if<mesh::visitor_answer>(&*said)) {
+      made.last = std::move(*last);
+      return made;
+    } else {
+      return unexpected(*said);
+    }
+  }
+}
+
+std::string assignment(const std::string& key, const std::string& value) {
+  std::string text = key + "=\"";
+  for (const char c : value) text += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
+  return text + "\"\n";
+}
+
+errc reason_of(const mesh::visitor_answer& said) {
+  return said.reason <= static_cast<std::uint32_t>(errc::internal) ? static_cast<errc>(said.reason)
+                                                                   : errc::refused;
+}
+
+}  // namespace hauberk::tool

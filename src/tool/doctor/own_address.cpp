@@ -1,0 +1,71 @@
+#include "tool/doctor/own_address.hpp"
+
+#include <netdb.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <memory>
+#include <vector>
+
+#include "base/options.hpp"
+#include "tool/client/caller.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+struct place {
+  sockaddr_storage at{};
+  socklen_t size = 0;
+};
+
+/// IP addresses without a port; none for a name that is not known.
+std::vector<place> places_of(const std::string& host) {
+  addrinfo wanted{}, *found = nullptr;
+  wanted.ai_socktype = SOCK_STREAM;
+  if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0) return {};
+  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all(found, &::freeaddrinfo);
+  std::vector<place> made;
+  for (const addrinfo* one = found; one != nullptr; one = one->ai_next) {
+    place& next = made.emplace_back();
+    next.size = std::min<socklen_t>(one->ai_addrlen, sizeof next.at);
+    std::copy_n(reinterpret_cast<const char*>(one->ai_addr), next.size, reinterpret_cast<char*>(&next.at));
+  }
+  return made;
+}
+
+bool is_same(const place& one, const place& other) {
+  const auto* const bytes = reinterpret_cast<const char*>(&one.at);
+  return one.size == other.size &&
+         std::equal(bytes, bytes + one.size, reinterpret_cast<const char*>(&other.at));
+}
+
+/// An address of this machine: a socket can have it, at any free port.
+bool is_here(const place& where) {
+  const int file = ::socket(where.at.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (file < 0) return false;
+  const bool is_bound = ::bind(file, reinterpret_cast<const sockaddr*>(&where.at), where.size) == 0;
+  ::close(file);
+  return is_bound;
+}
+
+}  // namespace
+
+bool is_own_address(const config::values& node, const std::string& peer) {
+  if (peer == node.address) return true;
+  const auto wanted = base::options::parse_address(peer);
+  if (!wanted) return false;
+  const std::vector<place> all = places_of(wanted->host);
+  const auto listens_at = [&](const place& where) {
+    return std::ranges::any_of(node.listen, [&](const std::string& each) {
+      const auto own = base::options::parse_address(each);
+      if (!own || own->port.value_or(usual_port) != wanted->port.value_or(usual_port)) return false;
+      if (own->host.empty() || own->host == "0.0.0.0" || own->host == "::") return is_here(where);
+      return std::ranges::any_of(places_of(own->host), [&](const place& one) { return is_same(one, where); });
+    });
+  };
+  return !all.empty() && std::ranges::all_of(all, listens_at);
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,281 @@
+// Threads: this one receives and prints; one reads input and broadcasts, then leaves; one takes signals.
+#include "tool/node/node.hpp"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <cstring>
+#include <future>
+#include <memory>
+#include <thread>
+#include <utility>
+
+#include "base/options.hpp"
+#include "hauberk/group.hpp"
+#include "tls/digest.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
+#include "tool/node/exporter.hpp"
+#include "tool/node/feed.hpp"
+#include "tool/node/printer.hpp"
+#include "tool/node/sender.hpp"
+#include "tool/node/signals.hpp"
+#include "tool/node/source.hpp"
+#include "tool/node/waiting_force.hpp"
+#include "tool/options.hpp"
+#include "tool/output.hpp"
+#include "tool/stop.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+using namespace std::chrono_literals;
+
+result<int> open_to_read(const std::string& path, const char* what) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file >= 0) return file;
+  return error{errc::bad_file,
+               std::string("cannot open ") + what + " '" + path + "': " + std::strerror(errno)};
+}
+
+result<std::unique_ptr<source>> open_source(const node_request& what, const config& options) {
+  using made = std::unique_ptr<source>;
+  if (what.count > 0)
+    return made(std::make_unique<generated_source>(options.get("node.name").value(), what.count,
+                                                   static_cast<std::size_t>(what.size), what.rate));
+  const auto line_bytes_max = base::options::parse_size(options.get("repl.max_ws_size").value()).value();
+  if (what.send_file.empty())
+    return made(std::make_unique<line_source>(::dup(STDIN_FILENO), "standard input", line_bytes_max));
+  const auto file = open_to_read(what.send_file, "the file to send");
+  if (!file) return file.error();
+  return made(std::make_unique<line_source>(*file, what.send_file, line_bytes_max));
+}
+
+/// What the threads tell each other.
+struct shared {
+  stop leave;  // requested: stop sending and leave
+  std::atomic<source*> input = nullptr;
+  std::atomic<bool> wants_digest = false, wants_reload = false, wants_force = false, is_member = false,
+                    has_left = false;
+};
+
+/// What the stream lacks of the input, in words; nothing when it has all of it.
+std::string words_of(const feed::balance& what, bool has_unread) {
+  std::string text;
+  const auto add = [&](std::uint64_t count, const char* one, const char* more) {
+    if (count == 0) return;
+    text += (text.empty() ? "" : "; ") + std::to_string(count) + (count == 1 ? one : more);
+  };
+  add(what.missing, " message of the input is not in the stream",
+      " messages of the input are not in the stream");
+  add(what.unknown, " message may be in the stream or not: no member knows",
+      " messages may be in the stream or not: no member knows");
+  add(what.misplaced, " message stands behind later ones", " messages stand behind later ones");
+  if (has_unread) text += std::string(text.empty() ? "" : "; ") + "there is more input that was not read";
+  return text;
+}
+
+/// The sum over messages: position and length, each as 8 bytes big-endian, then the payload.
+class message_digest {
+ public:
+  void add(const message& what) {
+    std::array<std::byte, 16> head{};
+    for (std::size_t i = 0; i < 8; ++i) {
+      head[i] = static_cast<std::byte>(what.position >> (56 - 8 * i));
+      head[8 + i] = static_cast<std::byte>(what.payload.size() >> (56 - 8 * i));
+    }
+    sum_.add(head);
+    sum_.add(what.payload);
+    position_ = what.position;
+  }
+  [[nodiscard]] position_t position() const { return position_; }
+  [[nodiscard]] std::string hex() const { return sum_.hex(); }
+
+ private:
+  tls::digest sum_;
+  position_t position_ = 0;
+};
+
+class node {
+ public:
+  node(const node_request& what, shared& state, logger& log)
+      : what_(what), state_(state), log_(log), out_(STDOUT_FILENO), print_(what.json) {}
+
+  int run(group& seat, source& input) {
+    std::thread sender([&] { send_and_leave(seat, input); });
+    const int code = receive(seat);
+    state_.leave.request();
+    sender.join();
+    const int balance = judge_input(input);
+    return code != done ? code : send_failure_ != done ? send_failure_.load() : balance;
+  }
+
+ private:
+  void send_and_leave(group& seat, source& input) {
+    const auto sent = send_all(seat, input, feed_, state_.leave, log_.hook());
+    if (!sent) send_failure_ = log_.said(exit_code_of(sent.error().code), sent.error().text);
+    while (what_.stay && sent && state_.leave.wait(-1ms)) continue;
+    // Who asked to leave by a signal does not wait long; the end of the input may, for what is in flight.
+    const auto limit = state_.leave.requested() ? 10s : 60s;
+    if (const auto left = seat.leave(limit); !left && left.error().code != errc::closed)
+      log_(log_level::warning, "leaving: " + left.error().text);
+    state_.has_left = true;
+  }
+
+  /// When everything has ended. What was only generated is nobody's loss.
+  int judge_input(source& input) {
+    feed::balance lacks = feed_.count();
+    if (what_.count > 0) lacks.missing = 0;
+    const std::string words = words_of(lacks, input.has_unread());
+    return words.empty() ? done : log_.said(incomplete, words);
+  }
+
+  /// Prints events until the farewell, and writes whenever there is nothing more to print at once.
+  int receive(group& seat) {
+    while (true) {
+      auto next = seat.receive(0ms);
+      if (!next) {
+        flush();
+        const bool had_left = state_.has_left;
+        next = seat.receive(100ms);
+        if (!next && had_left) return log_.said(broken, "left, but without a farewell");
+      }
+      if (state_.wants_digest.exchange(false)) print_digest();
+      if (state_.wants_reload.exchange(false)) reload(seat);
+      if (state_.wants_force.exchange(false)) force(seat);
+      if (!next) continue;
+      if (const auto* last = std::get_if<farewell>(&*next)) return finish(*last);
+      if (const auto* one = std::get_if<message>(&*next)) {
+        sum_.add(*one);
+        if (one->mine()) feed_.end(one->ticket, outcome_kind::committed);
+      } else if (const auto* end = std::get_if<outcome>(&*next)) {
+        feed_.end(end->ticket, end->result);
+      } else if (const auto* now = std::get_if<view>(&*next); now != nullptr && !now->primary) {
+        feed_.doubt();
+      }
+      out_.add(std::visit(print_, *next));
+      check_output();
+    }
+  }
+
+  /// Beside the events: the group may have to agree. What is wrong with a file the node itself logs.
+  void reload(group& seat) {
+    using namespace std::chrono_literals;
+    if (reloading_.valid() && reloading_.wait_for(0s) != std::future_status::ready) {
+      state_.wants_reload = true;  // once more, when that is done
+      return;
+    }
+    reloading_ = std::async(std::launch::async, [&] {
+      if (!what_.config_file.empty()) take_files(seat);
+      const auto done = seat.set_option("socket.ssl_reload", "1");
+      if (!done && done.error().code == errc::refused) log_(log_level::warning, done.error().text);
+    });
+  }
+
+  /// The engine answers at once: nothing has to be agreed on.
+  void force(group& seat) {
+    if (const auto done = seat.force_primary(); !done)
+      log_(log_level::warning, waiting_force::cannot_force + done.error().text);
+  }
+
+  /// The option file may name other files by now.
+  void take_files(group& seat) {
+    const auto now = read_options(what_.config_file, what_.options);
+    if (!now) return log_(log_level::warning, "the option file is not read again: " + now.error().text);
+    for (const char* key : {"socket.ssl_cert", "socket.ssl_key", "socket.ssl_ca", "socket.ssl_crl"})
+      if (const auto done = seat.set_option(key, now->get(key).value()); !done)
+        log_(log_level::warning, done.error().text);
+  }
+
+  int finish(const farewell& last) {
+    out_.add(print_(last));
+    if (what_.digest) print_digest();
+    flush();
+    if (last.reason) log_.said(done, last.text.empty() ? last.reason.message() : last.text);
+    return exit_code_of(last.reason);
+  }
+
+  void print_digest() {
+    out_.add(print_.digest(sum_.position(), sum_.hex()));
+    flush();
+  }
+
+  void flush() {
+    (void)out_.flush();
+    check_output();
+  }
+
+  /// That the events cannot be written is said once, and ends the stay.
+  void check_output() {
+    if (!out_.is_closed() || std::exchange(is_output_lost_, true)) return;
+    if (out_.failure() == EPIPE)
+      log_(log_level::warning, "nobody reads standard output any more: leaving the group");
+    else
+      send_failure_ =
+          log_.said(broken, std::string("cannot write the events: ") + std::strerror(out_.failure()));
+    state_.leave.request();
+  }
+
+  const node_request& what_;
+  shared& state_;
+  logger& log_;
+  output out_;
+  printer print_;
+  message_digest sum_;
+  feed feed_{state_.leave};
+  std::atomic<int> send_failure_ = done;
+  bool is_output_lost_ = false;
+  std::future<void> reloading_;  // its end is waited for
+};
+
+}  // namespace
+
+int run_node(const node_request& what) {
+  logger log(what.log_level, what.log_json);
+  const auto failed = [&](const error& problem) {
+    return log.said(exit_code_of(problem.code), problem.text);
+  };
+  shared state;
+  waiting_force waiting;
+  const signals watched(
+      [&] {
+        // Before it is a member nobody needs a farewell.
+        if (source* const input = state.input; !state.is_member)
+          std::_Exit(input != nullptr && input->has_unread()
+                         ? log.said(incomplete, "ended before it was a member: nothing of the input was sent")
+                         : done);
+        state.leave.request();
+      },
+      {{SIGUSR1, [&] { state.wants_digest = true; }},
+       {SIGHUP, [&] { state.wants_reload = true; }},
+       {SIGUSR2, [&] { state.wants_force = !waiting.run(log); }}});
+
+  const auto options =
+      read_options(what.config_file, what.options, what.bootstrap ? "pc.bootstrap=yes" : "", purpose::run);
+  if (!options) return failed(options.error());
+  if (const auto allowed = check_beside_server(*options); !allowed) return failed(allowed.error());
+  auto input = open_source(what, *options);
+  if (!input) return failed(input.error());
+  state.input = input->get();
+
+  host hooks;
+  hooks.write = log.hook_with_fields();
+  hooks.waits = [&](std::function<result<void>()> force) { waiting.set(std::move(force)); };
+  auto seat = group::join(*options, std::nullopt, std::move(hooks));
+  if (!seat) return failed(seat.error());
+  state.is_member = true;
+  std::unique_ptr<exporter> metrics;
+  if (!what.metrics.empty()) {
+    auto started = exporter::start(what.metrics, [&seat] { return seat->metrics().prometheus(); });
+    if (!started) return failed(started.error());
+    metrics = std::move(*started);
+    log(log_level::info, "metrics at " + metrics->url());
+  }
+  return node(what, state, log).run(*seat, **input);
+}
+
+}  // namespace hauberk::tool

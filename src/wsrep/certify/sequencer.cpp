@@ -1,0 +1,236 @@
+#include "wsrep/certify/sequencer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::wsrep {
+namespace {
+
+bool is_note(const received_set& got) { return got.said.flags() == 0 && got.data.empty(); }
+
+}  // namespace
+
+void sequencer::start(position_t upto, bool is_apart) {
+  last_ = newest_ = upto;
+  is_apart_ = is_apart;
+  certifier_.start(upto);
+}
+
+wire::Stand sequencer::stand() const {
+  if (is_apart_) return wire::APART;
+  return certifier_.is_whole() && kept_.empty() ? wire::SOUND : wire::BEHIND;
+}
+
+// ---- as it is received ----
+
+void sequencer::take(const ordered& one, const received_set& got, std::span<const std::byte> payload) {
+  if (is_over_) return;
+  newest_ = one.at;
+  if (got.said.answers() != 0) others_.hear(one.at, one.sender, one.is_mine, got.said);
+  if (got.said.has_skip()) hear_skip(one, got.said.skip());
+  if (!certifier_.is_whole()) heard_.hear(got.said);
+  if (!kept_.empty() || !handle(one, got))
+    kept_.emplace_back(kept_message{one.at, std::string(one.sender), one.is_mine, got.number,
+                                    lasting_bytes::of(got, payload)});
+  go_on();
+}
+
+void sequencer::take(const view& now) {
+  if (is_over_) return;
+  const bool is_back = view_ == 0;  // what it said last may be lost
+  foresee(now, now.primary);
+  if (now.primary && (is_back || !now.joined.empty())) answered_ = wire::UNTOLD;
+  if (!now.joined.empty()) note_.reset();  // a skip would be void
+  if (!now.joined.empty() && !certifier_.is_whole()) whole_from_ = now.start;
+  kept_.emplace_back(now);
+  go_on();
+}
+
+void sequencer::take(const filler& none) {
+  if (is_over_) return;
+  if (none.past) foresee(*none.past, false);
+  newest_ = none.position;
+  kept_.emplace_back(none);
+  go_on();
+}
+
+bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has) {
+  if (is_over_) return false;
+  others_.hear_request(newest_, name, has ? known_.shares(*has) : 0);
+  go_on();
+  return stand() == wire::SOUND;
+}
+
+void sequencer::foresee(const view& now, bool is_own) {
+  others_.begin(now, is_own);
+  view_ = is_own ? now.number : 0;
+  is_alone_ = now.members.size() == 1;
+  if (!now.primary || now.start <= newest_) return;
+  newest_ = now.start;
+  known_.follow(now);
+}
+
+// Who has gone beyond its first position was away, and has judged by itself what the others gave up.
+void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
+  if (others_.asked() != 0 && others_.asked() != said.view()) return;
+  if (said.alone() ? one.is_mine : !is_apart_ && last_ < said.from()) {
+    skips_[said.from()] = one.at;
+  } else if (!std::exchange(is_apart_, true)) {
+    skips_.clear();
+    to_.set_apart(true);
+    to_.take_view({});
+  }
+}
+
+void sequencer::go_on() {
+  const auto handle_one = [this](const auto& what) { return handle(what); };
+  while (!kept_.empty() && std::visit(handle_one, kept_.front())) kept_.pop_front();
+  if (view_ != 0 && answered_ != stand()) answer();
+  if (!kept_.empty()) find_way_out();
+}
+
+void sequencer::answer() {
+  answered_ = stand();
+  known_.answer(view_, answered_);
+  if (!note_ && (!is_alone_ || answered_ != wire::SOUND)) note_.emplace();
+}
+
+void sequencer::find_way_out() {
+  const position_t next = last_ + 1;
+  const way_out way = others_.decide(next, is_apart_);
+  if (way.what == way_out::kind::wait) return;
+  const std::string lack = is_apart_ ? "the data here may not be those of position " + std::to_string(last_)
+                                     : "no member remembers whether the transaction at position " +
+                                           std::to_string(next) + " was refused";
+  if (way.what == way_out::kind::copy) {
+    is_over_ = true;
+    to_.need_copy(lack + ", and " + way.whom + " has newer data");
+  } else if (way.what == way_out::kind::wait_away) {
+    if (std::exchange(awaited_, way.whom) == way.whom) return;
+    to_.warn(
+        lack + ". This server waits for " + way.whom +
+        ", whose data may be newer: start what is down. If that is lost for good, stop all servers, write "
+        "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "
+        "--wsrep-new-cluster");
+  } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {
+    to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
+    wire::Skip& skip = *note_.emplace().mutable_skip();
+    skip.set_from(next);
+    skip.set_view(others_.asked());
+    skip.set_alone(is_apart_);
+  }
+}
+
+// ---- in order ----
+
+void sequencer::advance(position_t at, bool is_refused) {
+  last_ = at;
+  known_.note(at, is_refused);
+}
+
+bool sequencer::handle(const kept_message& one) {
+  received_set again;
+  again.number = one.number;
+  again.owner = one.payload.owner;
+  return read(one.payload.bytes, again) && handle({one.at, one.sender, one.is_mine}, again);
+}
+
+bool sequencer::handle(const ordered& one, const received_set& got) {
+  if (is_skipped(one.at)) {
+    skip(one, got);
+    return true;
+  }
+  if (is_apart_) return false;
+  if (is_note(got)) {
+    advance(one.at, false);
+    to_.take_note(one, got);
+    return true;
+  }
+  std::optional<bool> is_refused;
+  if (!certifier_.is_whole()) {
+    is_refused = heard_.is_refused(one.at);
+    if (!is_refused) is_refused = known_.is_refused(one.at);
+  }
+  const judgement made =
+      certifier_.judge(one.at, number_of(one.sender, got.said.lapses()), got.said, is_refused);
+  if (made.what == verdict::unknown) return false;
+  advance(one.at, made.what != verdict::passed);
+  to_.take_set(one, got, made);
+  return true;
+}
+
+bool sequencer::handle(const view& now) {
+  const bool is_new = now.primary && now.start > last_;
+  if (is_skipped(is_new ? now.start : last_ + 1)) {
+    is_in_skipped_view_ = now.primary;
+    if (!is_new) return true;
+    skipped_view_ = now;
+    last_ = now.start;
+    return true;
+  }
+  if (is_apart_) return false;
+  if (is_new) enter(now);
+  to_.take_view(now);
+  return true;
+}
+
+bool sequencer::handle(const filler& none) {
+  if (is_skipped(none.position)) {
+    if (none.past) {
+      skipped_view_ = *none.past;
+      is_in_skipped_view_ = false;
+    }
+    last_ = none.position;
+    return true;
+  }
+  if (is_apart_) return false;
+  if (none.past) {
+    enter(*none.past);
+    to_.take_past_view(*none.past);
+  } else {
+    advance(none.position, false);
+    to_.take_nothing(none.position);
+  }
+  return true;
+}
+
+// Who joins does not know what was before: from there on nobody may judge by it.
+void sequencer::enter(const view& now) {
+  if (!now.joined.empty() && now.start >= whole_from_) {
+    certifier_.forget(now.start);
+    senders_.clear();
+    heard_ = {};
+  }
+  advance(now.start, false);
+}
+
+bool sequencer::is_skipped(position_t at) const { return !skips_.empty() && at >= skips_.begin()->first; }
+
+// The server is shown one view for all of it, at its end. So no data have a position in between, and those
+// that do are known to be others.
+void sequencer::skip(const ordered& one, const received_set& got) {
+  last_ = one.at;
+  if (one.at < skips_.begin()->second) {
+    if (one.is_mine) to_.take_skipped(got);
+    return;
+  }
+  skips_.erase(skips_.begin());
+  view shown = std::exchange(skipped_view_, {});
+  shown.start = one.at;
+  shown.joined.clear();
+  for (const member& each : shown.members) shown.joined.push_back(each.name);
+  known_.forget({shown.history, one.at});
+  enter(shown);
+  is_in_skipped_view_ ? to_.take_view(shown) : to_.take_past_view(shown);
+  if (std::exchange(is_apart_, false)) to_.set_apart(false);
+}
+
+// A server whose locks did not keep the order of its transactions is another one from then on.
+std::uint32_t sequencer::number_of(std::string_view sender, std::uint32_t lapses) {
+  auto at = senders_.find(sender);
+  if (at == senders_.end()) at = senders_.emplace(sender, sender_number{}).first;
+  if (at->second.number == 0 || at->second.lapses != lapses) at->second = {lapses, ++numbers_};
+  return at->second.number;
+}
+
+}  // namespace hauberk::wsrep

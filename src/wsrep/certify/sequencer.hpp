@@ -1,0 +1,144 @@
+// Turns the group's events into the sequence that a server applies: each transaction with its verdict, the
+// same at all servers. What cannot be judged yet is held back, with all that follows. No thread, file or
+// clock: the simulator runs it.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "hauberk/events.hpp"
+#include "wsrep/certify/certifier.hpp"
+#include "wsrep/certify/refusals.hpp"
+#include "wsrep/certify/roll_call.hpp"
+#include "wsrep/commit/write_set.hpp"
+
+namespace hauberk::wsrep {
+
+/// A message, but for its content.
+struct ordered {
+  position_t at = 0;
+  std::string_view sender;
+  bool is_mine = false;
+};
+
+/// Who gets the sequence, in order. Positions that are left out have nothing, and a view follows them.
+class sequence_taker {
+ public:
+  sequence_taker() = default;
+  sequence_taker(const sequence_taker&) = delete;
+  sequence_taker& operator=(const sequence_taker&) = delete;
+  virtual ~sequence_taker() = default;
+
+  /// There is nothing at this position.
+  virtual void take_nothing(position_t at) = 0;
+  /// A message that is neither a transaction nor a part of one.
+  virtual void take_note(const ordered& one, const received_set& got) = 0;
+  virtual void take_set(const ordered& one, const received_set& got, const judgement& judged) = 0;
+  /// A message of this server that the group has skipped: no server applies it.
+  virtual void take_skipped(const received_set& got) = 0;
+  /// As the group gives it: one without a quorum, and one that comes back with it, have no new position.
+  virtual void take_view(const view& now) = 0;
+  /// One that this server was not in.
+  virtual void take_past_view(const view& then) = 0;
+
+  /// The stream cannot continue the data, or, behind what was just taken, can again.
+  virtual void set_apart(bool is_so) = 0;
+  /// The sequence has ended: this server has to leave, and to take a copy.
+  virtual void need_copy(const std::string& why) = 0;
+  /// Why nothing moves, or what was done about it.
+  virtual void warn(const std::string& what) = 0;
+};
+
+class sequencer {
+ public:
+  sequencer(sequence_taker& to, refusals_to_tell& known) : to_(to), known_(known) {}
+
+  /// Where the server's data are; 0: the group begins with this server.
+  void start(position_t upto, bool is_apart);
+
+  // The group's events.
+  /// `got` is what `read` has made of `payload`.
+  void take(const ordered& one, const received_set& got, std::span<const std::byte> payload);
+  void take(const view& now);
+  void take(const filler& none);
+  /// That server asks for a copy. False: this one has none to give.
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has);
+
+  /// What this server has to tell the others now; null: nothing. `refusals_to_tell::tell` adds the rest.
+  [[nodiscard]] const wire::Message* note() const noexcept {
+    return note_ && view_ != 0 && !is_over_ ? &*note_ : nullptr;
+  }
+  void note_sent() noexcept { note_.reset(); }
+
+  /// It certifies by itself, and holds nothing back.
+  [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
+
+  [[nodiscard]] const certifier& index() const noexcept { return certifier_; }
+  [[nodiscard]] certifier& index() noexcept { return certifier_; }
+
+ private:
+  struct kept_message {
+    position_t at = 0;
+    std::string sender;
+    bool is_mine = false;
+    cookie_t number = 0;
+    lasting_bytes payload;
+  };
+  using kept = std::variant<kept_message, view, filler>;
+
+  [[nodiscard]] wire::Stand stand() const;
+  void foresee(const view& now, bool is_own);
+  void hear_skip(const ordered& one, const wire::Skip& said);
+  void go_on();
+  void answer();
+  void find_way_out();
+
+  // Each false where it cannot be judged until others tell more.
+  bool handle(const ordered& one, const received_set& got);
+  bool handle(const kept_message& one);
+  bool handle(const view& now);
+  bool handle(const filler& none);
+
+  [[nodiscard]] bool is_skipped(position_t at) const;
+  void skip(const ordered& one, const received_set& got);
+  void enter(const view& now);
+  void advance(position_t at, bool is_refused);
+  std::uint32_t number_of(std::string_view sender, std::uint32_t lapses);
+
+  sequence_taker& to_;
+  refusals_to_tell& known_;
+  certifier certifier_;
+  refusals_heard heard_;
+  roll_call others_;
+  std::deque<kept> kept_;  // from the first one on that cannot be judged yet
+  position_t last_ = 0;    // that was handed on
+  position_t newest_ = 0;  // that was received
+  /// Before this it certifies nothing by itself: others rely on its answer that it cannot.
+  position_t whole_from_ = 0;
+
+  struct sender_number {
+    std::uint32_t lapses = 0, number = 0;
+  };
+  std::map<std::string, sender_number, std::less<>> senders_;  // since all have last forgotten
+  std::uint32_t numbers_ = 0;
+
+  std::map<position_t, position_t> skips_;  // from the first up to the second
+  view skipped_view_;                       // the newest in the one under way
+  bool is_in_skipped_view_ = false;
+  std::uint64_t skipped_for_ = 0;  // the view for which this server has sent one
+
+  std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none
+  bool is_alone_ = false;   // in that
+  wire::Stand answered_ = wire::UNTOLD;
+  std::optional<wire::Message> note_;
+  std::string awaited_;
+  bool is_apart_ = false;
+  bool is_over_ = false;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,165 @@
+#include "wsrep/commit/sender.hpp"
+
+#include <chrono>
+#include <optional>
+#include <thread>
+#include <utility>
+
+#include "wsrep/quorum/reach.hpp"
+#include "wsrep/statement.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Room for a message without data.
+constexpr std::size_t note_bytes = 4096;
+
+abi::status status_of(const error& why) {
+  if (why.code == errc::payload_too_large) return abi::too_large;
+  if (why.code == errc::interrupted) return abi::transaction_failed;
+  return abi::connection_failed;
+}
+
+}  // namespace
+
+void sender::use(std::shared_ptr<group> to) {
+  const std::lock_guard hold(group_mutex_);
+  group_.swap(to);
+}
+
+std::shared_ptr<group> sender::to() const {
+  const std::shared_lock hold(group_mutex_);
+  return group_;
+}
+
+void sender::leave() const {
+  if (const auto group = to()) static_cast<void>(group->begin_leaving());
+}
+
+// What it has seen is read first, and then whether it was aborted. So the change that aborts it is either
+// later than that, and certification finds it, or it is noticed here.
+result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t number,
+                                   const std::atomic<bool>* stop) {
+  wire::Message last;
+  last.set_seen(committed_.passed());
+  if (stop != nullptr && *stop) return error(errc::interrupted, "it was aborted");
+  last.set_lapses(lapses_);
+  refusals.tell(last);
+  auto ticket = to.broadcast(content.payload(last), number);
+  if (ticket) refusals.told(last);
+  return ticket;
+}
+
+// Once a change of the schema is sent, its client has to wait for the end, however long the quorum is away.
+bool sender::await_link(group& in) const {
+  for (const auto since = hiccup::clock::now(); is_cut_off(in); std::this_thread::sleep_for(20ms))
+    if (is_statement_killed() || !outage_.may_pass(in, since)) return false;
+  return true;
+}
+
+abi::status sender::send(const std::shared_ptr<transaction>& one) {
+  counted_.blocked.add(blocked_);
+  std::optional<hiccup::clock::time_point> refused_since;
+  for (;;) {
+    const std::shared_ptr<group> group = to();
+    if (!group) return abi::connection_failed;
+    if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
+    std::size_t size = note_bytes;
+    if (one->is_aborted || send_first_()) {
+      const std::lock_guard in_order(sending_);
+      // It would fail here alone.
+      if ((one->flags & abi::isolated) != 0 && is_statement_killed()) return abi::connection_failed;
+      if (!takes_parts_ && is_part(one->flags)) return abi::connection_failed;
+      const cookie_t number = ++numbers_;
+      {
+        const std::lock_guard hold(mutex_);
+        waiting_[number] = {one, gate::clock::now()};
+      }
+      const auto ticket = broadcast(*group, one->content, number, &one->is_aborted);
+      if (ticket) return abi::ok;
+      const std::lock_guard hold(mutex_);
+      if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile
+      if (ticket.error().code != errc::window_full && ticket.error().code != errc::not_primary)
+        return status_of(ticket.error());
+      size = one->content.size();
+    }
+    ++blocked_;
+    const auto room = group->wait_writable(size, 1s);
+    --blocked_;
+    if (room || room.error().code == errc::timed_out) continue;
+    if (room.error().code != errc::not_primary) return status_of(room.error());
+    if (!refused_since) refused_since = hiccup::clock::now();
+    if (!outage_.may_pass(*group, *refused_since)) return abi::connection_failed;
+  }
+}
+
+abi::status sender::send(write_set& content) {
+  const std::shared_ptr<group> group = to();
+  if (!group) return abi::connection_failed;
+  const std::lock_guard in_order(sending_);
+  const auto ticket = broadcast(*group, content, 0, nullptr);
+  return ticket ? abi::ok : status_of(ticket.error());
+}
+
+std::shared_ptr<transaction> sender::take(cookie_t number) {
+  const std::lock_guard hold(mutex_);
+  auto found = waiting_.extract(number);
+  if (found.empty()) return nullptr;
+  const auto took = gate::clock::now() - found.mapped().since;
+  counted_.round_trip.add(static_cast<std::uint64_t>(took / std::chrono::microseconds(1)));
+  return std::move(found.mapped().one);
+}
+
+void sender::lose(cookie_t number, outcome_kind how) {
+  std::unique_lock hold(mutex_);
+  const auto found = waiting_.extract(number);
+  hold.unlock();
+  if (!found.empty()) found.mapped().one->settle(how == outcome_kind::never ? fate::never : fate::lost, 0, 0);
+}
+
+template <typename Settle>
+void sender::settle_waiting(Settle has_settled) {
+  const std::lock_guard hold(mutex_);
+  std::erase_if(waiting_, [&](const auto& each) { return has_settled(*each.second.one); });
+}
+
+void sender::lose_all() {
+  settle_waiting([](transaction& one) {
+    one.settle(fate::lost, 0, 0);
+    return true;
+  });
+}
+
+void sender::refuse_parts() {
+  const std::lock_guard in_order(sending_);  // who is sending one is known as waiting by now
+  takes_parts_ = false;
+  ++part_refusals_;
+}
+
+void sender::take_parts(std::uint64_t refusals) {
+  const std::lock_guard in_order(sending_);
+  if (refusals == part_refusals_) takes_parts_ = true;
+}
+
+void sender::lose_quorum() {
+  refuse_parts();
+  settle_waiting([](transaction& one) {
+    if ((one.flags & abi::isolated) != 0) return false;
+    if ((one.flags & abi::ends) != 0) return !is_part(one.flags) && one.lose_unless_aborted();
+    one.settle(fate::lost, 0, 0);
+    return true;
+  });
+}
+
+void sender::end_parts() {
+  refuse_parts();
+  settle_waiting([](transaction& one) {
+    if (!is_part(one.flags)) return false;
+    one.settle(fate::never, 0, 0);
+    return true;
+  });
+}
+
+}  // namespace hauberk::wsrep

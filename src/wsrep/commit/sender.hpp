@@ -1,0 +1,93 @@
+// The way of this server's messages into the group, and who waits for which of them.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <shared_mutex>
+#include <unordered_map>
+#include <utility>
+
+#include "hauberk/group.hpp"
+#include "wsrep/apply/gate.hpp"
+#include "wsrep/certify/refusals.hpp"
+#include "wsrep/commit/transaction.hpp"
+#include "wsrep/quorum/hiccup.hpp"
+#include "wsrep/status/counters.hpp"
+
+namespace hauberk::wsrep {
+
+class sender {
+ public:
+  /// `send_first` sends what no transaction may overtake; false: that is not possible now.
+  sender(const gate& committed, const hiccup& outage, counters& counted, std::function<bool()> send_first)
+      : committed_(committed), outage_(outage), counted_(counted), send_first_(std::move(send_first)) {}
+
+  refusals_to_tell refusals;
+
+  /// From here on messages go to this group; to none with null.
+  void use(std::shared_ptr<group> to);
+  [[nodiscard]] std::shared_ptr<group> to() const;
+  /// Leaves the group, without waiting for that.
+  void leave() const;
+
+  /// Sends it, and waits only while too much is under way, and in a hiccup. Its fate comes through `take` or
+  /// `lose`.
+  abi::status send(const std::shared_ptr<transaction>& one);
+  /// Sends what nobody waits for.
+  abi::status send(write_set& content);
+
+  /// A transaction that may have been sent is about to lose its locks: they no longer keep the order between
+  /// it and later ones of this server.
+  void note_lapse() noexcept { ++lapses_; }
+
+  /// So many wait until they may be sent.
+  [[nodiscard]] std::uint64_t blocked() const noexcept { return blocked_; }
+
+  /// Whose message this is, once; nobody's when it was given up.
+  std::shared_ptr<transaction> take(cookie_t number);
+  /// This broadcast does not come back. If it was committed all the same, its verdict is not known here.
+  void lose(cookie_t number, outcome_kind how);
+  /// None comes back, and how they end is not known.
+  void lose_all();
+  /// There is no quorum: clients are told so where their server has an error that leaves the end open. It has
+  /// none for what was aborted or runs alone, and takes back the parts before a last one: those wait for
+  /// their fate. Until `take_parts` no part is sent: others may have ended that transaction.
+  void lose_quorum();
+  /// The others have ended this server's transactions that are sent in parts: what is on its way is void. The
+  /// same until `take_parts`.
+  void end_parts();
+  /// `refusals` as it was when this was decided: nothing if others came since.
+  void take_parts(std::uint64_t refusals);
+  [[nodiscard]] std::uint64_t part_refusals() const noexcept { return part_refusals_; }
+
+ private:
+  struct waiter {
+    std::shared_ptr<transaction> one;
+    gate::clock::time_point since;
+  };
+  [[nodiscard]] bool await_link(group& in) const;
+  void refuse_parts();
+  template <typename Settle>
+  void settle_waiting(Settle has_settled);
+  result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
+
+  const gate& committed_;
+  const hiccup& outage_;
+  counters& counted_;
+  const std::function<bool()> send_first_;
+  std::atomic<std::uint64_t> blocked_{0};
+  std::mutex sending_;  // the order of `seen` is that of the messages
+  cookie_t numbers_ = 0;
+  std::atomic<std::uint32_t> lapses_{0};
+  bool takes_parts_ = true;  // under `sending_`, as the next
+  std::atomic<std::uint64_t> part_refusals_{0};
+  mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
+  std::shared_ptr<group> group_;
+  std::mutex mutex_;
+  std::unordered_map<cookie_t, waiter> waiting_;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,93 @@
+// A transaction of a client at this server, from its first row to its end.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <semaphore>
+#include <unordered_map>
+
+#include "hauberk/events.hpp"
+#include "wsrep/abi.hpp"
+#include "wsrep/apply/reading_duty.hpp"
+#include "wsrep/commit/write_set.hpp"
+#include "wsrep/sync/wake_word.hpp"
+
+namespace hauberk::wsrep {
+
+/// What became of it in the stream.
+enum class fate {
+  open,
+  passed,
+  refused,
+  too_old,  ///< it may be sent again once `after` is committed here
+  never,    ///< it is not in the stream, and will not be
+  lost,     ///< this server will not hear of it: it may be committed at the others
+};
+
+/// By a message's flags: one of several of a transaction.
+constexpr bool is_part(std::uint32_t flags) noexcept {
+  constexpr std::uint32_t whole = abi::begins | abi::ends;
+  return (flags & whole) != whole && (flags & (abi::isolated | abi::rolls_back)) == 0;
+}
+
+struct transaction {
+  explicit transaction(std::uint64_t its_id) : id(its_id) {}
+
+  const std::uint64_t id;
+
+  // Of the thread that runs it.
+  std::uint64_t client = 0;
+  write_set content;
+  std::uint32_t flags = 0;
+  bool has_whole_table = false;  ///< an exclusive key for one
+  bool creates_table = false;
+  bool is_killed = false;  ///< a change that runs alone, while it waited for its turn
+
+  /// By a change of the stream that needs its locks. Only ever set.
+  std::atomic<bool> is_aborted{false};
+  std::atomic<bool> has_parts{false};  ///< other servers may have some
+  std::atomic<bool> is_last_part{false};
+
+  /// With `creates_table`: its client is done, and an applier passes its position.
+  std::binary_semaphore released{0};
+
+  std::mutex mutex;
+  fate end = fate::open;
+  position_t at = 0;
+  position_t after = 0;
+  bool is_committing = false;  ///< too late to abort it
+  bool is_replayed = false;    ///< the same
+  bool has_failed = false;     ///< its replay did, as applying it did at the other servers
+  bool is_given_up = false;    ///< its position is passed by who reads the stream
+
+  /// Waits until `end` is known, or it is aborted; reads the group's events meanwhile, if need be.
+  fate wait(bool is_abortable, reading_duty& duty);
+  /// For who waits, when `is_aborted` has been set.
+  void look_again();
+  /// False where nobody waits for that any more.
+  bool settle(fate how, position_t where, position_t behind);
+  /// Settles it as lost. False, and nothing is done, where it was aborted first.
+  bool lose_unless_aborted();
+
+ private:
+  wake_word* sleeper_ = nullptr;
+};
+
+/// Those that run. Safe from any thread.
+class transactions {
+ public:
+  /// The one that a server's handle stands for; made where there is none.
+  std::shared_ptr<transaction> obtain(std::uint64_t id);
+  [[nodiscard]] std::shared_ptr<transaction> find(std::uint64_t id) const;
+  void drop(std::uint64_t id);
+  /// For its next part: an abort finds it at any time in between.
+  std::shared_ptr<transaction> renew(std::uint64_t id);
+
+ private:
+  mutable std::mutex mutex_;
+  std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> all_;
+};
+
+}  // namespace hauberk::wsrep

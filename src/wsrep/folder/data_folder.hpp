@@ -1,0 +1,47 @@
+// The real disk under `folder_state`, and the lock around it.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <future>
+#include <mutex>
+#include <string>
+
+#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/folder/position_file.hpp"
+#include "wsrep/server.hpp"
+
+namespace hauberk::wsrep {
+
+/// Safe from any thread. What the disk refuses is an error in the server's log.
+class data_folder final : private folder_disk {
+ public:
+  explicit data_folder(const server& host);
+
+  /// Calls `then` with the state.
+  template <typename Call>
+  auto with(Call then) {
+    const std::lock_guard hold(mutex_);
+    return std::invoke(then, state_);
+  }
+  /// False, and says why, if the server must not join: its position could not be kept.
+  [[nodiscard]] bool is_usable() const;
+
+  /// A client's CREATE TABLE … SELECT is committed. The server still drops that table after a crash, until it
+  /// has noted the statement's end, and of that it tells nobody. So the data stay in doubt for two seconds.
+  void doubt_for_a_while();
+  void await_doubts();
+  bool sync() override;
+
+  const position_file file;
+
+ private:
+  bool write(const saved_position& now) override;
+
+  const server& host_;
+  std::mutex mutex_;
+  folder_state state_;
+  std::deque<std::future<void>> doubts_;  // of the applier whose turn it is
+};
+
+}  // namespace hauberk::wsrep

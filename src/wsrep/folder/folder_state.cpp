@@ -1,0 +1,200 @@
+#include "wsrep/folder/folder_state.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::wsrep {
+namespace {
+
+std::string words_for(const recovered_position& at) {
+  return to_string(at.history) + ":" + std::to_string(at.position);
+}
+
+}  // namespace
+
+bool has_most(const weights& present, const weights& whole) {
+  unsigned here = 0, away = 0;
+  for (const auto& [name, weight] : whole) (present.contains(name) ? here : away) += weight;
+  return here > away;
+}
+
+folder_state::folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
+                           const std::optional<recovered_position>& recovered)
+    : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
+  if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
+    here_.reset();
+  } else if (saved && saved->position) {
+    here_ = recovered_position{saved->history, *saved->position};
+    if (recovered) compare(*recovered);
+  }
+  is_unplaced_ = !here_ && !now_.history.is_nil();
+  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
+  now_.is_own = true;
+  now_.history = here_ ? here_->history : uuid{};
+  may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them
+}
+
+// A file without `tables` (an older version's, Galera's, or written by hand) may rightly be ahead of them:
+// they take no note of a refused transaction.
+void folder_state::compare(const recovered_position& recovered) {
+  const recovered_position saved{now_.history, now_.position.value_or(0)};
+  const bool is_stale =
+      recovered.history != saved.history || recovered.position > now_.tables.value_or(saved.position);
+  const bool has_lost = !is_stale && now_.tables && recovered.position < saved.position;
+  if (!is_stale && !has_lost) return;
+  if (has_lost) {
+    is_apart_ = true;
+    remark_ = "grastate.dat says that the tables were at " + words_for(saved) +
+              ", and wsrep_start_position says " + words_for(recovered) +
+              ". One of them is wrong, so this server takes a copy unless no other has more";
+  }
+  here_ = recovered;
+  now_.position.reset();
+}
+
+bool folder_state::save() {
+  now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
+  saved_position next = now_;
+  next.servers = servers_with_parts();
+  if (is_copy_ || is_spoiled_) next = {};
+  if (next == written_) return true;
+  written_.reset();  // a write that fails may leave anything
+  if (!disk_.write(next)) return false;
+  written_ = next;
+  return true;
+}
+
+bool folder_state::begin_copy() {
+  is_copy_ = true;
+  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = false;
+  may_have_earlier_parts_ = true;
+  now_ = {};
+  here_.reset();
+  return save();
+}
+
+void folder_state::end_copy(const recovered_position& at) {
+  here_ = at;
+  now_.history = at.history;
+}
+
+// A server that begins a group erases the position in its tables. What it has recovered after a crash may
+// still be in the system's cache.
+bool folder_state::open() {
+  if (!here_ || now_.position) return save();
+  now_.tables = now_.position = here_->position;
+  return disk_.sync() && save();
+}
+
+bool folder_state::run() {
+  now_.position.reset();
+  now_.tables.reset();
+  now_.may_found = false;
+  return save();
+}
+
+bool folder_state::rest(position_t at) {
+  now_.tables = now_.position = at;
+  now_.may_found = false;
+  return disk_.sync() && save();
+}
+
+// The scripts that copy do not wait for the disk, and for a new history the server has erased its position.
+bool folder_state::show(const uuid& history, std::vector<uuid> servers) {
+  if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
+  is_copy_ = is_unplaced_ = false;
+  now_.history = history;
+  now_.servers = std::move(servers);
+  return run();
+}
+
+std::vector<uuid> folder_state::servers_with_parts() const {
+  std::vector<uuid> all = may_have_earlier_parts_ ? now_.servers : std::vector<uuid>();
+  for (const uuid& one : part_senders_)
+    if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+  return all;
+}
+
+// A server has another id after each start. Those that are no members any more need not be named for ever.
+bool folder_state::add_part_sender(const uuid& server) {
+  constexpr std::size_t senders_kept = 32;
+  if (std::ranges::find(part_senders_, server) != part_senders_.end()) return true;
+  const auto gone = std::ranges::find_if(part_senders_, [&](const uuid& one) {
+    return std::ranges::find(now_.servers, one) == now_.servers.end();
+  });
+  if (part_senders_.size() >= senders_kept && gone != part_senders_.end()) part_senders_.erase(gone);
+  part_senders_.push_back(server);
+  return save();
+}
+
+bool folder_state::forget_earlier_parts() {
+  may_have_earlier_parts_ = false;
+  return save();
+}
+
+bool folder_state::begin_change() {
+  is_changing_ = true;
+  return save();
+}
+
+bool folder_state::end_change() {
+  if (!is_changing_) return true;
+  if (!disk_.sync()) return false;
+  is_changing_ = false;
+  return save();
+}
+
+bool folder_state::end_aftermath() {
+  if (aftermaths_ == 1 && !disk_.sync()) return false;
+  --aftermaths_;
+  return save();
+}
+
+bool folder_state::set_apart(bool is_so) {
+  if (!is_so && !disk_.sync()) return false;
+  is_apart_ = is_so;
+  return save();
+}
+
+bool folder_state::spoil() {
+  is_spoiled_ = true;
+  here_.reset();
+  return save();
+}
+
+bool folder_state::split(const weights& whole) {
+  if (!is_half()) now_.whole = whole;
+  return save();
+}
+
+bool folder_state::commit_in_half() {
+  now_.has_lone_commits = is_half();
+  return save();
+}
+
+bool folder_state::meet(const weights& members) {
+  if (!is_half() || !has_most(members, now_.whole)) return true;
+  now_.whole.clear();
+  now_.has_lone_commits = false;
+  return save();
+}
+
+bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
+  if (is_copy_ || is_spoiled_ || now_.history.is_nil()) {
+    here_.reset();
+    return true;
+  }
+  here_ = recovered_position{now_.history, at};
+  if (!disk_.sync()) return false;
+  now_.position = std::min(at, last_message);
+  now_.tables = at;
+  now_.may_found = is_last && at >= last_message;  // the 1 overrides every check
+  return save();
+}
+
+void folder_state::lose_track() {
+  is_unplaced_ = !is_copy_ && !is_spoiled_ && !now_.history.is_nil();
+  here_.reset();
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,119 @@
+#include "wsrep/folder/position_file.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <fstream>
+#include <string_view>
+
+namespace hauberk::wsrep {
+namespace {
+
+/// Galera passes over it, and writes the whole file anew.
+constexpr std::string_view own_mark = "# written by Hauberk";
+
+std::string_view trimmed(std::string_view text) {
+  constexpr std::string_view blank = " \t\r";
+  const std::size_t begin = text.find_first_not_of(blank);
+  if (begin == text.npos) return {};
+  return text.substr(begin, text.find_last_not_of(blank) + 1 - begin);
+}
+
+constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
+                           whole_key = "# before the split:";
+constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
+constexpr std::string_view doubt_mark =
+    "# in doubt: these data are replaced by a copy, unless they are the newest";
+
+std::optional<position_t> position_of(std::string_view text) {
+  position_t position = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), position);
+  if (read.ec != std::errc() || read.ptr != text.data() + text.size()) return std::nullopt;
+  return position;
+}
+
+std::string text_of(const saved_position& from) {
+  std::string whole, servers;
+  for (const auto& [name, weight] : from.whole)
+    whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
+  for (const uuid& one : from.servers) servers += (servers.empty() ? "" : ",") + to_string(one);
+  if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
+  return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
+         "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +
+         "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
+         (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
+         (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
+         (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") + servers;
+}
+
+void add_weight(std::string_view text, weights& to) {
+  const std::size_t blank = text.find(' ');
+  if (blank == text.npos) return;
+  to[std::string(text.substr(blank + 1))] =
+      static_cast<unsigned>(position_of(text.substr(0, blank)).value_or(0));
+}
+
+std::vector<uuid> servers_of(std::string_view text) {
+  std::vector<uuid> all;
+  while (!text.empty()) {
+    const std::string_view one = text.substr(0, text.find(','));
+    text.remove_prefix(std::min(one.size() + 1, text.size()));
+    if (const auto id = parse_uuid(trimmed(one))) all.push_back(*id);
+  }
+  return all;
+}
+
+}  // namespace
+
+std::optional<saved_position> position_file::load() const {
+  std::ifstream from(path_);
+  if (!from) return std::nullopt;
+  saved_position made;
+  made.is_own = false;
+  bool has_history = false;
+  for (std::string line; std::getline(from, line);) {
+    if (trimmed(line) == own_mark) made.is_own = true;
+    if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
+    if (trimmed(line) == lone_mark) made.has_lone_commits = true;
+    if (line.starts_with(whole_key))
+      add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);
+    if (line.starts_with(tables_key))
+      made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
+    if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));
+    const std::size_t colon = line.find(':');
+    if (line.starts_with('#') || colon == line.npos) continue;
+    const std::string_view key = trimmed(std::string_view(line).substr(0, colon));
+    const std::string_view value = trimmed(std::string_view(line).substr(colon + 1));
+    if (key == "uuid") {
+      const auto history = parse_uuid(value);
+      has_history = history.has_value();
+      if (has_history) made.history = *history;
+    } else if (key == "seqno") {
+      made.position = position_of(value);
+    } else if (key == "safe_to_bootstrap") {
+      made.may_found = value == "1";
+    }
+  }
+  return has_history ? std::optional(made) : std::nullopt;
+}
+
+bool position_file::is_usable() const {
+  const int file = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
+  if (file >= 0) return ::close(file) == 0;
+  return errno == ENOENT && ::faccessat(AT_FDCWD, folder_.c_str(), W_OK, AT_EACCESS) == 0;
+}
+
+// In place: whoever watches the file keeps it, and what Galera writes fits one sector.
+bool position_file::save(const saved_position& now) const {
+  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0660);
+  if (file < 0) return false;
+  const std::string text = text_of(now);
+  const bool is_written = ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
+                          ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
+  return (::close(file) == 0) && is_written;
+}
+
+}  // namespace hauberk::wsrep

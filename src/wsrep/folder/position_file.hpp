@@ -1,0 +1,29 @@
+// grastate.dat, as Galera writes it and as scripts and operators read it: where the data in this folder are,
+// once the server has stopped in order. While it runs the position stands at -1. Servers with the same data
+// say the same: changes of membership behind the last message do not count.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "wsrep/folder/folder_state.hpp"
+
+namespace hauberk::wsrep {
+
+class position_file {
+ public:
+  explicit position_file(const std::string& folder) : folder_(folder), path_(folder + "/grastate.dat") {}
+
+  /// Nothing where there is no such file, or nothing of this kind in it.
+  [[nodiscard]] std::optional<saved_position> load() const;
+  /// False where the disk refuses: errno says why.
+  [[nodiscard]] bool save(const saved_position& now) const;
+  /// Changes nothing. False where `load` or `save` would be refused: errno says why.
+  [[nodiscard]] bool is_usable() const;
+  [[nodiscard]] const std::string& path() const noexcept { return path_; }
+
+ private:
+  std::string folder_, path_;
+};
+
+}  // namespace hauberk::wsrep

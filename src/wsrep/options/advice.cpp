@@ -1,0 +1,63 @@
+#include "wsrep/options/advice.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+#include "wsrep/options/live_options.hpp"
+#include "wsrep/options/settings.hpp"
+
+namespace hauberk::wsrep {
+
+namespace {
+
+/// Whether a list of addresses or networks has some, and all of them are on the loopback interface.
+bool is_loopback_only(const std::string& list) {
+  const auto is_loopback = [](std::string_view one) {
+    if (const std::size_t scheme = one.find("://"); scheme != one.npos) one.remove_prefix(scheme + 3);
+    return one == "::1" || one.starts_with("[::1]") || one.substr(0, one.find(':')) == "localhost" ||
+           (one.starts_with("127.") && one.find_first_not_of("0123456789.:/") == one.npos);
+  };
+  const std::vector<std::string> all = split_names(list);
+  return !all.empty() && std::ranges::all_of(all, is_loopback);
+}
+
+}  // namespace
+
+log_level level_of_risk(std::string_view own_address) {
+  return is_loopback_only(std::string(own_address)) ? log_level::info : log_level::warning;
+}
+
+void advise_on_security(const server& to, const group& in) {
+  const auto now = [&](std::string_view key) {
+    const auto value = in.get_option(key);
+    return value ? *value : std::string();
+  };
+  const auto is_given = [given = split_options(to.options)](std::string_view key) {
+    return std::ranges::any_of(given, [&](const auto& one) { return one.first == key; });
+  };
+  if (now("socket.ssl") == "no") {
+    const bool is_closed =
+        is_loopback_only(now("gmcast.listen_addr")) || is_loopback_only(now("gmcast.allowed"));
+    if (is_closed && !is_given("gmcast.listen_addr"))
+      to.log(log_level::info,
+             "only this machine can connect to this server, since wsrep_node_address and "
+             "wsrep_cluster_address have only loopback addresses. For other machines, set their addresses "
+             "there");
+    to.log(
+        is_closed ? log_level::info : log_level::warning,
+        std::string("the links of this group are not encrypted, and anybody ") +
+            (is_closed ? "on this machine" : "who reaches its port") +
+            " can join. To change "
+            "that while it runs: SET GLOBAL wsrep_provider_options='socket.ssl_cert=FILE;socket.ssl_key=FILE;"
+            "socket.ssl_ca=FILE' at each server, then 'socket.ssl=yes' at one. Then add the three files to "
+            "wsrep_provider_options in each configuration");
+  } else if (now("socket.ssl_identity") == "ca" && !is_given("socket.ssl_identity")) {
+    to.log(log_level::info,
+           "any certificate that this group trusts may join under any name (socket.ssl_identity=ca). Better: "
+           "give each server a certificate for its wsrep_node_name, then SET GLOBAL "
+           "wsrep_provider_options='socket.ssl_identity=name' at one, and add that to each configuration");
+  }
+}
+
+}  // namespace hauberk::wsrep

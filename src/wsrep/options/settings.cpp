@@ -1,0 +1,46 @@
+#include "wsrep/options/settings.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "hauberk/config.hpp"
+
+namespace hauberk::wsrep {
+
+std::string option_line(std::string_view key, std::string_view value) {
+  if (value.empty()) return {};
+  std::string made = std::string(key) + "=\"";
+  for (const char one : value) {
+    if (one == '"' || one == '\\') made += '\\';
+    made += one;
+  }
+  return made + "\"\n";
+}
+
+std::string settings_text(const server& from, const cluster_address& to) {
+  std::string made = option_line("node.state_dir", from.folder);
+  made += option_line("wsrep_cluster_name", to.group);
+  made += option_line("wsrep_node_name", from.card.name);
+  made += option_line("wsrep_node_address", from.address);
+  made += option_line("wsrep_cluster_address", to.address);
+  made += option_line("wsrep_provider_options", from.options);
+  made += profile_line;
+  if (to.founds) made += option_line("pc.bootstrap", "yes");
+  return made;
+}
+
+std::vector<std::string> split_names(std::string_view text) {
+  std::vector<std::string> all;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find(','), text.size());
+    std::string_view one = text.substr(0, end);
+    while (!one.empty() && one.front() == ' ') one.remove_prefix(1);
+    while (!one.empty() && one.back() == ' ') one.remove_suffix(1);
+    if (!one.empty()) all.emplace_back(one);
+    text.remove_prefix(std::min(end + 1, text.size()));
+  }
+  return all;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,392 @@
+#include "wsrep/sst/copies.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <memory>
+#include <random>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "wsrep/gtids/gtid_counter.hpp"
+#include "wsrep/options/advice.hpp"
+#include "wsrep/options/live_options.hpp"
+#include "wsrep/shutdown.hpp"
+#include "wsrep/sst/tunnel.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+using namespace std::chrono_literals;
+using clock = std::chrono::steady_clock;
+
+/// Who starts the server, as systemd, takes a line in its log for a sign of life.
+constexpr auto progress_period = 10s;
+/// The joiner's script makes itself ready first; a joiner that dies ends the stream.
+constexpr auto request_patience = 900s;
+/// After 10 s the joiner asks another server.
+constexpr auto answer_patience = 8s;
+/// The links with the members come one after the other.
+constexpr auto first_choice_for = 1s;
+/// A donor whose copy has failed comes last for so long, and for ten times as long as it has tried.
+constexpr auto avoided_for = 1h;
+/// What a joiner tells its donor if its own script has failed: the donor's may be the cause.
+constexpr const char* failure_word = "failed";
+
+/// Ends a state when the last of its owners lets go.
+std::shared_ptr<void> at_end(std::function<void()> end) {
+  return {nullptr, [end = std::move(end)](void*) { end(); }};
+}
+
+/// The interface tells the method only with a request, and that changes the server's state.
+std::string configured_method() {
+  const auto* method = static_cast<const char* const*>(gtid_counter::find_in_process("wsrep_sst_method"));
+  return method == nullptr || *method == nullptr ? "" : *method;
+}
+
+error skip_refused() {
+  return {
+      errc::bad_option,
+      "this server needs a copy of the state. With wsrep_sst_method=skip it would become Synced with other "
+      "data than the cluster's, so it does not join, and its data are unchanged. Set wsrep_sst_method to "
+      "mariabackup or rsync. If the data are a backup of this cluster, write the position of that backup "
+      "to grastate.dat instead"};
+}
+
+unsigned segment_of(const std::string& text) {
+  unsigned segment = 0;
+  std::from_chars(text.data(), text.data() + text.size(), segment);
+  return segment;
+}
+
+std::string size_of(std::uint64_t bytes) {
+  return std::to_string(bytes >> 20U) + "." + std::to_string((bytes >> 10U) % 1024 * 10 / 1024) + " MiB";
+}
+
+/// For one of the only servers that may give the copy.
+void say_waiting(const server& host, const donor_list& list, const std::vector<std::string>& members) {
+  std::string names;
+  for (const std::string& name : list.names) names += (names.empty() ? "" : ",") + name;
+  const bool is_there = std::ranges::any_of(members, [&](const auto& one) { return list.has(one); });
+  host.log(is_there ? log_level::info : log_level::warning,
+           "this server waits for a copy of the state: wsrep_sst_donor=" + names +
+               " allows no other donor, " +
+               (is_there ? "and such a server is in reach, but not Synced yet. Wait"
+                         : "and no server with such a wsrep_node_name is in reach. Start one") +
+               ", or allow other donors with a comma at the end: wsrep_sst_donor=" + names + ",");
+}
+
+}  // namespace
+
+result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
+                                         bool needs_other) {
+  const auto begun = clock::now();
+  auto told = begun;
+  for (;;) {
+    // Once the joiner's script has ended the server opens its tables, and then takes the signal itself.
+    if (needs_other && is_stop_signal_pending() && has_child_process()) end_for_stop_signal(of_.host);
+    {
+      std::unique_lock hold(mutex_);
+      changed_.wait_for(hold, 100ms, [&] { return is_stopping_ || end; });
+      if (end) return *std::exchange(end, std::nullopt);
+      if (is_stopping_) return error(errc::interrupted, "the server stops");
+    }
+    if (const auto why = way.ended(); why && needs_other) return *why;
+    if (clock::now() - told < progress_period) continue;
+    told = clock::now();
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(told - begun).count();
+    of_.host.log(log_level::info,
+                 what + ": " + size_of(way.bytes()) + " in " + std::to_string(seconds) + " s");
+  }
+}
+
+void copies::end_with(std::optional<script_end>& which, const script_end& how) {
+  const std::lock_guard hold(mutex_);
+  which = how;
+  changed_.notify_all();
+}
+
+void copies::taken(const std::optional<recovered_position>& upto, int code) {
+  end_with(taken_, {code, upto});
+}
+void copies::given(int code) { end_with(given_, {code, {}}); }
+
+void copies::stop() {
+  std::vector<std::future<void>> givers;
+  {
+    const std::lock_guard hold(mutex_);
+    is_stopping_ = true;
+    changed_.notify_all();
+    givers.swap(givers_);
+  }
+  for (const std::future<void>& giver : givers) giver.wait();
+}
+
+bool copies::is_stopping() const {
+  const std::lock_guard hold(mutex_);
+  return is_stopping_;
+}
+
+void copies::resume() {
+  const std::lock_guard hold(mutex_);
+  is_stopping_ = false;
+  has_dump_ = false;
+}
+
+// ---- the joiner ----
+
+void copies::choose_donors(const donor_list& list, const config& options, host& hooks) const {
+  hooks.donors = list.names;
+  hooks.choose_donors = [this, list, segment = segment_of(*options.get("gmcast.segment")),
+                         linked = std::optional<clock::time_point>(),
+                         told = clock::now()](const std::vector<std::string>& members) mutable {
+    if (members.empty()) {
+      linked.reset();
+      return std::vector<donor_request>();
+    }
+    if (!linked) linked = clock::now();
+    if (!list.allows_others && clock::now() - told >= progress_period) {
+      told = clock::now();
+      say_waiting(of_.host, list, members);
+    }
+    auto round = donor_requests(list, segment, members, std::random_device()());
+    return clock::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
+  };
+}
+
+std::optional<error> copies::refusal_to_take() {
+  return configured_method() == "skip" ? std::optional(skip_refused()) : std::nullopt;
+}
+
+bool copies::can_refill() const { return !of_.has_failed && configured_method() == "mysqldump"; }
+
+// At a last view the server drops the fragments of transactions that it has, and later reads those of the
+// dump. It is connected again at once: else it would not tell the provider when it is shut down.
+void copies::prepare_refill() {
+  of_.host.log(log_level::info, "this server takes a dump (wsrep_sst_method=mysqldump), and joins again");
+  of_.queue.push(of_.farewell_task(), false);
+  has_dump_ = false;
+  task one;
+  one.is_alone = true;
+  one.run = [this](void*, bool&) {
+    view_image image;
+    image.at = {of_.history(), 0};
+    image.members = {of_.host.card};
+    of_.creating = of_.parted_at = 0;
+    of_.set_state(local_state::joiner);
+    if (!of_.host.connected(image)) of_.fail("the server did not accept that it is connected again");
+  };
+  of_.queue.push(std::move(one), false);
+}
+
+void copies::expect(const view& group) {
+  members_ = {of_.host.card};
+  for (const member& one : group.members)
+    if (server_card card = server_card::of(one); card.server != of_.host.card.server)
+      members_.push_back(std::move(card));
+  std::ranges::sort(members_, &server_card::is_before);
+}
+
+// The server starts its script from an applier, which exists once `connect` has returned.
+std::optional<std::string> copies::ask_server(const recovered_position& at) {
+  const auto request = std::make_shared<std::promise<std::optional<std::string>>>();
+  auto answer = request->get_future();
+  task one;
+  one.is_alone = true;
+  one.run = [this, request, at, members = members_](void* applier, bool&) {
+    // The history did not lead on from the dump before. See `prepare_refill`.
+    if (has_dump_.exchange(false) && !of_.host.show({{}, 0, abi::disconnected, {}}, applier))
+      return request->set_value(std::nullopt);
+    view_image image;
+    image.at = at;
+    image.members = members;
+    of_.set_state(local_state::joiner);
+    request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
+  };
+  of_.queue.push(std::move(one));
+  while (answer.wait_for(100ms) != std::future_status::ready) {
+    const std::lock_guard hold(mutex_);
+    if (is_stopping_) return std::nullopt;
+  }
+  return answer.get();
+}
+
+void copies::lead(tunnel& way, const std::string& request) const {
+  const std::string method = method_of(request);
+  const auto script = script_address::find(request);
+  if (!script)
+    return of_.host.log(level_of_risk(of_.host.address),
+                        "the script of wsrep_sst_method=" + method +
+                            " names an address of another shape than host:port. So the donor's script has to "
+                            "reach it by itself, and this provider does not encrypt the copy");
+  const script_address& to = *script;
+  if (method == "mysqldump")  // at another address another server may listen
+    return way.lead_to(
+        {to, false,
+         "with wsrep_sst_method=mysqldump, set wsrep_sst_receive_address to an address and port "
+         "at which this server takes clients from its own machine"});
+  tunnel::destination destination{to, true, "check wsrep_sst_receive_address, and the script's lines above"};
+  const auto words = [port = std::to_string(to.port)](const std::string& where) {
+    return "the script that takes the copy listens at " + where + ":" + port +
+           ", where other machines can reach it. Only this provider needs to: set ";
+  };
+  if (!to.is_loopback()) {
+    of_.host.log(log_level::warning, words(to.host) +
+                                         "wsrep_sst_receive_address=127.0.0.1:" + std::to_string(to.port) +
+                                         ", and for mariabackup sockopt=bind=127.0.0.1 in a section [sst]");
+  } else {
+    destination.is_open = [this, words] {
+      of_.host.log(level_of_risk(of_.host.address), words("*") + "sockopt=bind=127.0.0.1 in a section [sst]");
+    };
+  }
+  way.lead_to(std::move(destination));
+}
+
+result<recovered_position> copies::take(stream& from, const recovered_position& at) {
+  const auto request = ask_server(at);
+  if (!request)
+    return error(errc::refused, "the server's request for a copy has failed: the reason is above");
+  if (request->empty())
+    return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
+  const std::string method = method_of(*request);
+  if (method == "trivial") return skip_refused();
+  if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
+    return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
+  tunnel way(from);
+  lead(way, *request);
+  way.run();
+  const std::string what = "takes a copy of the state from " + from.peer();
+  of_.host.log(log_level::info, what);
+  const auto sent = way.tell(*request);
+  const auto end = sent ? watch(taken_, way, what, true) : sent.error();
+  if (!end && is_of_mariabackup(*request)) way.dismiss_script(is_stopping() ? 0s : 2s);
+  if (!end) return end.error();
+  way.seal();  // a donor tries a dump up to three times
+  if (end->code != 0 || !end->upto) {
+    if (way.tell(failure_word)) way.drain(1s);
+    return error(errc::refused, "the script that takes a copy of the state has failed, code " +
+                                    std::to_string(end->code) + ": the reason is above");
+  }
+  way.drain(10s);
+  has_dump_ = method == "mysqldump";
+  of_.set_state(local_state::joined);
+  // The server names the last transaction in its tables; the donor had applied all up to `at` before. A
+  // custom script may have brought something older, such as a backup.
+  return is_stock_method(method) && end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
+}
+
+// ---- the donor ----
+
+bool copies::refuses(stream& to) const {
+  const auto group = of_.out.to();
+  const auto segment = group ? group->get_option("gmcast.segment") : error(errc::closed, "");
+  bool is_stateless = false;
+  for (const auto& [key, value] : split_options(of_.host.options))
+    if (key == "gcs.stateless") is_stateless = is_true(value);
+  const donor_state state{of_.state() == local_state::synced, clock::now() < avoided_until_.load(),
+                          segment ? segment_of(*segment) : 0, is_stateless};
+  const auto refusal = refusal_to_donate(state, to.purpose());
+  if (refusal) to.close(*refusal);
+  return refusal.has_value();
+}
+
+void copies::give(state_request asked) {
+  if (refuses(asked.to)) return;
+  const std::lock_guard hold(mutex_);
+  if (is_stopping_) return;
+  if (asked.has)  // with the words that administrators search Galera's logs for
+    of_.host.log(log_level::info, asked.to.peer() + " asks for a copy of the state: it has " +
+                                      to_string(asked.has->history) + ":" +
+                                      std::to_string(asked.has->position) +
+                                      ". What follows that is not found from cache, falling back to SST: no "
+                                      "history (gcache.size) leads from there to now");
+  std::erase_if(givers_, [](const auto& giver) { return giver.wait_for(0s) == std::future_status::ready; });
+  try {
+    givers_.push_back(std::async(std::launch::async,
+                                 [this, to = std::move(asked.to), at = asked.at.position]() mutable noexcept {
+                                   stream own = std::move(to);  // it ends with this call, not with the future
+                                   serve(own, at);
+                                 }));
+  } catch (const std::system_error& why) {  // the joiner asks another server
+    of_.host.log(log_level::warning,
+                 std::string("no thread is left to give a copy of the state: ") + why.what());
+  }
+}
+
+void copies::serve(stream& to, position_t at) {
+  // The joiner gives up its data once it is answered. By then the tables here have all that it counts on: it
+  // may have been the only one with some of that.
+  for (const auto until = clock::now() + answer_patience;
+       of_.applied.wait(at, nullptr, clock::now() + 100ms) != gate::end::passed;)
+    if (is_stopping() || of_.has_failed || clock::now() > until) return;
+  if (refuses(to)) return;
+  tunnel way(to);
+  ++of_.givers;
+  of_.tell_holders();
+  const auto begun = clock::now();
+  const auto end = serve(way, to.peer());
+  // A joiner that has died is not this server's fault.
+  const auto note_failure = [&](bool has_script_failed) {
+    if (way.take_text() != failure_word && (!has_script_failed || way.ended() || !of_.has_quorum)) return;
+    const auto now = clock::now();
+    avoided_until_ = now + avoided_for + 10 * (now - begun);
+  };
+  const bool is_sent = end && end->code == 0;
+  if (is_sent) avoided_until_ = clock::time_point();
+  note_failure(!is_sent);
+  of_.set_state(local_state::joined);
+  --of_.givers;
+  of_.tell_holders();
+  of_.queue_synced();
+  if (!is_sent)
+    return of_.host.log(log_level::warning,
+                        "State transfer to " + to.peer() + " failed: " +
+                            (end ? "the server's script has failed: the reason is above" : end.error().text));
+  // What the script has sent may still be on its way: the joiner ends the stream.
+  while (!way.ended() && !is_stopping()) std::this_thread::sleep_for(20ms);
+  note_failure(false);
+}
+
+result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
+  const auto port = way.listen([this](const std::string& line) { of_.host.log(log_level::warning, line); });
+  if (!port) return port.error();
+  way.run();
+  std::string request;
+  for (const auto until = clock::now() + request_patience; request.empty();) {
+    if (const auto why = way.ended()) return *why;
+    request = way.take_text().value_or("");
+    if (is_stopping()) return error(errc::interrupted, "the server stops");
+    if (clock::now() > until) return error(errc::timed_out, "no request came");
+    std::this_thread::sleep_for(5ms);
+  }
+  const bool is_backup = is_of_mariabackup(request);
+  if (const auto script = script_address::find(request))
+    request = with_port(request, *script, *port, is_backup && may_need_ip6(*script));
+  {
+    const std::lock_guard hold(mutex_);
+    given_.reset();  // of an older one
+  }
+  const std::string what = "gives " + peer + " a copy of the state";
+  const bool is_dump = method_of(request) == "mysqldump";
+  // A dump reads one table after the other without a lock: nothing may be committed meanwhile.
+  if (is_dump && !commits_.pause()) return error(errc::closed, "this server has left the group");
+  // Until the script has ended.
+  const auto hold = std::make_shared<std::shared_ptr<void>>(is_dump ? at_end(commits_.resume) : nullptr);
+  task one;
+  one.is_alone = true;
+  one.run = [this, request, what, is_backup, hold](void* applier, bool&) {
+    if (is_backup) {
+      of_.schema.begin_copy();
+      *hold = at_end([this] { of_.schema.end_copy(); });
+    }
+    of_.set_state(local_state::donor);
+    of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
+    if (!of_.has_quorum || !of_.host.give_copy(applier, request, of_.position())) given(-1);
+  };
+  of_.queue.push(std::move(one));
+  // A server that gives a copy may be nothing else until its script has ended, which it soon does without the
+  // joiner.
+  return watch(given_, way, what, false);
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,91 @@
+// A copy of the whole state for a server that joins, made by the servers' own scripts. The joiner's request
+// goes to a member over a stream, that one's server starts its script, and what the scripts send goes the
+// same way.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <future>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "hauberk/events.hpp"
+#include "wsrep/node.hpp"
+#include "wsrep/sst/donor_choice.hpp"
+
+namespace hauberk::wsrep {
+
+class tunnel;
+
+class copies {
+ public:
+  /// `provider::pause`, false where that fails, and `provider::resume`.
+  struct brake {
+    std::function<bool()> pause;
+    std::function<void()> resume;
+  };
+  copies(node& of, brake commits) : of_(of), commits_(std::move(commits)) {}
+  copies(const copies&) = delete;
+  copies& operator=(const copies&) = delete;
+  ~copies() { stop(); }
+
+  /// Sets `host::donors` and `host::choose_donors`.
+  void choose_donors(const donor_list& list, const config& options, host& hooks) const;
+  /// Why this server's `wsrep_sst_method` lets it take no copy.
+  [[nodiscard]] static std::optional<error> refusal_to_take();
+  /// Whether its method fills a server whose tables are open.
+  [[nodiscard]] bool can_refill() const;
+  /// The server is out of the group, and is to take a copy while it runs.
+  void prepare_refill();
+
+  /// `host::before_copy`.
+  void expect(const view& group);
+  /// `host::take_state`: the server's script takes it, from whoever is at the other end of the stream.
+  result<recovered_position> take(stream& from, const recovered_position& at);
+  /// Has this server's script give it, on a thread of its own.
+  void give(state_request asked);
+
+  // What the server says once its script has ended.
+  void taken(const std::optional<recovered_position>& upto, int code);
+  void given(int code);
+
+  /// Ends what is under way.
+  void stop();
+  void resume();
+
+ private:
+  [[nodiscard]] bool is_stopping() const;
+  struct script_end {
+    int code = 0;
+    std::optional<recovered_position> upto;
+  };
+  /// Waits for the script, and tells how far it is. `needs_other`: gives up when the other end does.
+  result<script_end> watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
+                           bool needs_other);
+  void end_with(std::optional<script_end>& which, const script_end& how);
+  std::optional<std::string> ask_server(const recovered_position& at);
+  /// Says so if other machines can reach the script.
+  void lead(tunnel& way, const std::string& request) const;
+  /// Closes the stream with the reason, if this server does not meet its conditions.
+  bool refuses(stream& to) const;
+  void serve(stream& to, position_t at);
+  result<script_end> serve(tunnel& way, const std::string& peer);
+
+  node& of_;
+  const brake commits_;
+  std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
+  mutable std::mutex mutex_;
+  std::condition_variable changed_;
+  std::optional<script_end> taken_, given_;
+  bool is_stopping_ = false;
+  std::atomic<bool> has_dump_{false};  // the server has taken one, and has had no last view since
+  /// After a copy from here has failed, joiners prefer other servers until then.
+  std::atomic<std::chrono::steady_clock::time_point> avoided_until_{};
+  std::vector<std::future<void>> givers_;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,202 @@
+#include "wsrep/status/status.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstdio>
+#include <ctime>
+#include <utility>
+
+#include "wsrep/capabilities.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+local_state shown_state(const node& of, const metrics& measured) {
+  const local_state state = of.state();
+  if (state != local_state::synced) return state;
+  // A server that the others have removed learns so only behind all that it missed until then.
+  constexpr std::uint64_t few = 100;
+  const bool is_behind = measured.spooled_bytes != 0 || (of.outage.is_on() && of.waiting(measured) > few);
+  return is_behind ? local_state::joined : state;
+}
+
+const char* words_of(local_state state) {
+  constexpr std::array names{"Initialized", "Joining: receiving State Transfer", "Donor/Desynced", "Joined",
+                             "Synced"};
+  return names[static_cast<std::size_t>(state)];
+}
+
+template <typename All, typename Text>
+std::string joined(const All& all, const char* between, Text text_of) {
+  std::string made;
+  for (const auto& one : all) {
+    const std::string text = text_of(one);
+    if (!text.empty()) made.append(made.empty() ? "" : between).append(text);
+  }
+  return made;
+}
+
+/// As Galera tells its round trips: least, mean, greatest, deviation (s), and how many.
+std::string in_seconds(const tally& microseconds) {
+  std::array<char, 160> text{};
+  std::snprintf(text.data(), text.size(), "%g/%g/%g/%g/%llu", static_cast<double>(microseconds.least()) / 1e6,
+                microseconds.mean() / 1e6, static_cast<double>(microseconds.most()) / 1e6,
+                microseconds.deviation() / 1e6, static_cast<unsigned long long>(microseconds.count()));
+  return text.data();
+}
+
+/// Each pair of members once, with what protects their link.
+std::string text_of(const std::vector<link_row>& links) {
+  return joined(links, "; ", [](const link_row& one) -> std::string {
+    if (one.from >= one.to) return {};
+    return one.from + " - " + one.to + ": " +
+           (one.word == link_row::check::missing ? "missing"
+            : one.encrypted                      ? one.version + " " + one.cipher
+                                                 : "not encrypted");
+  });
+}
+
+std::string date_of(std::int64_t second) {
+  if (second == 0) return {};
+  const auto moment = static_cast<std::time_t>(second);
+  std::tm parts{};
+  std::array<char, 32> text{};
+  if (::gmtime_r(&moment, &parts) == nullptr) return {};
+  std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &parts);
+  return text.data();
+}
+
+double share(std::uint64_t part, std::uint64_t of) {
+  return of == 0 ? 0 : static_cast<double>(part) / static_cast<double>(of);
+}
+
+}  // namespace
+
+status_list::status_list(const node& of) {
+  const auto group = of.out.to();
+  const metrics measured = group ? group->metrics() : metrics();
+  add_state(of, measured);
+  add_traffic(of);
+  add_queues(of, measured);
+  add_parallelism(of.counted);
+  add_group(of, group.get(), measured);
+  all_.push_back({nullptr, abi::text, {nullptr}});
+}
+
+void status_list::add_state(const node& of, const metrics& measured) {
+  const local_state shown = shown_state(of, measured);
+  std::uint32_t protocol = protocol_max;
+  for (const server_card& one : of.members())
+    if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
+  add("local_state", static_cast<std::uint64_t>(shown));
+  add("local_state_comment", of.is_inconsistent ? "Inconsistent" : words_of(shown));
+  add("local_state_uuid", to_string(of.history()));
+  add("protocol_version", std::uint64_t{protocol});
+  add("last_committed", of.applied.passed());
+  add("local_cached_downto",
+      measured.history_file_start != 0 ? measured.history_file_start : measured.history_start);
+}
+
+void status_list::add_traffic(const node& of) {
+  const counters& counted = of.counted;
+  add("replicated", counted.replicated.load());
+  add("replicated_bytes", counted.replicated_bytes.load());
+  add("received", counted.received.load());
+  add("received_bytes", counted.received_bytes.load());
+  add("local_commits", counted.commits.load());
+  add("local_cert_failures", counted.refused.load());
+  add("local_replays", counted.replays.load());
+  add("causal_reads", counted.causal_reads.load());
+}
+
+void status_list::add_queues(const node& of, const metrics& measured) {
+  const counters& counted = of.counted;
+  add("local_send_queue", of.out.blocked());
+  add("local_send_queue_max", counted.blocked.most());
+  add("local_send_queue_min", counted.blocked.least());
+  add("local_send_queue_avg", counted.blocked.mean());
+  const std::uint64_t waiting = of.waiting(measured);
+  add("local_recv_queue", waiting);
+  add("local_recv_queue_max", std::max<std::uint64_t>(counted.queued.most(), waiting));
+  add("local_recv_queue_min", counted.queued.least());
+  add("local_recv_queue_avg", counted.queued.mean());
+  const waits waited = of.waits_by(measured);
+  add("flow_control_paused_ns", waited.ns);
+  add("flow_control_paused", waited.share);
+  add("flow_control_sent", waited.for_this_server);
+  add("flow_control_recv", waited.times);
+  add("flow_control_active", std::string(measured.throttled ? "true" : "false"));
+  const bool is_awaited = !measured.waits_for.empty() && measured.waits_for == measured.node;
+  add("flow_control_requested", std::string(is_awaited ? "true" : "false"));
+}
+
+void status_list::add_parallelism(const counters& counted) {
+  const std::uint64_t applied = counted.apply_window.count();
+  add("cert_deps_distance", counted.distance.mean());
+  add("cert_interval", counted.interval.mean());
+  add("apply_oooe", share(counted.began_early, applied));
+  add("apply_oool", share(counted.ended_early, applied));
+  add("apply_window", counted.apply_window.mean());
+  add("commit_oooe", 0.0);  // commits are strictly in order
+  add("commit_oool", 0.0);
+  add("commit_window", counted.commit_window.mean());
+}
+
+void status_list::add_group(const node& of, const group* in, const metrics& measured) {
+  const auto seen = in == nullptr ? std::nullopt : in->current_view();
+  const auto links = in == nullptr ? std::vector<link_row>() : in->links();
+  add("cert_index_size", static_cast<std::uint64_t>(of.index_size.load()));
+  const std::vector<server_card> in_reach = of.in_reach();
+  add("incoming_addresses",
+      joined(in_reach.empty() ? of.members() : in_reach, ",", [](const auto& one) { return one.incoming; }));
+  add("cluster_weight", std::uint64_t{of.weight});
+  add("desync_count", static_cast<std::uint64_t>(of.holders()));
+  add("evs_delayed", joined(links, ",", [&](const link_row& one) {
+        return one.from == measured.node && one.word == link_row::check::missing ? one.to : std::string();
+      }));
+  add("evs_evict_list",
+      joined(seen ? seen->banned : std::vector<std::string>(), ",", [](const auto& name) { return name; }));
+  add("evs_repl_latency", in_seconds(of.counted.round_trip));
+  add("evs_state", std::string(in == nullptr ? "CLOSED" : measured.primary ? "OPERATIONAL" : "GATHER"));
+  add("gcomm_uuid", to_string(of.host.card.server));
+  add("hauberk_links", text_of(links));
+  add("hauberk_slowest", measured.waits_for);
+  add("hauberk_spool_bytes", measured.spool_file_bytes);
+  add("hauberk_certificate_ends", date_of(measured.certificate_ends));
+  add("hauberk_quorum_ends", date_of(measured.quorum_ends));
+}
+
+// The last one, which nobody reads, knows whose the array is.
+abi::stat* status_list::give(std::unique_ptr<status_list> one) noexcept {
+  status_list* const owner = one.release();
+  owner->all_.back().text = reinterpret_cast<const char*>(owner);
+  return owner->all_.data();
+}
+
+void status_list::take_back(abi::stat* all) noexcept {
+  if (all == nullptr) return;
+  while (all->name != nullptr) ++all;
+  delete reinterpret_cast<const status_list*>(all->text);
+}
+
+void status_list::add(const char* name, std::string text) {
+  texts_.push_back(std::make_unique<std::string>(std::move(text)));
+  abi::stat one{name, abi::text, {}};
+  one.text = texts_.back()->c_str();
+  all_.push_back(one);
+}
+
+void status_list::add(const char* name, std::uint64_t value) {
+  abi::stat one{name, abi::whole, {}};
+  one.whole = static_cast<std::int64_t>(value);
+  all_.push_back(one);
+}
+
+void status_list::add(const char* name, double value) {
+  abi::stat one{name, abi::real, {}};
+  one.real = value;
+  all_.push_back(one);
+}
+
+}  // namespace hauberk::wsrep

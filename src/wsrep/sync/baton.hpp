@@ -1,0 +1,28 @@
+// Held by one at a time. Unlike a lock it may be given back by another thread than the one that took it.
+#pragma once
+
+#include "wsrep/sync/futex.hpp"
+
+namespace hauberk::wsrep {
+
+class baton {
+ public:
+  void acquire() noexcept {
+    std::uint32_t now = lies;
+    if (word_.compare_exchange_strong(now, held)) return;
+    while (word_.exchange(awaited) != lies) futex::sleep(word_, awaited);
+  }
+  [[nodiscard]] bool try_acquire() noexcept {
+    std::uint32_t now = lies;
+    return word_.compare_exchange_strong(now, held);
+  }
+  void release() noexcept {
+    if (word_.exchange(lies) == awaited) futex::wake_one(word_);
+  }
+
+ private:
+  static constexpr std::uint32_t lies = 0, held = 1, awaited = 2;
+  futex::word word_{lies};
+};
+
+}  // namespace hauberk::wsrep
