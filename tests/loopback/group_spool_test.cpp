@@ -139,6 +139,9 @@ TEST_F(GroupSpool, WritersWaitAtTheLimit) {
   begin(2, "gcache.spool_size=10M");
   node& still = stand_still(true);
   load_until_held_by("db2");
+  std::this_thread::sleep_for(1s);  // the spool tries its file again several times
+  EXPECT_LE(still->metrics().spooled_bytes, 15U << 20U) << "the file, and two batches in memory";
+  EXPECT_FALSE((*nodes_[0])->broadcast(text_of(sent_)));
   EXPECT_GT(still->metrics().spool_file_bytes, 7U << 20U);
   EXPECT_LE(still->metrics().spool_file_bytes, 10U << 20U);
   EXPECT_THAT(words_.said(), HasSubstr("limit of 10 MiB (gcache.spool_size)"));

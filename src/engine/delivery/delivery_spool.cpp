@@ -49,8 +49,10 @@ std::uint64_t delivery_spool::growth_allowed() const {
 delivery::room delivery_spool::room_left() const {
   if (!is_in_use_ || delivery_.is_unbounded()) return delivery_.room_left();
   if (unwritten_.size() >= unwritten_max) return {};
-  const std::uint64_t bytes =
-      std::min(remainder_of(write_bytes_max, newest_bytes_), remainder_of(allowed_bytes_, bytes_));
+  // A write that fails gives its events back, so they count until they are in the file.
+  const std::uint64_t bytes = std::min({remainder_of(write_bytes_max, newest_bytes_),
+                                        remainder_of(2 * write_bytes_max, newest_bytes_ + writing_bytes_),
+                                        remainder_of(allowed_bytes_, bytes_)});
   return {remainder_of(write_entries_max, newest_.items.size() + delivery_.staged().size()),
           remainder_of(bytes, delivery_.staged_bytes() + delivery_.staged().size() * sizeof(item))};
 }
@@ -124,7 +126,7 @@ void delivery_spool::write() {
     return note_full(std::string("no thread can be started for the spool: ") + why.what());
   }
   is_writing_ = true;
-  newest_bytes_ = 0;
+  writing_bytes_ = std::exchange(newest_bytes_, 0);
   thread_->run([this, events = std::make_shared<batch>(std::exchange(newest_, {}))] {
     strand_.post([this, events, how = batches_.push(*events)] { handle_written(std::move(*events), how); });
   });
@@ -132,6 +134,7 @@ void delivery_spool::write() {
 
 void delivery_spool::handle_written(batch events, const result<void>& how) {
   is_writing_ = false;
+  writing_bytes_ = 0;
   if (failure_) return;
   if (!how) {
     events.append(std::move(newest_));
