@@ -24,13 +24,13 @@ struct shown_crl {
   std::string file;
   tls::crl_card card;
 };
-struct shown {
+struct pem_contents {
   std::vector<shown_certificate> certificates;
   std::vector<shown_crl> crls;
 };
 
 /// What both kinds of output are made of.
-result<shown> gather(const std::vector<std::string>& files, bool each_must_hold) {
+result<pem_contents> gather(const std::vector<std::string>& files, bool each_must_hold) {
   shown made;
   for (const std::string& file : files) {
     const auto read = tls::inspect_file(file);
