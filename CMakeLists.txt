@@ -37,9 +37,12 @@ find_package(Protobuf REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(HAUBERK_LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(HAUBERK_ZSTD REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(HAUBERK_FMT REQUIRED fmt>=9)  # only its headers: src/base/format.cpp compiles them
+include_directories(SYSTEM ${HAUBERK_FMT_INCLUDE_DIRS})
 
 # Floor by floor, lowest first. `LIBS` are the only foreign libraries that a room may include.
 hauberk_room(base FACE error.hpp export.hpp log.hpp result.hpp types.hpp)
+set_source_files_properties(src/base/format.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # slow, and rarely changes
 hauberk_room(replica ROOMS base)
 hauberk_room(mesh ROOMS base)
 hauberk_room(tls ROOMS base LIBS OpenSSL::SSL OpenSSL::Crypto)

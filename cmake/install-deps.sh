@@ -3,7 +3,7 @@
 set -euo pipefail
 
 packages=(g++ cmake ninja-build pkg-config ccache patch
-  libboost-dev libssl-dev libprotobuf-dev protobuf-compiler liblz4-dev libzstd-dev
+  libboost-dev libssl-dev libprotobuf-dev protobuf-compiler liblz4-dev libzstd-dev libfmt-dev
   libcli11-dev nlohmann-json3-dev libcpp-httplib-dev libgtest-dev libgmock-dev libbenchmark-dev openssl openssh-client
   sslscan tcpdump iproute2 python3 gnuplot-nox abigail-tools)
 

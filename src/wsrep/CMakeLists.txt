@@ -1,5 +1,5 @@
-# The provider that database servers load: one file, which sees the public headers alone and exports what servers
-# look up.
+# The provider that database servers load: one file, which sees only the public headers and base/format.hpp, and
+# exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 add_library(hauberk_wsrep MODULE ${sources})
 target_include_directories(hauberk_wsrep PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)

@@ -24,7 +24,7 @@ poison=$work/poison
 for header in boost/asio.hpp boost/config.hpp boost/version.hpp boost/system/error_code.hpp \
     openssl/ssl.h openssl/crypto.h openssl/err.h openssl/evp.h openssl/x509.h \
     google/protobuf/message.h google/protobuf/message_lite.h google/protobuf/stubs/common.h \
-    lz4.h zstd.h; do
+    lz4.h zstd.h fmt/core.h fmt/format.h; do
   mkdir -p "$poison/$(dirname "$header")"
   echo "#error \"<$header> is in reach of <hauberk/hauberk.hpp>\"" >"$poison/$header"
 done

@@ -1,0 +1,47 @@
+#include "base/format.hpp"
+
+#include <fmt/chrono.h>
+#include <fmt/format-inl.h>  // what libfmt.so would hold: nobody who links Hauberk needs that library
+#if FMT_VERSION >= 110000
+#include <fmt/ranges.h>  // has fmt::join
+#endif
+
+// The templates that libfmt's headers expect to find in the library.
+namespace fmt::detail {
+template thousands_sep_result<char> thousands_sep_impl<char>(locale_ref);
+template char decimal_point_impl<char>(locale_ref);
+#if FMT_VERSION < 110100
+template void vformat_to<char>(buffer<char>&, string_view, format_args, locale_ref);
+#endif
+}  // namespace fmt::detail
+
+namespace hauberk::base {
+namespace {
+
+auto as_numbers(std::span<const std::byte> bytes, std::string_view separator) {
+  const auto* first = reinterpret_cast<const unsigned char*>(bytes.data());
+  return fmt::join(first, first + bytes.size(), separator);
+}
+
+}  // namespace
+
+std::string join(std::span<const std::string> texts, std::string_view separator) {
+  return fmt::format("{}", fmt::join(texts, separator));
+}
+
+std::string hex(std::span<const std::byte> bytes, std::string_view separator) {
+  return fmt::format("{:02x}", as_numbers(bytes, separator));
+}
+
+std::string upper_hex(std::span<const std::byte> bytes, std::string_view separator) {
+  return fmt::format("{:02X}", as_numbers(bytes, separator));
+}
+
+std::string utc_text(std::int64_t seconds, std::string_view pattern) {
+  const std::time_t time = seconds;
+  std::tm date{};
+  if (::gmtime_r(&time, &date) == nullptr) return {};
+  return fmt::format(fmt::runtime(fmt::format("{{:{}}}", pattern)), date);
+}
+
+}  // namespace hauberk::base
