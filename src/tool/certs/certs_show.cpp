@@ -31,7 +31,7 @@ struct pem_contents {
 
 /// What both kinds of output are made of.
 result<pem_contents> gather(const std::vector<std::string>& files, bool each_must_hold) {
-  shown made;
+  pem_contents made;
   for (const std::string& file : files) {
     const auto read = tls::inspect_file(file);
     if (!read) return read.error();
