@@ -1,24 +1,46 @@
 #!/usr/bin/env bash
-# Installs what is missing, then configures and builds build/NAME, incrementally and without a question.
-#   cmake/build.sh [NAME [CMake arguments…] [-- TARGET…]]      NAME is `release` unless told otherwise
+# Installs the packages that the targets need, then configures and builds build/NAME, incrementally and without a
+# question. Without a target it builds everything.
+#   cmake/build.sh [NAME [CMake arguments…] [-- TARGET…]]
+# NAME is a preset of CMakePresets.json, `release` by default. Any other name gets the settings of `release`.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exec </dev/null
+# shellcheck source=cmake/packages.sh
+. cmake/packages.sh
 
-folder=build/${1:-release}
+name=${1:-release}
 [ $# -eq 0 ] || shift
 arguments=()
 while [ $# -gt 0 ] && [ "$1" != -- ]; do arguments+=("$1"); shift; done
 [ $# -eq 0 ] || shift  # what is left are targets
 
-cmake/install-deps.sh
-arguments+=("-DHAUBERK_WERROR=${HAUBERK_WERROR:-OFF}")  # ON in .ci/run and tests/nightly.sh
+parts=()
+for target in "${@:-all}"; do
+  case $target in
+    hauberk_static | hauberk_shared) parts+=(library) ;;
+    hauberk_tool | replicated_map | shared_folder | provider_skeleton) parts+=(tool) ;;
+    hauberk_wsrep) parts+=(provider) ;;
+    link_bench | micro_bench | group_bench | provider_bench) parts+=(bench) ;;
+    *) parts+=(tests) ;;
+  esac
+done
+cmake/install-deps.sh --only "${parts[@]}"
+
+# A part whose packages are missing is left out of this build. The preset turns it on again in a later one.
+settings=("-DHAUBERK_WERROR=${HAUBERK_WERROR:-OFF}")  # ON in .ci/run and tests/nightly.sh
+for part in tool bench tests; do
+  [ -z "$(missing_packages $part)" ] || settings+=("-DHAUBERK_${part^^}=OFF")
+done
 if command -v ccache >/dev/null; then
   # Builds in different folders share what they can.
   export CCACHE_BASEDIR=$PWD CCACHE_NOHASHDIR=1
-  arguments+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache -DCMAKE_C_COMPILER_LAUNCHER=ccache)
+  settings+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache -DCMAKE_C_COMPILER_LAUNCHER=ccache)
 fi
+preset=release
+[[ $(cmake --list-presets) != *"\"$name\""* ]] || preset=$name
+
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
-cmake -S . -B "$folder" -G Ninja "${arguments[@]}" >"$log" 2>&1 || { cat "$log" >&2; exit 1; }
-cmake --build "$folder" --parallel "$(nproc)" ${1:+--target "$@"}
+cmake --preset "$preset" -B "build/$name" "${settings[@]}" "${arguments[@]}" >"$log" 2>&1 || { cat "$log" >&2; exit 1; }
+cmake --build "build/$name" --parallel "$(nproc)" ${1:+--target "$@"}

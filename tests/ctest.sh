@@ -7,7 +7,10 @@ set -euo pipefail
 folder=$1
 shift
 first=$folder/first-try.log failed=$folder/Testing/Temporary/LastTestsFailed.log
-run() { ctest --test-dir "$folder" --output-on-failure --no-tests=error "$@" </dev/null; }
+settings=(--test-dir "$folder" --output-on-failure --no-tests=error)
+# The folder of a preset gets its settings, such as the options of a sanitizer.
+[[ $(ctest --list-presets 2>/dev/null) != *"\"${folder#build/}\""* ]] || settings=(--preset "${folder#build/}")
+run() { ctest "${settings[@]}" "$@" </dev/null; }
 
 run --parallel "$(nproc)" "$@" 2>&1 | tee "$first" && exit 0
 code=$?

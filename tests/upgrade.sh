@@ -10,6 +10,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 if [ -z "${HAUBERK_BEFORE:-}" ]; then
+  cmake/install-deps.sh
   newest=$(grep -o 'protocol_max = [0-9]*' src/engine/policy/policy.hpp)
   raised=$(git log --format=%H -S"$newest" -- 'src/engine/*policy.hpp' | tail -n 1)
   git cat-file -e "$raised^" 2>/dev/null || { echo "upgrade: the history does not reach back to before '$newest'" >&2; exit 1; }

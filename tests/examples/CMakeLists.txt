@@ -1,15 +1,12 @@
 # The larger examples as processes over TLS, as their scripts and clients see them. The small ones are in tests/capi.
 if(HAUBERK_TOOL)  # it makes the certificates of the scripts
-  # example(NAME LAST_LINE [LIBRARIES…]): the program in bin/, where its script looks for it, and the script as a test
+  # example(NAME LAST_LINE): the script as a test
   function(example NAME LAST_LINE)
-    add_executable(${NAME} ${PROJECT_SOURCE_DIR}/examples/${NAME}.cpp)
-    target_link_libraries(${NAME} PRIVATE hauberk::hauberk hauberk_warnings ${ARGN})
-    set_target_properties(${NAME} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
     add_test(NAME ${NAME} COMMAND ${PROJECT_SOURCE_DIR}/examples/${NAME}.sh)
     set_tests_properties(${NAME} PROPERTIES LABELS tool TIMEOUT 120 PASS_REGULAR_EXPRESSION "${LAST_LINE}: [0-9a-f]+\n$"
       ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>;PROGRAM=$<TARGET_FILE:${NAME}>")
   endfunction()
-  example(replicated_map "the three maps are equal" Boost::headers)
+  example(replicated_map "the three maps are equal")
   example(provider_skeleton "the three tables are equal")
 
   hauberk_test(examples_map tool replicated_map_test.cpp ${PROJECT_SOURCE_DIR}/tests/tool/process.cpp)

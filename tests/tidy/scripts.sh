@@ -2,6 +2,7 @@
 # Lints the scripts that are newer than version 0.1: shellcheck, flake8, and mypy outside the tests.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
+cmake/install-deps.sh --only shellcheck flake8 mypy
 
 added=$(git diff --name-only --no-renames --diff-filter=A 1f13ede --)
 check() {  # PATTERN COMMAND…

@@ -25,9 +25,6 @@ if(HAUBERK_TOOL)
       ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
   endforeach()
 
-  add_executable(shared_folder ${PROJECT_SOURCE_DIR}/examples/shared_folder.cpp)
-  target_link_libraries(shared_folder PRIVATE hauberk::hauberk hauberk_warnings)
-  set_target_properties(shared_folder PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
   add_test(NAME shared_folder COMMAND ${PROJECT_SOURCE_DIR}/examples/shared_folder.sh)
   set_tests_properties(shared_folder PROPERTIES LABELS tool TIMEOUT 240 ENVIRONMENT
     "HAUBERK=$<TARGET_FILE:hauberk_tool>;SHARED_FOLDER=$<TARGET_FILE:shared_folder>"
