@@ -58,8 +58,6 @@ say() {
   printf '%s\n' "$*"
 }
 step() { say; say "== $*"; }
-# Somebody's words, indented and folded.
-quote() { fold -s -w 100 | sed 's/^/      /'; }
 
 # ---- ending, however it comes about ----
 
@@ -95,6 +93,7 @@ fail() {
 
 if [ -z "${HAUBERK:-}" ]; then
   echo "== building build/release (the first time takes a few minutes)"
+  "$here/../cmake/install-deps.sh" --only tool openssl
   "$here/../cmake/build.sh" release -- hauberk_tool
   HAUBERK=$here/../build/release/bin/hauberk
 fi
@@ -334,25 +333,24 @@ until_all "view of three members" is_full_member
 
 # ---- strangers ----
 
-# stranger OPTIONS: a fourth node that must not get in; shows its words and the members'.
+# stranger OPTIONS ITS_REASON MEMBERS_REASON: a fourth node that must not get in. Its error and a member's log go on
+# with advice, so the two patterns pick out the reason.
 stranger() {
-  local name mark code=0
+  local name mark code=0 said
   declare -A mark
   for name in "${names[@]}"; do mark[$name]=$(stat -c %s "$work/$name.err"); done
   say "  \$ hauberk node --options '$1'"
   (cd "$work" && exec timeout --foreground 30 "$HAUBERK" node --options "$1") \
     </dev/null >"$work/stranger.out" 2>"$work/stranger.err" || code=$?
-  say "  it says, and ends with code $code:"
-  say "$(grep -a '^hauberk: ' "$work/stranger.err" | tail -n 1 | quote)"
-  [ $code -eq 5 ] || fail "the stranger ended with code $code, expected 5"
+  said=$(sed -n 's/^hauberk: //p' "$work/stranger.err" | tail -n 1)
+  [ $code -eq 5 ] || fail "the stranger ended with code $code, expected 5: $said"
+  [[ ! $said =~ $2 ]] || said=${BASH_REMATCH[0]}
+  say "  pxc4 ends with code $code: $said"
   for name in "${names[@]}"; do
-    tail -c "+$((mark[$name] + 1))" "$work/$name.err" | grep -aE 'refused a link.*(we refused|expected)' | head -n 1 |
-      sed "s/^[^ ]* [a-z]* */$name: /" | quote >"$work/words"
-    [ -s "$work/words" ] && break
+    said=$(tail -c "+$((mark[$name] + 1))" "$work/$name.err" | grep -a 'refused a link' || true)
+    [[ ! $said =~ $3 ]] || { say "  $name refused it: ${BASH_REMATCH[0]}"; return; }
   done
-  [ -s "$work/words" ] || fail "no member said why it refused the stranger"
-  say "  a member says:"
-  say "$(cat "$work/words")"
+  fail "no member said why it refused the stranger"
 }
 stranger_base="group.name=demo; node.name=pxc4; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=$peers; "
 stranger_base+="pc.wait_prim_timeout=PT1S"
@@ -364,10 +362,11 @@ say "  \$ hauberk certs --ca --ca-name Other-CA --node pxc4 --dir foreign"
 # It trusts our CA as well, as an intruder would: so it is the members that refuse.
 cat "$work/certs/pxc-ca-cert.pem" "$work/foreign/ca.pem" >"$work/foreign/both.pem"
 stranger "$stranger_base; socket.ssl_cert=foreign/pxc4.pem; socket.ssl_key=foreign/pxc4-key.pem; \
-socket.ssl_ca=foreign/both.pem"
+socket.ssl_ca=foreign/both.pem" 'the peer refused our certificate: [^:]*' \
+  'certificate CN=pxc4 [^:]* does not chain to our [a-z ]*[a-z]'
 
 step "a plaintext node is refused"
-stranger "$stranger_base; socket.ssl=no"
+stranger "$stranger_base; socket.ssl=no" 'the peer closed the connection[^;(]*hello came' 'expected TLS [^:]*'
 
 # ---- the comparison ----
 
