@@ -2,19 +2,17 @@
 
 #include <charconv>
 
+#include "base/format.hpp"
 #include "hauberk/export.hpp"
 
 namespace hauberk {
 
 HAUBERK_API std::string to_string(const uuid& id) {
-  static constexpr char digits[] = "0123456789abcdef";
-  std::string text;
-  for (std::size_t i = 0; i < id.bytes.size(); ++i) {
-    if (i == 4 || i == 6 || i == 8 || i == 10) text += '-';
-    text += digits[id.bytes[i] >> 4];
-    text += digits[id.bytes[i] & 15];
-  }
-  return text;
+  const auto bytes = std::as_bytes(std::span(id.bytes));
+  const auto part = [&](std::size_t first, std::size_t count) {
+    return base::hex(bytes.subspan(first, count));
+  };
+  return fmt::format("{}-{}-{}-{}-{}", part(0, 4), part(4, 2), part(6, 2), part(8, 2), part(10, 6));
 }
 
 HAUBERK_API std::optional<uuid> parse_uuid(std::string_view text) {

@@ -2,6 +2,7 @@
 #include <functional>
 #include <utility>
 
+#include "base/format.hpp"
 #include "engine/core.hpp"
 #include "link/greeting.hpp"
 
@@ -9,9 +10,7 @@ namespace hauberk::engine {
 namespace {
 
 std::string names_of(const std::vector<replica::member>& members) {
-  std::string text;
-  for (const replica::member& one : members) text += (text.empty() ? "" : ", ") + one.name;
-  return text;
+  return base::join(members, ", ", &replica::member::name);
 }
 
 // Who left, why as far as it can be known here, and what to do. `is_linked`: there is a link with that

@@ -4,18 +4,13 @@
 #include <algorithm>
 #include <set>
 
+#include "base/format.hpp"
 #include "engine/draw_uuid.hpp"
 
 namespace hauberk::engine {
 namespace {
 
 constexpr base::duration hint_after = std::chrono::seconds(5);
-
-std::string comma_separated(const auto& names) {
-  std::string text;
-  for (const std::string& one : names) text += (text.empty() ? "" : ", ") + one;
-  return text;
-}
 
 }  // namespace
 
@@ -66,7 +61,7 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
 void founding::tell_waiting() {
   hint_at_ = base::never;
   if (strand_.replica->newest_view()) return;
-  const std::string peers = comma_separated(settings_.meshing.seeds);
+  const std::string peers = base::join(settings_.meshing.seeds, ", ");
   settings_.log(base::level::warning,
                 "this node has found no running member of group " + settings_.group + " and waits for one" +
                     (peers.empty() ? "; no gmcast.peers are configured" : ", at one of " + peers) +
@@ -124,7 +119,7 @@ std::string founding::obstacle() const {
   if (const std::set<std::string> others = kept_.others_known(); !saved.is_safe && !others.empty()) {
     return "this node was not the last to leave its group. Its state file " + kept_.path() + " has view " +
            std::to_string(last.number) + " of history " + to_string(last.history) + " with " +
-           comma_separated(others) +
+           base::join(others, ", ") +
            ", and their state may be newer. After a crash start all nodes without pc.bootstrap: the group "
            "re-forms by itself. After an orderly stop set pc.bootstrap=yes at the node that left last.";
   }
@@ -132,7 +127,7 @@ std::string founding::obstacle() const {
   if (settings_.needs_copy && !settings_.has_unplaced_state && !ahead.empty()) {
     return "this node's application has recovered " +
            (from.history.is_nil() ? "no position" : "only position " + std::to_string(from.position)) +
-           ", and nodes that left before may have more: " + comma_separated(ahead) +
+           ", and nodes that left before may have more: " + base::join(ahead, ", ") +
            ". Start all nodes without pc.bootstrap: the one with the newest data then re-forms the group.";
   }
   if (saved.is_safe && from.history == saved.left_at.history && from.position < saved.last_message) {

@@ -3,6 +3,7 @@
 #include <random>
 #include <utility>
 
+#include "base/options.hpp"
 #include "engine/core.hpp"
 #include "engine/draw_uuid.hpp"
 #include "mesh/address.hpp"
@@ -133,7 +134,7 @@ result<void> core::start() {
   const std::uint16_t port = transport_->port();
   identity.address = own_address(settings_, port);
   if (const auto at = mesh::split_address(identity.address); at && mesh::is_wildcard(at->host))
-    identity.address = mesh::join_address(net::own_host(settings_.meshing.seeds, port), at->port);
+    identity.address = base::options::join_address(net::own_host(settings_.meshing.seeds, port), at->port);
   strand_.mesh.emplace(settings_.meshing, draw_seed(), settings_.log);
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this] { begin(); });

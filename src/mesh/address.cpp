@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "base/limits.hpp"
+#include "base/options.hpp"
 
 namespace hauberk::mesh {
 
@@ -29,17 +30,6 @@ std::optional<host_port> split_address(std::string_view text) {
   return host_port{std::string(host), static_cast<std::uint16_t>(number)};
 }
 
-std::string join_address(std::string_view host, std::uint16_t port) {
-  const bool bracketed = host.find(':') != std::string_view::npos;
-  std::string whole;
-  if (bracketed) whole += '[';
-  whole += host;
-  if (bracketed) whole += ']';
-  whole += ':';
-  whole += std::to_string(port);
-  return whole;
-}
-
 bool is_wildcard(std::string_view host) {
   return host.empty() || host == "*" || host == "0.0.0.0" || host == "::";
 }
@@ -52,7 +42,7 @@ bool is_loopback(std::string_view host) {
 std::string at_host(std::string_view address, std::string_view host) {
   const auto parts = split_address(address);
   if (!parts || parts->port == 0 || is_wildcard(host)) return {};
-  std::string whole = join_address(host, parts->port);
+  std::string whole = base::options::join_address(host, parts->port);
   if (!split_address(whole)) return {};  // the socket's host made it too long or odd
   return whole;
 }

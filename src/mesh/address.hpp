@@ -18,9 +18,6 @@ struct host_port {
 /// up to 65535, or when the whole is longer than `base::limits::address_bytes_max`.
 [[nodiscard]] std::optional<host_port> split_address(std::string_view text);
 
-/// Puts both together, with brackets around an IPv6 host.
-[[nodiscard]] std::string join_address(std::string_view host, std::uint16_t port);
-
 /// True for hosts that only mean "as you see me": empty, 0.0.0.0, ::, *.
 [[nodiscard]] bool is_wildcard(std::string_view host);
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <boost/asio/ip/udp.hpp>
 
-#include "mesh/address.hpp"
+#include "base/options.hpp"
 
 namespace hauberk::net {
 
@@ -21,7 +21,7 @@ std::string host_of(const tcp::endpoint& at) {
   return address.to_string();
 }
 
-std::string text_of(const tcp::endpoint& at) { return mesh::join_address(host_of(at), at.port()); }
+std::string text_of(const tcp::endpoint& at) { return base::options::join_address(host_of(at), at.port()); }
 
 boost::system::error_code open(socket& made, const tcp::endpoint& to, const settings& how) {
   const int fd = ::socket(to.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, IPPROTO_TCP);
@@ -79,7 +79,7 @@ std::string flaw_of(const tcp::endpoint& at) {
   const asio::ip::address_v6 address = at.address().to_v6();
   if (!address.is_link_local() || address.scope_id() != 0) return {};
   return "a link-local IPv6 address needs the name of one of this machine's network interfaces, as in " +
-         mesh::join_address(address.to_string() + "%eth0", at.port());
+         base::options::join_address(address.to_string() + "%eth0", at.port());
 }
 
 void prepare(socket& connected) {

@@ -4,9 +4,10 @@
 
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <ctime>
 #include <nlohmann/json.hpp>
+
+#include "base/format.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -19,12 +20,7 @@ std::string time_now() {
   const auto now = system_clock::now();
   const std::time_t seconds = system_clock::to_time_t(now);
   const auto milliseconds = duration_cast<std::chrono::milliseconds>(now.time_since_epoch()).count() % 1000;
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  std::array<char, 40> text{};
-  const std::size_t size = std::strftime(text.data(), text.size(), "%Y-%m-%dT%H:%M:%S", &parts);
-  std::snprintf(text.data() + size, text.size() - size, ".%03dZ", static_cast<int>(milliseconds));
-  return text.data();
+  return fmt::format("{}.{:03}Z", base::utc_text(seconds, "%Y-%m-%dT%H:%M:%S"), milliseconds);
 }
 
 /// One write a line, so that lines of several threads do not mix. There is nobody to tell when it fails.

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 #include "wire/bounds.hpp"
 #include "wire/putter.hpp"
 
@@ -56,18 +57,12 @@ void put_digest(std::string* into, std::string_view hex) {
 }
 
 std::string take_digest(taker& with, const std::string& from) {
-  static constexpr std::string_view digits = "0123456789abcdef";
   if (!from.empty() && from.size() != digest_bytes) {
     with.fail("a digest has " + std::to_string(digest_bytes) + " bytes or none, got " +
               std::to_string(from.size()));
     return {};
   }
-  std::string hex;
-  for (const char one : from) {
-    const auto byte = static_cast<unsigned char>(one);
-    hex += {digits[byte >> 4U], digits[byte & 15U]};
-  }
-  return hex;
+  return base::hex(std::as_bytes(std::span(from)));
 }
 
 template <typename Repeated>

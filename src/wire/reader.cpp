@@ -1,10 +1,10 @@
 // The receive side of the frame: cuts the stream in place. See codec.hpp.
 #include <algorithm>
-#include <cstdio>
 #include <cstring>
 #include <utility>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 #include "wire/checksum.hpp"
 #include "wire/codec.hpp"
 #include "wire/refused.hpp"
@@ -88,12 +88,9 @@ result<std::optional<base::buffer>> reader::next() {
       begin_ += checksum_bytes;
       return next();
     }
-    if (begun[0] != frame_tag) {
-      char text[80];
-      std::snprintf(text, sizeof text, "a frame begins with byte 0x0A, got 0x%02X",
-                    std::to_integer<unsigned>(begun[0]));
-      return refused(text);
-    }
+    if (begun[0] != frame_tag)
+      return refused(
+          fmt::format("a frame begins with byte 0x0A, got 0x{:02X}", std::to_integer<unsigned>(begun[0])));
     const auto after = begun.subspan(1);
     const auto length = *read_varint(after.first(std::min(after.size(), length_bytes_max)));
     if (length.bytes == 0 && after.size() < length_bytes_max) return std::optional<base::buffer>();

@@ -1,5 +1,6 @@
 #include "engine/calls/members.hpp"
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
 
@@ -8,8 +9,7 @@ namespace {
 
 result<replica::seat_id> seat_of(const replica::view& in, const std::string& name) {
   if (const replica::member* found = in.find_name(name)) return found->seat;
-  std::string names;
-  for (const replica::member& one : in.members) names += (names.empty() ? "" : ", ") + one.name;
+  const std::string names = base::join(in.members, ", ", &replica::member::name);
   return error(errc::bad_option, "no member of the group is called '" + name + "': they are " + names);
 }
 

@@ -1,16 +1,9 @@
 // Waiting, and the errors that say why a call has given up.
 #include "engine/calls/waits.hpp"
 
+#include "base/format.hpp"
+
 namespace hauberk::engine {
-namespace {
-
-std::string joined(const std::vector<std::string>& lines) {
-  std::string text;
-  for (const std::string& line : lines) text += "; " + line;
-  return text;
-}
-
-}  // namespace
 
 result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
   std::unique_lock hold(mutex_);
@@ -25,7 +18,7 @@ result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
                              ? "; no gmcast.peers are configured, and no node has connected to this one: set "
                                "gmcast.peers, or pc.bootstrap=yes at the first node"
                              : "; links are up, but no member of a primary view was found")
-           : joined(troubles_)));
+           : "; " + base::join(troubles_, "; ")));
 }
 
 bool waits::wait_out(std::chrono::milliseconds timeout, bool heeds_host) {

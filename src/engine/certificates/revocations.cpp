@@ -4,16 +4,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/format.hpp"
+
 namespace hauberk::engine {
 namespace {
 
 constexpr auto hearing = std::chrono::seconds(1);
-
-std::string joined_names(const std::vector<std::string>& names) {
-  std::string text;
-  for (const std::string& one : names) text += (text.empty() ? "" : ", ") + one;
-  return text;
-}
 
 // A peer that reads nothing and asks again and again makes no queue: see replaces_key in sending.cpp.
 unsigned key_of(const wire::message& what) { return std::holds_alternative<mesh::list_answer>(what) ? 4 : 0; }
@@ -147,7 +143,7 @@ void revocations::tell_revoked() {
   const bool is_end = 2 * left <= total;
   settings_.log(is_end ? base::level::error : base::level::warning,
                 "the revocation lists in force cut off " + std::to_string(names.size()) + " of " +
-                    std::to_string(view->members.size()) + " members: " + joined_names(names) +
+                    std::to_string(view->members.size()) + " members: " + base::join(names, ", ") +
                     (is_end ? "; the rest is no quorum, and the group stops until they have new certificates"
                             : "; they come back with new certificates"));
 }

@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "engine/history_file/history_disk.hpp"
+#include "engine/write_all.hpp"
 
 namespace hauberk::engine {
 
@@ -73,15 +74,9 @@ result<void> spool_file::check_room(std::uint64_t used, std::uint64_t more) cons
 
 result<void> spool_file::write(std::span<const std::span<const std::byte>> pieces) const {
   std::uint64_t at = end_;
-  for (std::span<const std::byte> rest : pieces) {
-    while (!rest.empty()) {
-      const ssize_t count = ::pwrite(file_, rest.data(), rest.size(), static_cast<off_t>(at));
-      if (count < 0 && errno == EINTR) continue;
-      if (count == 0) errno = ENOSPC;
-      if (count <= 0) return failure("write");
-      rest = rest.subspan(static_cast<std::size_t>(count));
-      at += static_cast<std::uint64_t>(count);
-    }
+  for (const std::span<const std::byte> piece : pieces) {
+    if (!write_all(file_, piece, static_cast<off_t>(at))) return failure("write");
+    at += piece.size();
   }
   return {};
 }

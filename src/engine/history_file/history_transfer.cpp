@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/format.hpp"
 #include "engine/streams/donors.hpp"
 #include "history/past.hpp"
 #include "history/store.hpp"
@@ -221,17 +222,18 @@ void history_transfer::end() {
 
 /// After a crash of all they come back one after the other, and the first is primary a while later.
 bool history_transfer::waits_for_others() {
-  std::string missing;
+  std::vector<std::string> missing;
   const std::vector<std::string> here = strand_.mesh->names();
   for (const std::string& name : kept_.others_known()) {
-    if (std::ranges::find(here, name) == here.end()) missing += (missing.empty() ? "" : ", ") + name;
+    if (std::ranges::find(here, name) == here.end()) missing.push_back(name);
   }
   if (strand_.now >= gives_up_at_ || (missing.empty() && !may_change_)) return false;
   if (gives_up_at_ - strand_.now + asks_again > patience_for_others())
-    settings_.log(base::level::info,
-                  "no node in reach can send what follows position " + std::to_string(begun_at_.position) +
-                      ": asks again for up to " + std::to_string(patience_for_others() / 1s) + " s" +
-                      (missing.empty() ? "" : "; these may have it, and do not answer: " + missing));
+    settings_.log(
+        base::level::info,
+        "no node in reach can send what follows position " + std::to_string(begun_at_.position) +
+            ": asks again for up to " + std::to_string(patience_for_others() / 1s) + " s" +
+            (missing.empty() ? "" : "; these may have it, and do not answer: " + base::join(missing, ", ")));
   asks_again_at_ = strand_.now + asks_again;
   return true;
 }

@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "base/format.hpp"
 #include "base/options.hpp"
 #include "tls/policy.hpp"
 
@@ -161,9 +162,7 @@ std::vector<std::string> anchors_of(std::string_view text) {
 std::string with_anchor_list(std::string_view text, const std::set<std::string>& fingerprints) {
   auto made = tls::read_policy(text);
   if (!made) return std::string(text);
-  std::string list;
-  for (const std::string& one : fingerprints) list += (list.empty() ? "" : ",") + one;
-  made->insert_or_assign(std::string(anchors_key), std::move(list));
+  made->insert_or_assign(std::string(anchors_key), base::join(fingerprints, ","));
   return tls::policy_text_of(*made);
 }
 

@@ -13,6 +13,7 @@
 
 #include "base/assert.hpp"
 #include "engine/state_file/state_text.hpp"
+#include "engine/write_all.hpp"
 #include "tls/files/folder.hpp"
 
 namespace hauberk::engine {
@@ -45,19 +46,6 @@ const char* hint_for(int problem) {
 constexpr const char* as_if_new =
     ". This node starts as a new one. After a crash of all nodes its group can re-form only if most of the "
     "others have their state file";
-
-// A full disk may take a part first; the rest says why. On failure errno tells.
-bool write_all(int file, std::string_view bytes, off_t at) {
-  while (!bytes.empty()) {
-    const ssize_t got = ::pwrite(file, bytes.data(), bytes.size(), at);
-    if (got < 0 && errno == EINTR) continue;
-    if (got == 0) errno = ENOSPC;
-    if (got <= 0) return false;
-    bytes.remove_prefix(static_cast<std::size_t>(got));
-    at += got;
-  }
-  return true;
-}
 
 struct slots {
   std::optional<state_slot> best;
@@ -148,7 +136,7 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
                      log);
   }
   // Written, not only sized: a sparse page would need the disk later, when it may be full.
-  if (is_cut && (!write_all(file_, {pages.data(), pages.size()}, 0) || ::fsync(file_) != 0))
+  if (is_cut && (!write_all(file_, std::as_bytes(std::span(pages)), 0) || ::fsync(file_) != 0))
     return trouble(path_, "write", "free some space on its disk");
   // Each time: the start that made it may have ended before this.
   if (!tls::sync_folder_of(path_))
@@ -195,7 +183,7 @@ result<void> state_file::set_aside(const std::string& why, const base::logger& l
 
 result<void> state_file::clear() {
   const std::string pages(2 * slot_bytes, '\0');
-  if (write_all(file_, pages, 0) && ::fsync(file_) == 0) {
+  if (write_all(file_, std::as_bytes(std::span(pages)), 0) && ::fsync(file_) == 0) {
     (void)tls::sync_folder_of(path_);
     return {};
   }
@@ -208,7 +196,7 @@ result<void> state_file::save(const saved_state& what) {
   page.resize((page.size() / page_bytes + 1) * page_bytes, '\0');
   HAUBERK_ASSERT(page.size() <= slot_bytes, "two views fit in a slot");
   const off_t at = static_cast<off_t>((newest_ + 1) % 2 * slot_bytes);
-  if (!write_all(file_, page, at) || ::fdatasync(file_) != 0)
+  if (!write_all(file_, std::as_bytes(std::span(page)), at) || ::fdatasync(file_) != 0)
     return trouble(path_, "write", "check that its disk has room, works and is not read-only");
   ++newest_;
   return {};

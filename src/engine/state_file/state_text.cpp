@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "tls/context.hpp"
 
@@ -22,10 +23,7 @@ std::string escaped(const std::string& name) {
     if (byte > 0x20 && byte < 0x7f && c != '%') {
       text += c;
     } else {
-      static constexpr char digits[] = "0123456789abcdef";
-      text += '%';
-      text += digits[byte >> 4U];
-      text += digits[byte & 15U];
+      text += fmt::format("%{:02x}", byte);
     }
   }
   return text;

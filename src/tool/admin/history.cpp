@@ -3,14 +3,13 @@
 #include <sys/stat.h>
 
 #include <cstdint>
-#include <iomanip>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <sstream>
 #include <variant>
 #include <vector>
 
+#include "base/format.hpp"
 #include "engine/history_file/history_disk.hpp"
 #include "history/ring.hpp"
 #include "tool/exit_codes.hpp"
@@ -65,18 +64,10 @@ result<contents> read(const std::string& path) {
   }
 }
 
-std::string names_of(const replica::view& what) {
-  std::string made;
-  for (const replica::member& one : what.members) made += (made.empty() ? "" : ", ") + one.name;
-  return made;
-}
-
 std::string size_text(std::uint64_t bytes) {
-  std::ostringstream made;
   const bool is_small = bytes < (1U << 20U);
-  made << std::fixed << std::setprecision(1)
-       << static_cast<double>(bytes) / (is_small ? 1U << 10U : 1U << 20U) << (is_small ? " KiB" : " MiB");
-  return made.str();
+  return fmt::format("{:.1f} {}", static_cast<double>(bytes) / (is_small ? 1U << 10U : 1U << 20U),
+                     is_small ? "KiB" : "MiB");
 }
 
 void print(const std::string& path, const contents& what) {
@@ -90,7 +81,8 @@ void print(const std::string& path, const contents& what) {
             << "positions " << what.first << " to " << what.last << "\n"
             << "messages  " << what.messages << ", " << size_text(what.payload_bytes) << "\n";
   if (what.members)
-    std::cout << "members   " << names_of(*what.members) << ", since position " << what.members_at << "\n";
+    std::cout << "members   " << base::join(what.members->members, ", ", &replica::member::name)
+              << ", since position " << what.members_at << "\n";
   if (!what.damage.empty())
     std::cout << "damage    behind position " << what.read_upto << ": " << what.damage
               << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");

@@ -6,7 +6,6 @@
 #include "tool/client/request.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
-#include "tool/options.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -28,9 +27,7 @@ std::string success_of(const member_request& what) {
 int run_member(const member_request& what) {
   logger log("info");
   const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
-  const auto options = read_options(what.config_file, what.options);
-  if (!options) return failed(options.error());
-  const auto with = asking_with(*options, what.peer);
+  const auto with = asking_with(what.config_file, what.options, what.peer);
   if (!with) return failed(with.error());
   mesh::visitor_request wish;
   wish.options =

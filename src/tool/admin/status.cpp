@@ -16,7 +16,6 @@
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/node/signals.hpp"
-#include "tool/options.hpp"
 #include "tool/output.hpp"
 
 namespace hauberk::tool {
@@ -32,9 +31,7 @@ class status_reader {
 
   int once() {
     const auto failed = [&](const error& why) { return say(exit_code_of(why.code), why.text); };
-    const auto options = read_options(what_.config_file, what_.options);
-    if (!options) return failed(options.error());
-    const auto with = asking_with(*options, what_.peer);
+    const auto with = asking_with(what_.config_file, what_.options, what_.peer);
     if (!with) return failed(with.error());
     mesh::visitor_request wish;
     wish.asks_links = true;  // what this asks for has come with the answer to that since there is a status

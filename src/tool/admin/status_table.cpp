@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "base/format.hpp"
 #include "link/greeting.hpp"
 #include "tls/diagnosis/inspect.hpp"
 
@@ -171,9 +172,7 @@ class group_report {
   }
 
   [[nodiscard]] std::string words() const {
-    std::string list;
-    for (const std::string& one : problems_) list += (list.empty() ? "" : "; ") + one;
-    return list.empty() ? "all well" : list;
+    return problems_.empty() ? "all well" : base::join(problems_, "; ");
   }
 
   answer said_;

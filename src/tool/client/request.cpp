@@ -9,6 +9,7 @@
 #include "base/options.hpp"
 #include "link/greeting.hpp"
 #include "tool/client/conversation.hpp"
+#include "tool/options.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -59,6 +60,13 @@ result<asking> asking_with(const config& options, const std::string& peer) {
   made.who.mine.is_visitor = true;
   made.who.mine.address.clear();
   return made;
+}
+
+result<asking> asking_with(const std::string& config_file, const std::vector<std::string>& options,
+                           const std::string& peer) {
+  const auto node = read_options(config_file, options);
+  if (!node) return node.error();
+  return asking_with(*node, peer);
 }
 
 result<answer> ask(const asking& with, const mesh::visitor_request& wish,

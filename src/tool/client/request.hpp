@@ -19,6 +19,9 @@ struct asking {
 
 /// As the node of these options; `peer` empty: that node itself. Errors: bad_file, bad_certificate.
 [[nodiscard]] result<asking> asking_with(const config& options, const std::string& peer);
+/// The same with the options of a command line: `--config` and each `--options`.
+[[nodiscard]] result<asking> asking_with(const std::string& config_file,
+                                         const std::vector<std::string>& options, const std::string& peer);
 
 struct answer {
   mesh::visitor_answer last;

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "api/values.hpp"
+#include "base/format.hpp"
 #include "engine/policy/policy.hpp"
 #include "link/greeting.hpp"
 #include "tls/diagnosis/glimpse.hpp"
@@ -94,8 +95,7 @@ bool visiting::blame_path(const error& why) {
 void visiting::describe_peer() {
   const auto peer = with_.peer();
   if (!peer) return;
-  std::string names;
-  for (const auto& one : peer->names) names += (names.empty() ? "" : ", ") + one;
+  const std::string names = base::join(peer->names, ", ");
   add(grade::good, "certificate", {},
       link::printable(peer->subject + ", names " + names + ", issuer " + peer->issuer + ", serial " +
                       peer->serial + ", SHA-256 " + peer->fingerprint));
@@ -216,8 +216,7 @@ void look_closer(const visitor& who, const std::string& address, std::vector<fin
     all.push_back({grade::bad, "encryption", "a plaintext group (socket.ssl=no)", "the peer speaks TLS",
                    "give this node certificates of its group's CA"});
   const tls::certificate_card& own = chain.front();
-  std::string names;
-  for (const auto& one : own.is.names) names += (names.empty() ? "" : ", ") + one;
+  const std::string names = base::join(own.is.names, ", ");
   all.push_back({grade::good,
                  "presents",
                  {},

@@ -5,6 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "base/characters.hpp"
+#include "base/format.hpp"
 #include "tls/diagnosis/inspect.hpp"
 #include "tls/digest.hpp"
 
@@ -33,17 +35,11 @@ std::string_view text_of(std::span<const std::byte> bytes) {
 
 /// What a terminal can show as it is; control characters as \xNN, so that no payload can steer the terminal.
 std::string harmless(std::string_view text) {
-  const auto is_control = [](char c) {
-    const auto code = static_cast<unsigned char>(c);
-    return (code < 0x20 && c != '\t') || code == 0x7f;
-  };
-  if (std::none_of(text.begin(), text.end(), is_control)) return std::string(text);
-  constexpr const char* digits = "0123456789abcdef";
+  if (std::none_of(text.begin(), text.end(), base::is_control)) return std::string(text);
   std::string shown;
   for (const char c : text) {
-    const auto code = static_cast<unsigned char>(c);
-    if (is_control(c)) {
-      shown += {'\\', 'x', digits[code >> 4U], digits[code & 15U]};
+    if (base::is_control(c)) {
+      shown += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
     } else {
       shown += c;
     }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/format.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -58,13 +60,13 @@ bool roll_call::is_before_me(const std::string& name, const answer& other) const
 
 // A server that was a member behind that position may have acknowledged what stands there.
 std::string roll_call::away(position_t next) const {
-  std::string names;
+  std::vector<std::string> names;
   for (const auto& [name, one] : servers_) {
     const bool has_nothing =
         one.said.at >= next && one.said.stand != wire::UNTOLD && !has_more(one.said, next);
-    if (!one.is_member && one.named_at >= next && !has_nothing) names += (names.empty() ? "" : ", ") + name;
+    if (!one.is_member && one.named_at >= next && !has_nothing) names.push_back(name);
   }
-  return names;
+  return base::join(names, ", ");
 }
 
 way_out roll_call::decide(position_t next, bool is_apart) const {

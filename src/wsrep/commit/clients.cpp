@@ -69,7 +69,6 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
     if (const abi::status sent = of_.out.send(one); sent != abi::ok) return sent;
     const fate end = one->wait(is_abortable, of_.duty);
     if (end != fate::too_old && (end != fate::never || of_.outage.is_told())) return abi::ok;
-    ++of_.counted.sent_again;
     const position_t behind = one->after;
     one->settle(fate::open, 0, 0);
     if (of_.committed.wait(behind, &one->is_aborted) != gate::end::passed) return abi::transaction_failed;

@@ -9,6 +9,8 @@
 #include <fstream>
 #include <string_view>
 
+#include "base/format.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -36,10 +38,10 @@ std::optional<position_t> position_of(std::string_view text) {
 }
 
 std::string text_of(const saved_position& from) {
-  std::string whole, servers;
+  std::string whole;
   for (const auto& [name, weight] : from.whole)
     whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
-  for (const uuid& one : from.servers) servers += (servers.empty() ? "" : ",") + to_string(one);
+  std::string servers = base::join(from.servers, ",", [](const uuid& id) { return to_string(id); });
   if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +

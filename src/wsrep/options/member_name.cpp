@@ -6,7 +6,6 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <cstdio>
 #include <cstring>
 #include <fstream>
 #include <functional>
@@ -16,6 +15,7 @@
 #include <stop_token>
 #include <utility>
 
+#include "base/format.hpp"
 #include "hauberk/config.hpp"
 #include "wsrep/options/settings.hpp"
 
@@ -61,9 +61,7 @@ std::optional<std::string> default_name(const config& how, const server& from) {
 }
 
 std::string with_suffix(const std::string& name) {
-  std::array<char, 9> digits{};
-  std::snprintf(digits.data(), digits.size(), "%08x", std::random_device()());
-  return name + suffix_mark + digits.data();
+  return fmt::format("{}{}{:08x}", name, suffix_mark, std::random_device()());
 }
 
 /// Ends a `join` under a name that this folder never had, as soon as a peer shows that others have it, too.

@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/format.hpp"
 #include "wsrep/gtids/gtid_counter.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
@@ -65,8 +66,7 @@ std::string size_of(std::uint64_t bytes) {
 
 /// For one of the only servers that may give the copy.
 void say_waiting(const server& host, const donor_list& list, const std::vector<std::string>& members) {
-  std::string names;
-  for (const std::string& name : list.names) names += (names.empty() ? "" : ",") + name;
+  const std::string names = base::join(list.names, ",");
   const bool is_there = std::ranges::any_of(members, [&](const auto& one) { return list.has(one); });
   host.log(is_there ? log_level::info : log_level::warning,
            "this server waits for a copy of the state: wsrep_sst_donor=" + names +

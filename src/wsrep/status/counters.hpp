@@ -47,7 +47,7 @@ class tally {
 
 struct counters {
   std::atomic<std::uint64_t> replicated{0}, replicated_bytes{0}, received{0}, received_bytes{0};
-  std::atomic<std::uint64_t> commits{0}, refused{0}, replays{0}, sent_again{0}, causal_reads{0};
+  std::atomic<std::uint64_t> commits{0}, refused{0}, replays{0}, causal_reads{0};
   /// Applied while an earlier one was not, and finished before one.
   std::atomic<std::uint64_t> began_early{0}, ended_early{0};
 
@@ -61,7 +61,7 @@ struct counters {
 
   void reset() {
     for (auto* one : {&replicated, &replicated_bytes, &received, &received_bytes, &commits, &refused,
-                      &replays, &sent_again, &causal_reads, &began_early, &ended_early})
+                      &replays, &causal_reads, &began_early, &ended_early})
       one->store(0);
     for (auto* one : {&distance, &interval, &apply_window, &commit_window, &queued, &blocked, &round_trip})
       one->reset();

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/limits.hpp"
+#include "base/options.hpp"
 
 namespace hauberk::mesh {
 namespace {
@@ -15,7 +16,7 @@ TEST(Address, SplitsAndJoins) {
     ASSERT_TRUE(parts) << text;
     EXPECT_EQ(parts->host, host);
     EXPECT_EQ(parts->port, port);
-    EXPECT_EQ(join_address(parts->host, parts->port), text);
+    EXPECT_EQ(base::options::join_address(parts->host, parts->port), text);
   }
 }
 
