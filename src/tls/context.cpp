@@ -11,7 +11,6 @@
 
 #include "base/assert.hpp"
 #include "tls/algorithms.hpp"
-#include "tls/connection/record_keys.hpp"
 #include "tls/diagnosis/cause.hpp"
 #include "tls/files/material.hpp"
 #include "tls/policy.hpp"
@@ -177,7 +176,6 @@ bool set_rules(SSL_CTX* ctx, X509_STORE* store, const settings& from, bool looks
                                SSL_OP_CIPHER_SERVER_PREFERENCE);
   SSL_CTX_set_session_cache_mode(ctx, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_mode(ctx, SSL_MODE_NO_AUTO_CHAIN);
-  offer_secrets(ctx);
   SSL_CTX_set_max_cert_list(ctx, chain_bytes_max);
   SSL_CTX_set_dh_auto(ctx, 1);
   SSL_CTX_set_verify(ctx, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, judge);

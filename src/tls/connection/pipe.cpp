@@ -7,9 +7,7 @@
 #include "base/assert.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/connection/hello_tag.hpp"
-#include "tls/connection/records.hpp"
 #include "tls/connection/spans.hpp"
-#include "tls/diagnosis/alerts.hpp"
 #include "tls/diagnosis/galera.hpp"
 #include "tls/diagnosis/words.hpp"
 #include "tls/trust/verify.hpp"
@@ -21,6 +19,9 @@ namespace {
 constexpr std::size_t handshake_bytes_max = 128 * 1024;
 // A ClientHello with every key share that we know has 4 KiB; this much is kept until a choice is made by it.
 constexpr std::size_t hello_bytes_max = 16 * 1024;
+constexpr std::size_t record_bytes = SSL3_RT_MAX_PLAIN_LENGTH;
+// A peer that sends more records than this in a row without data, such as key changes, only makes us work.
+constexpr unsigned idle_records_max = 32;
 
 constexpr std::uint64_t records_of(std::size_t bytes) { return (bytes + record_bytes - 1) / record_bytes; }
 
@@ -30,26 +31,28 @@ check failed_in(const failure& what, const findings& found) {
   return found.words.empty() ? check::no_certificate : check_of(found.code);
 }
 
-void free_chain(STACK_OF(X509) * chain) { sk_X509_pop_free(chain, X509_free); }
-
-/// What is kept of a handshake.
-struct agreement {
-  std::string version = "none", cipher = "none", group;
-  x509_ptr leaf;                                             ///< of the peer
-  std::unique_ptr<STACK_OF(X509), freer<free_chain>> chain;  ///< as it was sent
-};
-
-agreement agreement_of(SSL* connection) {
-  agreement made;
-  made.version = SSL_get_version(connection);
-  made.cipher = SSL_get_cipher_name(connection);
-  const auto id = static_cast<int>(SSL_get_negotiated_group(connection));
-  if (const char* name = id == NID_undef ? nullptr : SSL_group_to_name(connection, id))
-    made.group = group_name(name);
-  made.leaf.reset(SSL_get1_peer_certificate(connection));
-  if (auto* const sent = SSL_get_peer_cert_chain(connection)) made.chain.reset(X509_chain_up_ref(sent));
-  return made;
+/// OpenSSL takes any entry in the thread's error queue for a failure of its next call. Looking costs less
+/// than clearing.
+void clear_errors() {
+  if (ERR_peek_error() != 0) ERR_clear_error();
 }
+
+/// What the peer has sent since its last data. OpenSSL bounds empty records and warnings, but not key
+/// changes, tickets or requests to renegotiate.
+struct idle_input {
+  unsigned records = 0;  ///< whose header has come: the last one may turn out to have data
+  unsigned key_changes = 0;
+
+  [[nodiscard]] bool is_flood() const {
+    return records > idle_records_max + 1 || key_changes > idle_records_max;
+  }
+  [[nodiscard]] std::string flood_words() const {
+    const std::string in_a_row = std::to_string(idle_records_max + 1) + " times in a row";
+    return key_changes > idle_records_max
+               ? "the peer changed its keys " + in_a_row + " without sending anything"
+               : "the peer sent a record without data " + in_a_row;
+  }
+};
 
 }  // namespace
 
@@ -62,20 +65,13 @@ struct pipe::machine {
   result<bool> shake();
   result<void> use_keys(std::size_t count);
   result<void> change_keys(int kind);
-  void note_own_keys() {
-    ++changes.ours;
-    records_sent = bytes_sent = 0;
-  }
   static void saw_message(int written, int version, int type, const void* message, std::size_t count, SSL*,
                           void* arg) noexcept;
-  [[nodiscard]] bool has_other_keys() const {
-    return direct || SSL_version(connection.get()) >= TLS1_3_VERSION;
-  }
+  [[nodiscard]] bool has_other_keys() const { return SSL_version(connection.get()) >= TLS1_3_VERSION; }
   result<void> recognise();
   result<std::size_t> read_plain(std::span<std::byte> into);
   result<std::size_t> read_tls(std::span<std::byte> into);
-  result<std::size_t> read_direct(std::span<std::byte> into);
-  error fail_by(records::end why);
+  void check_failed_read();
   error fail(error why) {
     failed = why;
     return why;
@@ -101,9 +97,7 @@ struct pipe::machine {
   role as = role::client;
   spans bytes;
   findings found;
-  ssl_ptr connection;             ///< after `bytes` and `found`, which it uses to its end
-  traffic_secrets secrets;        ///< until the handshake is done
-  std::optional<records> direct;  ///< in the place of `connection`, behind the handshake
+  ssl_ptr connection;  ///< after `bytes` and `found`, which it uses to its end
   bool ready = false;
   bool recognised = false;
   bool ended = false;
@@ -112,10 +106,9 @@ struct pipe::machine {
   bool told_by_peer = false;
   check failed_check = check::other;
   std::optional<certificate> peer;
-  agreement agreed;
   std::uint64_t records_sent = 0, bytes_sent = 0;  ///< with the keys in use
   key_changes changes;
-  unsigned idle_key_changes = 0;  ///< of the peer's, since it last sent something
+  idle_input idle;
 };
 
 pipe::pipe(const context& ours, role as, const std::string& tag) : machine_(std::make_unique<machine>()) {
@@ -146,7 +139,6 @@ void pipe::machine::be_secured(const context& by, role side) {
   BIO* const bio = make_bio(bytes).release();
   SSL_set_bio(connection.get(), bio, bio);
   SSL_set_app_data(connection.get(), &found);
-  ask_for_secrets(connection.get(), secrets);
   SSL_set_msg_callback(connection.get(), machine::saw_message);
   SSL_set_msg_callback_arg(connection.get(), this);
   as == role::client ? SSL_set_connect_state(connection.get()) : SSL_set_accept_state(connection.get());
@@ -182,16 +174,33 @@ check pipe::failed_check() const { return machine_->failed_check; }
 bool pipe::is_encrypted() const { return machine_->ours.has_value(); }
 std::optional<certificate> pipe::peer() const { return machine_->peer; }
 
-std::string pipe::version() const { return machine_->agreed.version; }
-std::string pipe::cipher() const { return machine_->agreed.cipher; }
-std::string pipe::group() const { return machine_->agreed.group; }
+std::string pipe::version() const {
+  const machine& my = *machine_;
+  return my.ours && my.ready ? SSL_get_version(my.connection.get()) : "none";
+}
+
+std::string pipe::cipher() const {
+  const machine& my = *machine_;
+  return my.ours && my.ready ? SSL_get_cipher_name(my.connection.get()) : "none";
+}
+
+std::string pipe::group() const {
+  const machine& my = *machine_;
+  if (!my.ours || !my.ready) return {};
+  const auto id = static_cast<int>(SSL_get_negotiated_group(my.connection.get()));
+  const char* name = id == NID_undef ? nullptr : SSL_group_to_name(my.connection.get(), id);
+  return name == nullptr ? std::string() : group_name(name);
+}
+
 std::size_t pipe::chosen() const { return machine_->chosen; }
 
 verdict pipe::judge_peer(const context& now) const {
   const machine& my = *machine_;
   HAUBERK_ASSERT(my.ready, "only a peer that passed once is judged again");
   if (!my.ours) return {};
-  return judge_again(now.inside(), my.agreed.leaf.get(), my.agreed.chain.get(), my.as == role::client);
+  const SSL* const connection = my.connection.get();
+  return judge_again(now.inside(), SSL_get0_peer_certificate(connection), SSL_get_peer_cert_chain(connection),
+                     my.as == role::client);
 }
 
 result<bool> pipe::handshake() {
@@ -292,12 +301,8 @@ result<bool> pipe::machine::shake() {
     return fail(error{errc::bad_certificate, during() + ": the peer's certificate was not verified"});
   }
   peer = describe_leaf(chain);
-  agreed = agreement_of(connection.get());
   ready = true;
   bytes.out.set_block_bytes(span_bytes);
-  direct = records::take_over(connection.get(), secrets, bytes);
-  secrets = {};
-  if (direct) connection.reset();  // with its copy of the first keys
   return true;
 }
 
@@ -311,10 +316,9 @@ result<void> pipe::write(std::span<const std::byte> plain) {
     return {};
   }
   if (auto good = my.use_keys(plain.size()); !good) return good.error();
-  if (!my.direct) ERR_clear_error();
+  clear_errors();
   std::size_t written = 0;
-  if (my.direct ? my.direct->write(plain)
-                : SSL_write_ex(my.connection.get(), plain.data(), plain.size(), &written) == 1) {
+  if (SSL_write_ex(my.connection.get(), plain.data(), plain.size(), &written) == 1) {
     my.records_sent += records_of(plain.size());  // a KeyUpdate ahead of them has set both to 0
     my.bytes_sent += plain.size();
     return {};
@@ -328,7 +332,7 @@ result<void> pipe::machine::use_keys(std::size_t count) {
   const std::uint64_t records = records_of(count);
   const bool enough =
       records_sent + records > most.records || (most.bytes != 0 && bytes_sent + count > most.bytes);
-  if ((enough && has_other_keys() && records_sent > 0) || (direct && direct->owes_keys())) {
+  if (enough && has_other_keys() && records_sent > 0) {
     if (auto good = change_keys(SSL_KEY_UPDATE_NOT_REQUESTED); !good) return good.error();
   }
   return {};
@@ -337,24 +341,29 @@ result<void> pipe::machine::use_keys(std::size_t count) {
 /// The KeyUpdate goes out ahead of the next record.
 result<void> pipe::machine::change_keys(int kind) {
   ERR_clear_error();
-  const bool is_done = direct ? direct->change_keys(kind == SSL_KEY_UPDATE_REQUESTED)
-                              : SSL_key_update(connection.get(), kind) == 1;
-  if (!is_done) return fail(openssl_failure("TLS key update", found));
-  if (direct) note_own_keys();
-  return {};
+  if (SSL_key_update(connection.get(), kind) == 1) return {};
+  return fail(openssl_failure("TLS key update", found));
 }
 
 void pipe::machine::saw_message(int written, int, int type, const void* message, std::size_t count, SSL*,
                                 void* arg) noexcept {
-  if (type != SSL3_RT_HANDSHAKE || count == 0) return;
-  if (*static_cast<const unsigned char*>(message) != SSL3_MT_KEY_UPDATE) return;
   auto& my = *static_cast<machine*>(arg);
+  if (!my.ready) return;
+  const bool is_key_update = type == SSL3_RT_HANDSHAKE && count != 0 &&
+                             *static_cast<const unsigned char*>(message) == SSL3_MT_KEY_UPDATE;
   if (written != 0) {
-    my.note_own_keys();  // also when the peer asked for it
-  } else {
-    ++my.changes.theirs;
-    ++my.idle_key_changes;
+    if (!is_key_update) return;
+    ++my.changes.ours;  // also when the peer asked for it
+    my.records_sent = my.bytes_sent = 0;
+    return;
   }
+  if (type == SSL3_RT_HEADER) ++my.idle.records;
+  if (is_key_update) {
+    ++my.changes.theirs;
+    ++my.idle.key_changes;
+  }
+  // This callback cannot fail, and `SSL_read` goes on until it has data or runs out of input.
+  if (my.idle.is_flood()) my.bytes.in.discard();
 }
 
 result<void> pipe::renew_keys() {
@@ -364,7 +373,7 @@ result<void> pipe::renew_keys() {
   if (!my.ours || my.ended || !my.has_other_keys()) return {};
   if (auto good = my.change_keys(SSL_KEY_UPDATE_REQUESTED); !good) return good.error();
   ERR_clear_error();
-  if (my.direct || SSL_do_handshake(my.connection.get()) == 1) return {};
+  if (SSL_do_handshake(my.connection.get()) == 1) return {};
   return my.fail(openssl_failure("TLS key update", my.found));
 }
 
@@ -381,26 +390,7 @@ result<std::size_t> pipe::read(std::span<std::byte> into) {
   machine& my = *machine_;
   HAUBERK_ASSERT(my.ready, "read only on a pipe that is ready");
   if (my.failed) return *my.failed;
-  if (my.direct) return my.read_direct(into);
   return my.ours ? my.read_tls(into) : my.read_plain(into);
-}
-
-// What was read before the end is handed out first; the error waits for the next call.
-result<std::size_t> pipe::machine::read_direct(std::span<std::byte> into) {
-  const std::size_t total = direct->read(into);
-  changes.theirs = direct->key_changes_of_peer();
-  const auto end = direct->ended();
-  if (!end) return total;
-  const error why = fail_by(*end);
-  if (total == 0) return why;
-  return total;
-}
-
-error pipe::machine::fail_by(records::end why) {
-  if (why == records::end::closed) return fail(error(errc::closed, records::words_of(why)));
-  if (why != records::end::alerted)
-    return fail(check::frames, error(errc::refused, "TLS receiving: " + records::words_of(why)));
-  return fail(failure{{errc::refused, "TLS receiving: " + alert_words(direct->alert(), *found.ours)}, true});
 }
 
 result<std::size_t> pipe::machine::read_plain(std::span<std::byte> into) {
@@ -409,38 +399,41 @@ result<std::size_t> pipe::machine::read_plain(std::span<std::byte> into) {
   return bytes.in.take(into.data(), into.size());
 }
 
+// What was read before an error is handed out first; the error waits for the next call.
 result<std::size_t> pipe::machine::read_tls(std::span<std::byte> into) {
   std::size_t total = 0;
-  ERR_clear_error();
-  while (total < into.size()) {
-    std::size_t got = 0;
-    if (SSL_read_ex(connection.get(), into.data() + total, into.size() - total, &got) == 1) {
-      total += got;
-      idle_key_changes = 0;
-      continue;
-    }
-    if (idle_key_changes > idle_records_max) {
-      const error flood = fail_by(records::end::idle_keys);
-      if (total == 0) return flood;
+  while (total < into.size() && (!bytes.in.unread().empty() || SSL_has_pending(connection.get()) != 0)) {
+    if (total == 0) clear_errors();
+    std::size_t count = 0;
+    if (SSL_read_ex(connection.get(), into.data() + total, into.size() - total, &count) != 1) {
+      check_failed_read();
       break;
     }
-    const int why = SSL_get_error(connection.get(), 0);
-    if (why == SSL_ERROR_WANT_READ || why == SSL_ERROR_WANT_WRITE) break;
-    // What was read before the end is handed out first; the error waits for the next call.
-    const bool clean = why == SSL_ERROR_ZERO_RETURN;
-    const error end = clean ? fail_by(records::end::closed) : fail(openssl_failure("TLS receiving", found));
-    if (!clean && !told_by_peer) failed_check = check::frames;
-    if (total == 0) return end;
-    break;
+    total += count;
+    idle = {};
   }
+  if (failed && total == 0) return *failed;
   return total;
+}
+
+/// Ends the pipe, unless `SSL_read` only waits for more input.
+void pipe::machine::check_failed_read() {
+  const int why = SSL_get_error(connection.get(), 0);
+  if (idle.is_flood()) {
+    ERR_clear_error();
+    fail(check::frames, error(errc::refused, "TLS receiving: " + idle.flood_words()));
+  } else if (why == SSL_ERROR_ZERO_RETURN) {
+    fail(error(errc::closed, "the peer closed the TLS connection"));
+  } else if (why != SSL_ERROR_WANT_READ && why != SSL_ERROR_WANT_WRITE) {
+    fail(receiving_failure(found));
+    if (!told_by_peer) failed_check = check::frames;
+  }
 }
 
 void pipe::shut_down() {
   machine& my = *machine_;
   if (!my.ours || !my.ready || my.failed || my.ended) return;
   my.ended = true;
-  if (my.direct) return my.direct->close();
   ERR_clear_error();
   SSL_shutdown(my.connection.get());
   ERR_clear_error();

@@ -69,7 +69,7 @@ class pipe {
   /// Encrypts all of `bytes` into the output. The caller bounds the output by looking at its size first.
   result<void> write(std::span<const std::byte> bytes);
   /// Decrypts up to `into.size()` bytes; 0 = nothing more until more input. End of stream: error
-  /// errc::closed. All of `into` may be written to. With room for 16 KiB and a byte no copy is made.
+  /// errc::closed.
   result<std::size_t> read(std::span<std::byte> into);
   /// Has both directions use new keys from here on (TLS 1.3; nothing otherwise): queues a KeyUpdate and asks
   /// the peer for its own. `write` does so by itself for our direction at the context's limits.

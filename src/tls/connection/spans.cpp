@@ -32,20 +32,6 @@ void output_spans::append(const std::byte* bytes, std::size_t count) {
   }
 }
 
-std::byte* output_spans::space(std::size_t count) {
-  HAUBERK_ASSERT(count <= block_bytes_, "a record fits into a block");
-  if (blocks_.empty() || blocks_.back().room - blocks_.back().end < count) {
-    if (size_ == 0) blocks_.clear();  // an empty one in front would hide what follows
-    add_block();
-  }
-  return blocks_.back().bytes.get() + blocks_.back().end;
-}
-
-void output_spans::filled(std::size_t count) {
-  blocks_.back().end += count;
-  size_ += count;
-}
-
 std::span<const std::byte> output_spans::front() const {
   if (blocks_.empty()) return {};
   const block& first = blocks_.front();
@@ -97,11 +83,6 @@ std::size_t input_span::take(std::byte* into, std::size_t count) {
   if (now > 0) std::memcpy(into, bytes_.get() + begin_, now);
   begin_ += now;
   return now;
-}
-
-void input_span::skip(std::size_t count) {
-  HAUBERK_ASSERT(count <= end_ - begin_, "only what has come is passed over");
-  begin_ += count;
 }
 
 void input_span::refill(std::span<const std::byte> all) {

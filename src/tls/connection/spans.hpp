@@ -20,9 +20,6 @@ inline constexpr std::size_t span_bytes = 256 * 1024;     ///< and after it
 class output_spans {
  public:
   void append(const std::byte* bytes, std::size_t count);
-  /// Room for `count` bytes in one piece, no more than a block has; `filled` appends them.
-  [[nodiscard]] std::byte* space(std::size_t count);
-  void filled(std::size_t count);
   [[nodiscard]] std::span<const std::byte> front() const;
   [[nodiscard]] std::size_t size() const { return size_; }
   void consume(std::size_t count);
@@ -47,9 +44,9 @@ class input_span {
   /// Room for at least one byte.
   [[nodiscard]] std::span<std::byte> space(std::size_t room);
   void filled(std::size_t count);
-  [[nodiscard]] std::span<std::byte> unread() { return {bytes_.get() + begin_, end_ - begin_}; }
+  [[nodiscard]] std::span<const std::byte> unread() const { return {bytes_.get() + begin_, end_ - begin_}; }
   std::size_t take(std::byte* into, std::size_t count);
-  void skip(std::size_t count);
+  void discard() { begin_ = end_; }
   /// Back to a state in which `all` was received and nothing read.
   void refill(std::span<const std::byte> all);
 

@@ -62,6 +62,24 @@ std::string hex_of(std::span<const std::byte> bytes) {
   return text;
 }
 
+/// Why OpenSSL has refused a record; `said` is its own text for `reason`.
+std::string record_words(int reason, const std::string& said) {
+  const std::string cause = ": bytes were changed on the way, or the peer is broken";
+  switch (reason) {
+    case SSL_R_DECRYPTION_FAILED_OR_BAD_RECORD_MAC:
+      return "a record could not be authenticated" + cause;
+    case SSL_R_PACKET_LENGTH_TOO_LONG:
+    case SSL_R_ENCRYPTED_LENGTH_TOO_LONG:
+    case SSL_R_DATA_LENGTH_TOO_LONG:
+      return "a record is longer than TLS allows" + cause;
+    case SSL_R_RECORD_TOO_SMALL:
+    case SSL_R_TOO_MANY_WARN_ALERTS:
+      return "the peer sent a record without data too many times in a row";
+    default:
+      return "a record is of a kind that TLS does not allow here (OpenSSL says \"" + said + "\")" + cause;
+  }
+}
+
 /// Our side's reasons, in words that lead to an option.
 std::string reason_words(int reason) {
   switch (reason) {
@@ -96,7 +114,7 @@ std::string reason_words(int reason) {
     case SSL_R_EXCESSIVE_MESSAGE_SIZE:
       return "the peer's handshake message is too large: expected a certificate chain of at most 64 KiB";
     case SSL_R_DECRYPTION_FAILED_OR_BAD_RECORD_MAC:
-      return forged_record_words;
+      return record_words(reason, {});
     default:
       return {};
   }
@@ -154,6 +172,15 @@ failure openssl_failure(const std::string& during, const findings& found) {
   if (words.empty()) words = "the peer's bytes were refused: OpenSSL says \"" + said + "\"";
   const bool nobody = reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE;
   return {{nobody ? errc::bad_certificate : errc::refused, during + ": " + words}};
+}
+
+failure receiving_failure(const findings& found) {
+  const auto [code, said] = take_tls_error();
+  const int reason = ERR_GET_LIB(code) == ERR_LIB_SSL ? ERR_GET_REASON(code) : 0;
+  const bool is_alert = reason >= SSL_AD_REASON_OFFSET;
+  const std::string words =
+      is_alert ? alert_words(reason - SSL_AD_REASON_OFFSET, *found.ours) : record_words(reason, said);
+  return {{errc::refused, "TLS receiving: " + words}, is_alert};
 }
 
 }  // namespace hauberk::tls

@@ -28,13 +28,12 @@ struct failure {
   bool told_by_peer = false;  ///< an alert that came in
 };
 
-inline constexpr const char* forged_record_words =
-    "a record could not be authenticated: bytes were changed on the way, or the peer is broken";
-
 struct findings;
 
 /// What has ended a connection: what `found` has against the peer's certificate, or else what OpenSSL's
 /// errors mean; empties its queue. `during` is "TLS handshake", say.
 [[nodiscard]] failure openssl_failure(const std::string& during, const findings& found);
+/// The same for a failure of `SSL_read`, behind the handshake.
+[[nodiscard]] failure receiving_failure(const findings& found);
 
 }  // namespace hauberk::tls
