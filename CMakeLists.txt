@@ -54,6 +54,9 @@ hauberk_room(engine ROOMS net history FACE metrics.hpp)
 hauberk_room(api ROOMS engine FACE *)
 hauberk_room(capi LIBS Threads::Threads FACE *)  # sees the public headers alone, as any program does
 target_compile_definitions(hauberk_capi PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
+# Beside the library: for the tool, the tests and the benches.
+hauberk_room(authority TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
+hauberk_room(inspection TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
 
 hauberk_library()
 include(cmake/install.cmake)

@@ -1,11 +1,12 @@
 # The rooms of src/: how they become targets that cannot see each other, and how they become one library.
 #
-# hauberk_room(NAME [ROOMS lower...] [LIBS foreign...] [FACE public headers...] [PROTO])
+# hauberk_room(NAME [TOOL_ONLY] [ROOMS lower...] [LIBS foreign...] [FACE public headers...] [PROTO])
 #
 # A room is a folder of src/ and one object library. Its include path is a folder in the build tree
 # that holds a link to this room alone, and it inherits the paths of the rooms it names: a header of
 # any other room cannot be found, so the compiler itself refuses an upward include. LIBS stay private to
-# the room that lists them. tests/tidy proves both.
+# the room that lists them. tests/tidy proves both. A room that is TOOL_ONLY is no part of the library, and no
+# room of the library may name it.
 set(HAUBERK_ROOMS "" CACHE INTERNAL "")
 
 # No path of the build machine ends up in a binary: assertions and sanitizers speak of "src/replica/core.cpp".
@@ -21,7 +22,7 @@ target_compile_definitions(hauberk_own_boost INTERFACE boost=hauberk_boost BOOST
   BOOST_ASIO_DISABLE_BOOST_DATE_TIME)
 
 function(hauberk_room NAME)
-  cmake_parse_arguments(ARG "PROTO" "" "ROOMS;LIBS;FACE" ${ARGN})
+  cmake_parse_arguments(ARG "PROTO;TOOL_ONLY" "" "ROOMS;LIBS;FACE" ${ARGN})
   set(root ${PROJECT_BINARY_DIR}/rooms/${NAME})
   file(MAKE_DIRECTORY ${root}/hauberk)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src/${NAME} ${root}/${NAME} SYMBOLIC)
@@ -43,7 +44,12 @@ function(hauberk_room NAME)
   target_link_libraries(${target} PRIVATE hauberk_warnings hauberk_paths hauberk_own_boost ${ARG_LIBS})
   set_target_properties(${target} PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
   set(sees ${ARG_ROOMS})
+  set_target_properties(${target} PROPERTIES HAUBERK_TOOL_ONLY ${ARG_TOOL_ONLY} EXCLUDE_FROM_ALL ${ARG_TOOL_ONLY})
   foreach(room IN LISTS ARG_ROOMS)
+    get_target_property(is_tool_only hauberk_${room} HAUBERK_TOOL_ONLY)
+    if(is_tool_only AND NOT ARG_TOOL_ONLY)
+      message(FATAL_ERROR "src/${NAME} is part of the library, so it cannot use src/${room}, which is TOOL_ONLY")
+    endif()
     target_link_libraries(${target} PUBLIC hauberk_${room})
     get_target_property(lower hauberk_${room} HAUBERK_SEES)
     list(APPEND sees ${lower})
@@ -76,15 +82,21 @@ endfunction()
 
 # All rooms in one library: `hauberk_static`, and from the same objects `hauberk_shared`, which exports what
 # cmake/exports.map lists. `hauberk::hauberk` is the static one unless BUILD_SHARED_LIBS says otherwise;
-# `hauberk_rooms` is it with every room's headers in reach, for our own tests and benches.
+# `hauberk_rooms` is it with the TOOL_ONLY rooms and every room's headers, for the tool, tests and benches.
 #
 # The name libhauberk.so.1 stands for the C face, which only grows. The C++ face changes with every 0.x: its symbols
 # carry that number, so that the loader refuses a program that was built for another. tests/abi checks both.
 function(hauberk_library)
   set(objects $<TARGET_OBJECTS:hauberk_proto_hauberk>)
+  set(tool_objects "")
   set(paths "")
   foreach(room IN LISTS HAUBERK_ROOMS)
-    list(APPEND objects $<TARGET_OBJECTS:hauberk_${room}>)
+    get_target_property(is_tool_only hauberk_${room} HAUBERK_TOOL_ONLY)
+    if(is_tool_only)
+      list(APPEND tool_objects $<TARGET_OBJECTS:hauberk_${room}>)
+    else()
+      list(APPEND objects $<TARGET_OBJECTS:hauberk_${room}>)
+    endif()
     list(APPEND paths ${PROJECT_BINARY_DIR}/rooms/${room})
   endforeach()
   set(foreign OpenSSL::SSL OpenSSL::Crypto protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4
@@ -120,9 +132,13 @@ function(hauberk_library)
     add_library(hauberk::hauberk ALIAS hauberk_static)
   endif()
 
+  add_library(hauberk_tool_rooms STATIC EXCLUDE_FROM_ALL ${tool_objects})
+  set_target_properties(hauberk_tool_rooms PROPERTIES LINKER_LANGUAGE CXX)
+  target_link_libraries(hauberk_tool_rooms PRIVATE hauberk_static)
+
   add_library(hauberk_rooms INTERFACE)
   target_include_directories(hauberk_rooms INTERFACE ${paths})
   target_include_directories(hauberk_rooms SYSTEM INTERFACE ${PROJECT_BINARY_DIR}/generated)
-  target_link_libraries(hauberk_rooms INTERFACE hauberk_static hauberk_warnings hauberk_paths
+  target_link_libraries(hauberk_rooms INTERFACE hauberk_tool_rooms hauberk_static hauberk_warnings hauberk_paths
     hauberk_own_boost Boost::headers ${foreign})
 endfunction()

@@ -9,7 +9,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
 
 namespace hauberk::bench {
 

@@ -1,5 +1,4 @@
-# The command-line tool: an application of the public face, of tls/ for certificates and digests, and, for
-# `doctor`, of what a link greets with.
+# The command-line tool. It uses the public interface, inner headers of the library, and the TOOL_ONLY rooms.
 # CLI11 for the command line, nlohmann-json for correct JSON text, cpp-httplib for the metrics' HTTP: all are what
 # we would write worse.
 find_package(CLI11 REQUIRED)

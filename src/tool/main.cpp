@@ -5,8 +5,8 @@
 #include <iostream>
 #include <string>
 
+#include "authority/ledger.hpp"
 #include "net/standard_files.hpp"
-#include "tls/ledger.hpp"
 #include "tool/admin/history.hpp"
 #include "tool/admin/links.hpp"
 #include "tool/admin/member.hpp"

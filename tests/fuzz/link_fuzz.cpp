@@ -11,8 +11,8 @@
 #include <span>
 #include <string>
 
+#include "authority/issuer.hpp"
 #include "link/link.hpp"
-#include "tls/issuer.hpp"
 
 namespace {
 

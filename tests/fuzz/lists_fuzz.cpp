@@ -10,8 +10,8 @@
 #include <random>
 #include <string>
 
+#include "authority/signing.hpp"
 #include "tls/context.hpp"
-#include "tls/signing.hpp"
 #include "tls/trust/lists.hpp"
 #include "tls/trust/told_list.hpp"
 

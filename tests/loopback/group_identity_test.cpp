@@ -1,7 +1,7 @@
 // Who may come in, beyond the chain: lists, pins, revocation lists and the host's own word; and keys that
 // only the host can open.
+#include "inspection/inspect.hpp"
 #include "loopback/group_cluster.hpp"
-#include "tls/diagnosis/inspect.hpp"
 #include "unit/tls/authority.hpp"
 
 namespace hauberk::test {

@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <string>
 
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
 #include "tls/settings.hpp"
 
 namespace hauberk::test {

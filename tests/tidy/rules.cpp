@@ -65,7 +65,8 @@ constexpr std::array below_water{
     banned{R"(\bsleep_(for|until)\b|\bu?sleep\()", "return a deadline, do not wait", ""},
     banned{R"(\brandom_device\b|\bmt19937|\bdefault_random_engine\b|\bgetrandom\b)",
            "use base::random, seeded by the owner", ""},
-    banned{R"(\bRAND_(priv_)?bytes\b)", "secrets and serial numbers are made in src/tls", "src/tls/"},
+    banned{R"(\bRAND_(priv_)?bytes\b)", "secrets and serial numbers are made in src/authority",
+           "src/authority/"},
     banned{R"(\bstd::[io]?fstream\b|\bfopen\(|\bstd::filesystem\b)", "files are opened above the waterline",
            "src/tls/"},
     banned{R"(\bstd::(cout|cerr|clog|cin)\b|\bf?printf\()", "say it through base::logger",
@@ -161,6 +162,9 @@ class checker {
       check_public_include(i + 1, header);
     } else if (const room* here = room_of(table_, path_)) {
       check_room_include(i + 1, header, *here);
+    } else if (path_.starts_with("src/wsrep/") && header != "base/format.hpp" &&
+               table_.contains(header.substr(0, header.find('/')))) {
+      add(i + 1, "the provider sees only the public headers and base/format.hpp, not \"" + header + "\"");
     }
   }
 
@@ -188,9 +192,10 @@ class checker {
     static const std::regex system(
         R"(^(thread|mutex|shared_mutex|condition_variable|future|iostream|unistd\.h|poll\.h|pthread\.h|time\.h|ctime)$|^sys/|^netinet/|^arpa/)");
     static const std::regex files(R"(^(unistd\.h|sys/stat\.h|sys/types\.h|time\.h|ctime)$)");
-    if (path_.starts_with("src/tls/") && std::regex_match(header, files))
-      return;                                                             // PEM files, validity times
-    if (path_ == "src/base/pages.cpp" && header == "sys/mman.h") return;  // larger pages of memory, no files
+    const bool is_about_certificates = path_.starts_with("src/tls/") || path_.starts_with("src/authority/") ||
+                                       path_.starts_with("src/inspection/");
+    if (is_about_certificates && std::regex_match(header, files)) return;  // PEM files, validity times
+    if (path_ == "src/base/pages.cpp" && header == "sys/mman.h") return;   // larger pages of memory, no files
     if (!here.above_water && std::regex_search(header, system))
       add(line, "below the waterline there is no I/O, clock or thread: <" + header + ">");
   }

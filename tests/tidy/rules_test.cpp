@@ -35,6 +35,13 @@ TEST(rooms, table_is_read_from_cmake) {
   EXPECT_TRUE(parse_rooms("add_library(x)").empty());
 }
 
+TEST(includes, the_provider_sees_no_inner_header) {
+  EXPECT_NE(said("src/wsrep/a.cpp", "#include \"tls/context.hpp\""), "");
+  EXPECT_EQ(said("src/wsrep/a.cpp", "#include \"hauberk/group.hpp\""), "");
+  EXPECT_EQ(said("src/wsrep/a.cpp", "#include \"base/format.hpp\""), "");
+  EXPECT_EQ(said("src/tool/a.cpp", "#include \"tls/context.hpp\""), "");
+}
+
 TEST(includes, downward_ones_pass) {
   EXPECT_EQ(said("src/replica/a.cpp", "#include \"base/bytes.hpp\""), "");
   EXPECT_EQ(said("src/replica/a.cpp", "#include \"replica/view.hpp\""), "");

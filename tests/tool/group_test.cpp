@@ -13,7 +13,7 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "tls/digest.hpp"
+#include "inspection/digest.hpp"
 #include "tool/process.hpp"
 
 namespace hauberk::test {

@@ -5,7 +5,7 @@
 #include <ctime>
 #include <utility>
 
-#include "tls/diagnosis/inspect.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::engine {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "tls/diagnosis/examine.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::engine {
 namespace {

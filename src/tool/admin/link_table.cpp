@@ -8,7 +8,7 @@
 
 #include "engine/status/matrix.hpp"
 #include "link/greeting.hpp"
-#include "tls/diagnosis/inspect.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "base/format.hpp"
 #include "link/greeting.hpp"
-#include "tls/diagnosis/inspect.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tool {
 namespace {

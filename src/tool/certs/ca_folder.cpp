@@ -9,7 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "tls/pem_text.hpp"
+#include "authority/pem_text.hpp"
 
 namespace hauberk::tool {
 namespace fs = std::filesystem;

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "tls/diagnosis/inspect.hpp"
-#include "tls/issuer.hpp"
-#include "tls/ledger.hpp"
+#include "authority/issuer.hpp"
+#include "authority/ledger.hpp"
+#include "inspection/inspect.hpp"
 
 namespace hauberk::tool {
 

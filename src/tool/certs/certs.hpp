@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
 
 namespace hauberk::tool {
 

@@ -3,8 +3,8 @@
 #include <ctime>
 #include <iostream>
 
-#include "tls/crl.hpp"
-#include "tls/pem_text.hpp"
+#include "authority/crl.hpp"
+#include "authority/pem_text.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"

@@ -1,5 +1,5 @@
-// Gathers findings from the options, the node's material (tls/examine), this machine's clock, and the peers
-// named (visit), prints each as it comes, and sums up.
+// Gathers findings from the options, the node's material (inspection/examine), this machine's clock, and the
+// peers named (visit), prints each as it comes, and sums up.
 #include "tool/doctor/doctor.hpp"
 
 #include <sys/timex.h>
@@ -12,8 +12,8 @@
 
 #include "api/values.hpp"
 #include "hauberk/config.hpp"
-#include "tls/diagnosis/examine.hpp"
-#include "tls/digest.hpp"
+#include "inspection/digest.hpp"
+#include "inspection/examine.hpp"
 #include "tool/doctor/own_address.hpp"
 #include "tool/doctor/visit.hpp"
 #include "tool/exit_codes.hpp"

@@ -9,8 +9,8 @@
 #include "api/values.hpp"
 #include "base/format.hpp"
 #include "engine/policy/policy.hpp"
+#include "inspection/glimpse.hpp"
 #include "link/greeting.hpp"
-#include "tls/diagnosis/glimpse.hpp"
 #include "tool/client/conversation.hpp"
 
 namespace hauberk::tool {

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "hauberk/config.hpp"
+#include "inspection/examine.hpp"
 #include "mesh/messages.hpp"
-#include "tls/diagnosis/examine.hpp"
 #include "tool/own_policy.hpp"
 
 namespace hauberk::tool {

@@ -16,7 +16,7 @@
 
 #include "base/options.hpp"
 #include "hauberk/group.hpp"
-#include "tls/digest.hpp"
+#include "inspection/digest.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/node/exporter.hpp"

@@ -7,8 +7,8 @@
 
 #include "base/characters.hpp"
 #include "base/format.hpp"
-#include "tls/diagnosis/inspect.hpp"
-#include "tls/digest.hpp"
+#include "inspection/digest.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -5,9 +5,9 @@
 #include <filesystem>
 
 #include "engine/policy/policy.hpp"
+#include "inspection/digest.hpp"
 #include "link/greeting.hpp"
 #include "loopback/group_cluster.hpp"
-#include "tls/digest.hpp"
 #include "wire/codec.hpp"
 
 namespace hauberk::test {

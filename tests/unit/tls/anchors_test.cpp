@@ -4,8 +4,8 @@
 #include <fstream>
 
 #include "base/limits.hpp"
+#include "inspection/examine.hpp"
 #include "support/certificates.hpp"
-#include "tls/diagnosis/examine.hpp"
 #include "tls/policy.hpp"
 #include "unit/tls/shell.hpp"
 #include "unit/tls/wire.hpp"

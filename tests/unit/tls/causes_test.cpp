@@ -5,9 +5,9 @@
 
 #include <fstream>
 
+#include "inspection/examine.hpp"
 #include "support/certificates.hpp"
 #include "tls/diagnosis/alerts.hpp"
-#include "tls/diagnosis/examine.hpp"
 #include "tls/trust/verify.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/bare.hpp"

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "tls/crl.hpp"
+#include "authority/crl.hpp"
 #include "tls/files/pem_blocks.hpp"
 #include "unit/tls/shell.hpp"
 #include "unit/tls/wire.hpp"

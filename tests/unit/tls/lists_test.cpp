@@ -9,8 +9,8 @@
 #include <ctime>
 #include <fstream>
 
+#include "authority/issuer.hpp"
 #include "base/limits.hpp"
-#include "tls/issuer.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/wire.hpp"
 

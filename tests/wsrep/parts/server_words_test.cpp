@@ -46,7 +46,7 @@ const std::vector<source_string>& all_strings() {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(SOURCE_FOLDER)) {
       const std::string file = entry.path().lexically_relative(SOURCE_FOLDER).string();
       const bool is_elsewhere = file.starts_with("tool/") || file.starts_with("capi/") ||
-                                file == "tls/diagnosis/examine.cpp" ||  // for hauberk doctor
+                                file.starts_with("authority/") || file.starts_with("inspection/") ||
                                 file == "wsrep/server_words.cpp";
       if (is_elsewhere || !file.ends_with("pp")) continue;
       std::ifstream in(entry.path());

@@ -1,4 +1,4 @@
-#include "tls/ledger.hpp"
+#include "authority/ledger.hpp"
 
 #include <openssl/asn1.h>
 #include <sys/stat.h>

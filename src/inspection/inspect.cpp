@@ -1,4 +1,4 @@
-#include "tls/diagnosis/inspect.hpp"
+#include "inspection/inspect.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/objects.h>
@@ -8,7 +8,7 @@
 #include <array>
 #include <map>
 
-#include "tls/diagnosis/cards.hpp"
+#include "inspection/cards.hpp"
 #include "tls/files/pem_file.hpp"
 #include "tls/trust/verify.hpp"
 
@@ -114,17 +114,6 @@ result<file_cards> inspect_file(const std::string& path) {
   return made;
 }
 
-std::int64_t next_begin(const std::vector<std::string>& files, std::int64_t now) {
-  std::int64_t next = 0;
-  for (const std::string& file : files) {
-    const auto read = inspect_file(file);
-    if (!read) continue;
-    for (const certificate_card& one : read->certificates)
-      if (one.is.not_before > now && (next == 0 || one.is.not_before < next)) next = one.is.not_before;
-  }
-  return next;
-}
-
 result<bool> is_issued_by(const std::string& cert_file, const std::string& ca_file) {
   const auto certificate = read_certificate(cert_file);
   if (!certificate) return certificate.error();
@@ -156,7 +145,5 @@ const revoked_card* find_revoked(const crl_card& list, const certificate_card& o
                                [&](const revoked_card& one) { return one.serial == of.is.serial; });
   return at == list.revoked.end() ? nullptr : &*at;
 }
-
-std::string date_words(std::int64_t seconds) { return date_text(seconds); }
 
 }  // namespace hauberk::tls

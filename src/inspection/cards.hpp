@@ -1,7 +1,7 @@
 // From OpenSSL's objects to the plain data of inspect.hpp; stays inside the room.
 #pragma once
 
-#include "tls/diagnosis/inspect.hpp"
+#include "inspection/inspect.hpp"
 #include "tls/openssl.hpp"
 
 namespace hauberk::tls {

@@ -1,12 +1,12 @@
 // Ledgers and revocation lists: openssl reads ours, we read its, and nothing revoked ever comes back.
-#include "tls/crl.hpp"
+#include "authority/crl.hpp"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 
+#include "inspection/inspect.hpp"
 #include "support/certificates.hpp"
-#include "tls/diagnosis/inspect.hpp"
 #include "unit/tls/shell.hpp"
 
 namespace hauberk::tls {

@@ -1,5 +1,5 @@
 // The certificates that we make, as the openssl command line sees them.
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

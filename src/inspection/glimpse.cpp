@@ -1,7 +1,7 @@
-#include "tls/diagnosis/glimpse.hpp"
+#include "inspection/glimpse.hpp"
 
 #include "base/assert.hpp"
-#include "tls/diagnosis/cards.hpp"
+#include "inspection/cards.hpp"
 #include "tls/openssl.hpp"
 
 namespace hauberk::tls {

@@ -3,13 +3,12 @@
 // finding holds key material.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "inspection/inspect.hpp"
 #include "tls/context.hpp"
-#include "tls/diagnosis/inspect.hpp"
 #include "tls/settings.hpp"
 
 namespace hauberk::tls {
@@ -30,12 +29,5 @@ struct finding {
 
 /// What there is to say of a certificate's dates: nothing, soon, or over. `whose` is "certificate CN=db1".
 [[nodiscard]] finding examine_dates(const std::string& whose, const certificate& of, std::int64_t now);
-
-/// When its end is worth a warning, in seconds ahead, the last one first: 1, 7 and 30 days. One that does not
-/// live long has a twentieth, a tenth and a quarter of its life: what renews such does so with a third left.
-[[nodiscard]] std::array<std::int64_t, 3> warnings_before_end(const certificate& of);
-
-/// "12 days", "5 hours".
-[[nodiscard]] std::string span_words(std::int64_t seconds);
 
 }  // namespace hauberk::tls

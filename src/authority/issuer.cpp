@@ -1,5 +1,5 @@
 // Key generation, extensions and signing. A failed call leaves nothing behind.
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
 
 #include <openssl/rand.h>
 #include <openssl/rsa.h>
@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <array>
 
+#include "authority/signing.hpp"
 #include "base/utf8.hpp"
-#include "tls/signing.hpp"
 #include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {

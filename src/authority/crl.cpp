@@ -1,11 +1,11 @@
-#include "tls/crl.hpp"
+#include "authority/crl.hpp"
 
 #include <openssl/x509v3.h>
 #include <unistd.h>
 
 #include <algorithm>
 
-#include "tls/signing.hpp"
+#include "authority/signing.hpp"
 #include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {

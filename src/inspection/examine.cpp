@@ -1,5 +1,5 @@
 // One function a point. A file that cannot be read fails its own point; the others go on with what is left.
-#include "tls/diagnosis/examine.hpp"
+#include "inspection/examine.hpp"
 
 #include <openssl/x509v3.h>
 #include <sys/stat.h>
@@ -11,8 +11,8 @@
 #include <optional>
 #include <system_error>
 
+#include "inspection/cards.hpp"
 #include "tls/algorithms.hpp"
-#include "tls/diagnosis/cards.hpp"
 #include "tls/diagnosis/cause.hpp"
 #include "tls/files/material.hpp"
 #include "tls/trust/anchors.hpp"
@@ -451,20 +451,6 @@ finding examine_dates(const std::string& whose, const certificate& of, std::int6
             "expires on " + date_text(of.not_after) + ", in " + span_words(left),
             left < ahead[1] ? "renew it now" : "renew it"};
   return good("dates", whose + " is valid until " + date_text(of.not_after) + ", for " + span_words(left));
-}
-
-std::array<std::int64_t, 3> warnings_before_end(const certificate& of) {
-  const std::int64_t life = of.not_after - of.not_before;
-  return {std::min(day, life / 20), std::min(7 * day, life / 10), std::min(30 * day, life / 4)};
-}
-
-std::string span_words(std::int64_t seconds) {
-  const auto words = [](std::int64_t count, const char* unit) {
-    return std::to_string(count) + ' ' + unit + (count == 1 ? "" : "s");
-  };
-  if (seconds >= 2 * day) return words(seconds / day, "day");
-  if (seconds >= 2 * 3600) return words(seconds / 3600, "hour");
-  return seconds >= 120 ? words(seconds / 60, "minute") : words(seconds, "second");
 }
 
 }  // namespace hauberk::tls

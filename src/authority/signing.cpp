@@ -1,4 +1,4 @@
-#include "tls/signing.hpp"
+#include "authority/signing.hpp"
 
 #include <openssl/x509v3.h>
 

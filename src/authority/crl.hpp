@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <string>
 
+#include "authority/issuer.hpp"
+#include "authority/ledger.hpp"
 #include "hauberk/result.hpp"
-#include "tls/issuer.hpp"
-#include "tls/ledger.hpp"
 
 namespace hauberk::tls {
 

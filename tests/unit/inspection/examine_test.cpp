@@ -1,5 +1,5 @@
 // What the doctor says of a node's material: one fault at a time, each found at its own point.
-#include "tls/diagnosis/examine.hpp"
+#include "inspection/examine.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -10,8 +10,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "authority/crl.hpp"
 #include "support/certificates.hpp"
-#include "tls/crl.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/shell.hpp"
 

@@ -9,6 +9,7 @@
 
 #include "hauberk/result.hpp"
 #include "tls/context.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
 
@@ -49,10 +50,6 @@ struct file_cards {
 /// Everything in a PEM file; a file without any is empty, not wrong. Errors: bad_file.
 [[nodiscard]] result<file_cards> inspect_file(const std::string& path);
 
-/// When the next certificate in these files that is not valid yet becomes so, in seconds since 1970; 0 = all
-/// are, or none can be read.
-[[nodiscard]] std::int64_t next_begin(const std::vector<std::string>& files, std::int64_t now);
-
 /// True when the first certificate of `ca_file` signed the certificate in `cert_file` (its first). Errors:
 /// bad_file.
 [[nodiscard]] result<bool> is_issued_by(const std::string& cert_file, const std::string& ca_file);
@@ -63,8 +60,5 @@ struct file_cards {
 
 /// The certificate's place on a list of its issuer; nullptr when it is not there.
 [[nodiscard]] const revoked_card* find_revoked(const crl_card& list, const certificate_card& of);
-
-/// "2027-01-31 12:00:00 UTC".
-[[nodiscard]] std::string date_words(std::int64_t seconds);
 
 }  // namespace hauberk::tls

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tls/diagnosis/inspect.hpp"
+#include "inspection/inspect.hpp"
 
 namespace hauberk::tls {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "tls/files/pem_file.hpp"
-#include "tls/issuer.hpp"
+#include "authority/issuer.hpp"
+#include "authority/private_key.hpp"
 
 namespace hauberk::tls {
 

@@ -1,4 +1,4 @@
-#include "tls/pem_text.hpp"
+#include "authority/pem_text.hpp"
 
 #include <unistd.h>
 

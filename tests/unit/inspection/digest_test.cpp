@@ -1,4 +1,4 @@
-#include "tls/digest.hpp"
+#include "inspection/digest.hpp"
 
 #include <gtest/gtest.h>
 
