@@ -5,11 +5,10 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cerrno>
-#include <ctime>
 
+#include "base/format.hpp"
 #include "tls/files/pem_file.hpp"
 
 namespace hauberk::tls {
@@ -19,12 +18,8 @@ constexpr std::size_t serial_digits_max = 40;
 constexpr std::size_t fields = 6;
 
 std::string date_field(std::int64_t seconds) {
-  const std::time_t moment = seconds;
-  std::tm parts{};
-  gmtime_r(&moment, &parts);
-  std::array<char, 32> text{};
-  const std::size_t size = std::strftime(text.data(), text.size(), "%Y%m%d%H%M%SZ", &parts);
-  return std::string(text.data(), size).substr(parts.tm_year < 150 ? 2 : 0);
+  constexpr std::int64_t year_2050 = 2524608000;
+  return base::utc_text(seconds, seconds < year_2050 ? "%y%m%d%H%M%SZ" : "%Y%m%d%H%M%SZ");
 }
 
 std::optional<std::int64_t> date_of(const std::string& text) {

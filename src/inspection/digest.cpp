@@ -6,6 +6,7 @@
 #include <array>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 
 namespace hauberk::tls {
 
@@ -28,13 +29,7 @@ std::string digest::hex() const {
   HAUBERK_ASSERT(copy != nullptr && EVP_MD_CTX_copy_ex(copy.get(), context_.get()) == 1 &&
                      EVP_DigestFinal_ex(copy.get(), sum.data(), &size) == 1,
                  "hashing cannot fail");
-  constexpr const char* digits = "0123456789abcdef";
-  std::string text;
-  for (unsigned i = 0; i < size; ++i) {
-    text += digits[sum[i] >> 4U];
-    text += digits[sum[i] & 15U];
-  }
-  return text;
+  return base::hex(std::as_bytes(std::span(sum).first(size)));
 }
 
 std::string base64(std::span<const std::byte> bytes) {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <system_error>
 
+#include "base/format.hpp"
 #include "inspection/cards.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/diagnosis/cause.hpp"
@@ -215,24 +216,23 @@ void examination::examine_name() {
   if (by_chain) return add(good("name", "'" + name_ + "'; the chain alone decides (socket.ssl_identity=ca)"));
   if (is_name_of(own, name_)) return add(good("name", "'" + name_ + "' is in the certificate"));
   add({grade::bad, "name", "node.name '" + name_ + "' in the certificate " + own.subject,
-       own.names.empty() ? "no name" : "'" + join(own.names, "', '") + "'", name_advice(own, name_)});
+       own.names.empty() ? "no name" : "'" + base::join(own.names, "', '") + "'", name_advice(own, name_)});
 }
 
 void examination::examine_strength() {
-  std::string weak;
+  std::vector<std::string> weak;
   for (const certificate_card& one : chain_.empty() ? own_ : chain_) {
-    if (one.security_bits < security_bits_min)
-      weak += (weak.empty() ? "" : "; ") + one.is.subject + ": " + one.key;
+    if (one.security_bits < security_bits_min) weak.push_back(one.is.subject + ": " + one.key);
     const bool is_old = one.signature.find("sha1") != std::string::npos ||
                         one.signature.find("SHA1") != std::string::npos ||
                         one.signature.find("md5") != std::string::npos;
     if (is_old && !one.is_self_signed)  // nobody checks an anchor's own signature
-      weak += (weak.empty() ? "" : "; ") + one.is.subject + ": " + one.signature;
+      weak.push_back(one.is.subject + ": " + one.signature);
   }
   if (weak.empty())
     return add(good("strength", own_.front().key + ", signed with " + own_.front().signature));
-  add({grade::bad, "strength", "keys of 112 bits of security (RSA 2048, EC 224) and SHA-256 or better", weak,
-       "have the certificate made anew: hauberk certs"});
+  add({grade::bad, "strength", "keys of 112 bits of security (RSA 2048, EC 224) and SHA-256 or better",
+       base::join(weak, "; "), "have the certificate made anew: hauberk certs"});
 }
 
 bool has(const std::vector<certificate_card>& all, const certificate_card& one) {
@@ -396,22 +396,25 @@ void examination::examine_algorithms() {
       spoken->ciphers, [](SSL_CTX* on, const char* name) { return SSL_CTX_set_cipher_list(on, name); });
   lacking.insert(lacking.end(), lacking_12.begin(), lacking_12.end());
   if (lacking.empty()) {
-    add(good("ciphers", join(spoken->written, ":")));
+    add(good("ciphers", base::join(spoken->written, ":")));
   } else {
-    add({grade::warning, "ciphers", join(spoken->written, ":"), here + " lacks " + join(lacking, ":"),
+    add({grade::warning, "ciphers", base::join(spoken->written, ":"),
+         here + " lacks " + base::join(lacking, ":"),
          "take them out of socket.ssl_cipher in the whole group, or use another OpenSSL here"});
   }
   const auto no_groups = missing(spoken->groups, [](SSL_CTX* on, const char* name) {
     return SSL_CTX_set1_groups_list(on, name) == 1 ? 1 : 0;
   });
   if (no_groups.size() == spoken->groups.size()) {
-    add({grade::bad, "groups", join(spoken->groups, ":"), here + " has none of them",
+    add({grade::bad, "groups", base::join(spoken->groups, ":"), here + " has none of them",
          "add X25519 or P-256 to socket.ssl_groups in the whole group"});
   } else if (no_groups.empty() || !spoken->groups_written) {
-    add(good("groups", join(spoken->groups, ":") +
-                           (no_groups.empty() ? "" : "; " + here + " does without " + join(no_groups, ":"))));
+    add(good("groups",
+             base::join(spoken->groups, ":") +
+                 (no_groups.empty() ? "" : "; " + here + " does without " + base::join(no_groups, ":"))));
   } else {
-    add({grade::warning, "groups", join(spoken->groups, ":"), here + " lacks " + join(no_groups, ":"),
+    add({grade::warning, "groups", base::join(spoken->groups, ":"),
+         here + " lacks " + base::join(no_groups, ":"),
          "another OpenSSL here, or leave them out in the whole group"});
   }
 }

@@ -8,6 +8,7 @@
 #include <array>
 #include <map>
 
+#include "base/format.hpp"
 #include "inspection/cards.hpp"
 #include "tls/files/pem_file.hpp"
 #include "tls/trust/verify.hpp"
@@ -19,16 +20,12 @@ namespace {
 std::string address_words(const ASN1_OCTET_STRING* from) {
   const unsigned char* bytes = ASN1_STRING_get0_data(from);
   const auto size = static_cast<std::size_t>(ASN1_STRING_length(from));
-  std::string made;
-  if (size == 4) {
-    for (std::size_t i = 0; i < size; ++i) made += (i == 0 ? "" : ".") + std::to_string(bytes[i]);
-  } else if (size == 16) {
-    for (std::size_t i = 0; i < size; i += 2) {
-      const std::string group = hex(bytes + i, 2);
-      made += (i == 0 ? "" : ":") + group.substr(std::min<std::size_t>(group.find_first_not_of('0'), 3));
-    }
-  }
-  return made;
+  if (size == 4) return fmt::format("{}.{}.{}.{}", bytes[0], bytes[1], bytes[2], bytes[3]);
+  if (size != 16) return {};
+  std::vector<std::string> groups;
+  for (std::size_t i = 0; i < size; i += 2)
+    groups.push_back(fmt::format("{:x}", bytes[i] * 256 + bytes[i + 1]));
+  return base::join(groups, ":");
 }
 
 std::vector<std::string> addresses_of(const GENERAL_NAMES* names) {

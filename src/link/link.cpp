@@ -12,11 +12,11 @@
 #include "link/link.hpp"
 
 #include <algorithm>
-#include <cstdio>
 #include <deque>
 #include <utility>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 #include "link/faces.hpp"
 #include "link/greeting.hpp"
 #include "link/outbox.hpp"
@@ -444,9 +444,10 @@ void link::handle_time(time_point now) {
   if (now >= my.rekey_at) my.renew_keys();
   if (now < my.deadline) return;
   if (my.now_in != state::down) {
-    char span[32];
-    std::snprintf(span, sizeof span, "%.3g s", base::seconds(my.how.handshake_timeout));
-    my.fail(errc::timed_out, "no greeting within " + std::string(span) + my.missing(), tls::check::time);
+    my.fail(
+        errc::timed_out,
+        fmt::format("no greeting within {:.3g} s{}", base::seconds(my.how.handshake_timeout), my.missing()),
+        tls::check::time);
   }
   if (!my.deadline_is_linger) {
     my.deadline_is_linger = true;

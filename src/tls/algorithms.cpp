@@ -356,15 +356,6 @@ std::string algorithms::versions_text() const {
   return version_text(version_min) + "-" + version_text(version_max);
 }
 
-std::string join(const std::vector<std::string>& parts, std::string_view separator) {
-  std::string text;
-  for (const std::string& part : parts) {
-    if (!text.empty()) text += separator;
-    text += part;
-  }
-  return text;
-}
-
 result<algorithms> read_algorithms(const settings& from, std::string_view key) {
   algorithms made;
   const auto highest = read_version("socket.ssl_max_version", from.max_version);

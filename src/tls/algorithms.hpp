@@ -35,7 +35,4 @@ struct algorithms {
 /// OpenSSL's name of a group as the options have it: "P-256" for "secp256r1".
 [[nodiscard]] std::string group_name(std::string_view openssl);
 
-/// `parts` with `separator` between them.
-[[nodiscard]] std::string join(const std::vector<std::string>& parts, std::string_view separator);
-
 }  // namespace hauberk::tls

@@ -10,6 +10,7 @@
 #include <array>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/diagnosis/cause.hpp"
 #include "tls/files/material.hpp"
@@ -148,9 +149,9 @@ bool set_versions(SSL_CTX* ctx, const algorithms& spoken) {
 }
 
 bool set_ciphers(SSL_CTX* ctx, const algorithms& spoken) {
-  if (SSL_CTX_set_ciphersuites(ctx, join(spoken.suites, ":").c_str()) != 1) return false;
+  if (SSL_CTX_set_ciphersuites(ctx, base::join(spoken.suites, ":").c_str()) != 1) return false;
   if (spoken.ciphers.empty()) return true;
-  return SSL_CTX_set_cipher_list(ctx, join(spoken.ciphers, ":").c_str()) == 1;
+  return SSL_CTX_set_cipher_list(ctx, base::join(spoken.ciphers, ":").c_str()) == 1;
 }
 
 /// Those of the groups that this OpenSSL has; each is tried alone, since one unknown name spoils a list.
@@ -201,12 +202,12 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
     ERR_clear_error();
     return error(errc::bad_option, "socket.ssl_cipher: this OpenSSL (" +
                                        std::string(OpenSSL_version(OPENSSL_VERSION)) + ") has none of " +
-                                       join(spoken.written, ":") + ": add TLS_AES_128_GCM_SHA256");
+                                       base::join(spoken.written, ":") + ": add TLS_AES_128_GCM_SHA256");
   }
-  if (SSL_CTX_set1_groups_list(ctx.get(), join(groups, ":").c_str()) != 1) {
-    return failed("socket.ssl_groups: setting " + join(groups, ":"));
+  if (SSL_CTX_set1_groups_list(ctx.get(), base::join(groups, ":").c_str()) != 1) {
+    return failed("socket.ssl_groups: setting " + base::join(groups, ":"));
   }
-  std::string signatures = join(spoken.signatures, ":");  // OpenSSL's macro takes no constant one
+  std::string signatures = base::join(spoken.signatures, ":");  // OpenSSL's macro takes no constant one
   if (SSL_CTX_set1_sigalgs_list(ctx.get(), signatures.data()) != 1)
     return failed("socket.ssl_sigalgs: setting " + signatures);
   // Else a server asks clients for what the machine's openssl.cnf says.
@@ -325,7 +326,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   if (groups.empty()) {
     return error(errc::bad_option, "socket.ssl_groups: this OpenSSL (" +
                                        std::string(OpenSSL_version(OPENSSL_VERSION)) + ") knows none of " +
-                                       join(spoken->groups, ":") + ": add X25519 or P-256");
+                                       base::join(spoken->groups, ":") + ": add X25519 or P-256");
   }
   for (const std::string& remark : spoken->remarks) words(base::level::info, remark);
   auto issuers = list_issuers(*read);
@@ -388,7 +389,7 @@ bool context::is_revoked(const certificate& shown) const {
 }
 
 std::string summary(const certificate& of) {
-  return "certificate " + of.subject + " (" + (of.names.empty() ? "no names" : join(of.names, ", ")) +
+  return "certificate " + of.subject + " (" + (of.names.empty() ? "no names" : base::join(of.names, ", ")) +
          "), serial " + of.serial + ", valid until " + date_text(of.not_after);
 }
 

@@ -6,9 +6,9 @@
 #include <openssl/objects.h>
 
 #include <array>
-#include <ctime>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 
 namespace hauberk::tls {
 
@@ -74,22 +74,12 @@ std::int64_t clock_seconds() {
 }
 
 std::string date_text(std::int64_t seconds) {
-  const std::time_t moment = seconds;
-  std::tm parts{};
-  if (gmtime_r(&moment, &parts) == nullptr) return std::to_string(seconds) + " s since 1970";
-  std::array<char, 64> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S UTC", &parts)};
+  const std::string date = base::utc_text(seconds, "%Y-%m-%d %H:%M:%S UTC");
+  return date.empty() ? fmt::format("{} s since 1970", seconds) : date;
 }
 
 std::string hex(const unsigned char* bytes, std::size_t count) {
-  static constexpr std::string_view digits = "0123456789abcdef";
-  std::string text;
-  text.reserve(count * 2);
-  for (std::size_t i = 0; i < count; ++i) {
-    text += digits[bytes[i] >> 4];
-    text += digits[bytes[i] & 15];
-  }
-  return text;
+  return base::hex(std::as_bytes(std::span(bytes, count)));
 }
 
 std::string key_words(const EVP_PKEY* key) {

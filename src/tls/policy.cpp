@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/files/material.hpp"
@@ -102,9 +103,9 @@ std::string policy_text_of(const settings& from, const material& read, const alg
   for (const base::anchor_id& anchor : read.in_policy) anchors.insert(anchor.fingerprint);
   std::set<std::string> lines;
   lines.insert("socket.ssl=yes");
-  lines.insert("socket.ssl_anchors=" + join({anchors.begin(), anchors.end()}, ","));
-  lines.insert("socket.ssl_cipher=" + join(spoken.written, ":"));
-  lines.insert("socket.ssl_groups=" + join(spoken.groups, ":"));
+  lines.insert("socket.ssl_anchors=" + base::join(anchors, ","));
+  lines.insert("socket.ssl_cipher=" + base::join(spoken.written, ":"));
+  lines.insert("socket.ssl_groups=" + base::join(spoken.groups, ":"));
   lines.insert("socket.ssl_identity=" + identity);
   lines.insert(std::string("socket.ssl_profile=") + (from.rules == profile::strict ? "strict" : "standard"));
   lines.insert("socket.ssl_versions=" + spoken.versions_text());
@@ -113,7 +114,7 @@ std::string policy_text_of(const settings& from, const material& read, const alg
                  "B," + std::to_string(keys.age.count()) + "ns");
   if (!spoken
            .signatures_are_default)  // nor does this one, so that a policy written before there was it holds
-    lines.insert("socket.ssl_sigalgs=" + join(spoken.signatures, ":"));
+    lines.insert("socket.ssl_sigalgs=" + base::join(spoken.signatures, ":"));
   std::string text;
   for (const std::string& line : lines) text += line + "\n";
   return text;

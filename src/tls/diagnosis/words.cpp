@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/format.hpp"
 #include "tls/diagnosis/alerts.hpp"
 #include "tls/openssl.hpp"
 #include "tls/trust/verify.hpp"
@@ -54,12 +55,7 @@ std::optional<first_bytes> recognise_text(std::span<const std::byte> bytes) {
 }
 
 std::string hex_of(std::span<const std::byte> bytes) {
-  std::string text;
-  for (std::size_t i = 0; i < std::min(bytes.size(), shown_bytes_max); ++i) {
-    const unsigned char one = at(bytes, i);
-    text += (i == 0 ? "" : " ") + hex(&one, 1);
-  }
-  return text;
+  return base::hex(bytes.first(std::min(bytes.size(), shown_bytes_max)), " ");
 }
 
 /// Why OpenSSL has refused a record; `said` is its own text for `reason`.

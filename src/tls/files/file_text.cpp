@@ -7,9 +7,10 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstdio>
 #include <optional>
 #include <system_error>
+
+#include "base/format.hpp"
 
 namespace hauberk::tls {
 namespace {
@@ -67,10 +68,6 @@ std::string shell_word(std::string_view path) {
   return made + "'";
 }
 
-std::string octal(mode_t mode) {
-  std::array<char, 8> text{};
-  std::snprintf(text.data(), text.size(), "%04o", static_cast<unsigned>(mode & 07777U));
-  return text.data();
-}
+std::string octal(mode_t mode) { return fmt::format("{:04o}", mode & 07777U); }
 
 }  // namespace hauberk::tls

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/format.hpp"
 #include "tls/files/material.hpp"
 #include "tls/trust/told_list.hpp"
 
@@ -26,14 +27,7 @@ std::string key_identifier(const X509* anchor) {
   } else if (X509_pubkey_digest(anchor, EVP_sha1(), digest.data(), &size) != 1) {
     return "unknown";
   }
-  static constexpr std::string_view digits = "0123456789ABCDEF";
-  std::string text;
-  for (unsigned i = 0; i < size; ++i) {
-    if (i != 0) text += ':';
-    text += digits[bytes[i] >> 4U];
-    text += digits[bytes[i] & 15U];
-  }
-  return text;
+  return base::upper_hex(std::as_bytes(std::span(bytes, size)), ":");
 }
 
 std::vector<x509_ptr> certificates_of(const std::string& pem) {

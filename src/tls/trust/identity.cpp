@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "base/format.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/context.hpp"
 
@@ -102,8 +103,8 @@ bool contains(const std::vector<std::string>& sorted, const std::string& one) {
 }  // namespace
 
 std::string identity_rule::text(bool checks_names) const {
-  if (!listed.empty()) return "list:" + join(listed, ",");
-  if (!pins.empty()) return "pin:" + join(pins, ",");
+  if (!listed.empty()) return "list:" + base::join(listed, ",");
+  if (!pins.empty()) return "pin:" + base::join(pins, ",");
   return checks_names ? "name" : "ca";
 }
 

@@ -5,6 +5,7 @@
 
 #include "authority/crl.hpp"
 #include "authority/pem_text.hpp"
+#include "base/format.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"
@@ -102,8 +103,7 @@ result<void> check_shared(const ca_folder& folder, const std::vector<revoked>& t
   const auto nodes = folder.nodes();
   if (!nodes) return nodes.error();
   for (const revoked& one : targets) {
-    std::string others;
-    std::size_t sharers = 0;
+    std::vector<std::string> sharers;
     for (const node_in_folder& node : *nodes) {
       if (tls::canonical_serial(node.card.is.serial) != tls::canonical_serial(one.serial)) continue;
       const auto ours = tls::is_issued_by(node.files.cert, one.by.pair.cert);
@@ -111,13 +111,12 @@ result<void> check_shared(const ca_folder& folder, const std::vector<revoked>& t
         return other.known.fingerprint == node.card.is.fingerprint;
       });
       if (!ours || !*ours || is_wanted) continue;
-      ++sharers;
-      others += (others.empty() ? "" : ", ") + node.files.cert;
+      sharers.push_back(node.files.cert);
     }
-    const bool is_clear = sharers == 0 || (one.known.fingerprint.empty() && sharers == 1);
+    const bool is_clear = sharers.empty() || (one.known.fingerprint.empty() && sharers.size() == 1);
     if (is_clear) continue;
     return error(errc::bad_certificate,
-                 one.words + ": serial " + one.serial + " is also that of " + others +
+                 one.words + ": serial " + one.serial + " is also that of " + base::join(sharers, ", ") +
                      ", which would be revoked with it. Renew those first (hauberk certs renew gives each "
                      "its own serial), or set socket.ssl_identity=pin:… or list:… in the whole group");
   }
@@ -254,18 +253,20 @@ result<void> end_rotation(const ca_folder& folder) {
                                      ": first hauberk certs rotate-ca begin, then switch");
   const auto nodes = folder.nodes();
   if (!nodes) return nodes.error();
-  std::string left;
+  std::vector<std::string> left;
   for (const node_in_folder& node : *nodes) {
     const auto is_old = tls::is_issued_by(node.files.cert, old.pair.cert);
     if (!is_old) return is_old.error();
     const auto is_out = *is_old ? folder.is_revoked(node) : result<bool>(false);
     if (!is_out) return is_out.error();
-    if (*is_old && !*is_out) left += (left.empty() ? "" : " ") + node.name;
+    if (*is_old && !*is_out) left.push_back(node.name);
   }
   if (!left.empty())
-    return error(errc::bad_certificate, "still issued by the old authority: " + left +
-                                            ". Renew them first: hauberk certs renew " + left + " --dir " +
-                                            folder.path());
+    return error(
+        errc::bad_certificate,
+        fmt::format(
+            "still issued by the old authority: {0}. Renew them first: hauberk certs renew {0} --dir {1}",
+            base::join(left, " "), folder.path()));
   if (auto made = tls::bundle({ca.pair.cert}, folder.bundle()); !made) return made;
   if (exists(folder.crl())) {
     if (auto kept = tls::keep_crls_of(ca.pair.cert, folder.crl()); !kept) return kept;

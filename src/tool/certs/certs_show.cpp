@@ -4,6 +4,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "base/format.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"
@@ -56,12 +57,6 @@ result<pem_contents> gather(const std::vector<std::string>& files, bool each_mus
   return made;
 }
 
-std::string listed(const std::vector<std::string>& all) {
-  std::string text;
-  for (const auto& one : all) text += (text.empty() ? "" : ", ") + one;
-  return text;
-}
-
 std::vector<std::string> usages_of(const tls::certificate_card& card) {
   std::vector<std::string> made;
   if (card.has_usages && card.serves) made.emplace_back("serverAuth");
@@ -87,7 +82,7 @@ std::string kind_words(const tls::certificate_card& card) {
 std::string purpose_words(const tls::certificate_card& card) {
   if (card.is_ca) return "signs certificates";
   if (!card.has_usages) return "any (no extended key usage)";
-  const std::string text = listed(usages_of(card));
+  const std::string text = base::join(usages_of(card), ", ");
   return text.empty() ? "neither serverAuth nor clientAuth: no node can use it" : text;
 }
 
@@ -97,7 +92,7 @@ void print(const shown_certificate& one, std::int64_t now) {
   names.insert(names.end(), one.card.addresses.begin(), one.card.addresses.end());
   std::cout << one.file << ": " << kind_words(one.card) << "\n  subject      " << is.subject;
   if (!one.card.is_ca)
-    std::cout << "\n  names        " << listed(names)
+    std::cout << "\n  names        " << base::join(names, ", ")
               << (one.card.has_san ? "" : " (the common name: it has no subject alternative names)");
   std::cout << "\n  issuer       " << is.issuer << "\n  serial       " << is.serial << "\n  fingerprint  "
             << is.fingerprint << "\n  valid        " << tls::date_words(is.not_before) << " to "
@@ -106,7 +101,7 @@ void print(const shown_certificate& one, std::int64_t now) {
             << "\n  use          " << purpose_words(one.card) << '\n';
   if (one.revoked != 0) std::cout << "  REVOKED      " << tls::date_words(one.revoked) << '\n';
   if (!one.shares_serial.empty())
-    std::cout << "  SHARES ITS SERIAL with " << listed(one.shares_serial)
+    std::cout << "  SHARES ITS SERIAL with " << base::join(one.shares_serial, ", ")
               << ": these cannot be revoked one by one; renew them (hauberk certs renew), or set "
                  "socket.ssl_identity=pin:… in the whole group\n";
 }

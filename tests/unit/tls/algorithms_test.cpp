@@ -5,6 +5,7 @@
 
 #include <array>
 
+#include "base/format.hpp"
 #include "tls/openssl.hpp"
 #include "unit/tls/suites.hpp"
 
@@ -212,7 +213,7 @@ TEST(algorithms, signatures) {
     EXPECT_EQ(one.find("sha1"), std::string::npos);
     EXPECT_EQ(one.find("pkcs1"), std::string::npos);
   }
-  EXPECT_TRUE(read_signatures(join(usual->signatures, ", "))->signatures_are_default);
+  EXPECT_TRUE(read_signatures(base::join(usual->signatures, ", "))->signatures_are_default);
   const auto made = read_signatures("Ed25519,rsa_pss_rsae_sha256:ED25519");
   ASSERT_TRUE(made);
   EXPECT_EQ(made->signatures, (names{"ed25519", "rsa_pss_rsae_sha256"}));
@@ -247,7 +248,7 @@ TEST(algorithms, other_signatures_are_answered_with_a_reason_and_a_name_to_write
 // What we allow, OpenSSL must know: it takes no list with a name that it lacks.
 TEST(algorithms, openssl_knows_the_signatures) {
   const ssl_ctx_ptr ctx(SSL_CTX_new(TLS_method()));
-  std::string all = join(read_signatures("")->signatures, ":");
+  std::string all = base::join(read_signatures("")->signatures, ":");
   EXPECT_EQ(SSL_CTX_set1_sigalgs_list(ctx.get(), all.data()), 1) << take_openssl_reason();
 }
 
