@@ -8,9 +8,9 @@
 #include "api/events.hpp"
 #include "api/held_engine.hpp"
 #include "api/host_hooks.hpp"
-#include "api/option_change.hpp"
+#include "api/options/option_change.hpp"
+#include "api/options/values.hpp"
 #include "api/stream.hpp"
-#include "api/values.hpp"
 #include "base/limits.hpp"
 
 namespace hauberk {

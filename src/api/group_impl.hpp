@@ -10,7 +10,7 @@
 #include "api/cookies.hpp"
 #include "api/events.hpp"
 #include "api/held_engine.hpp"
-#include "api/live_options.hpp"
+#include "api/options/live_options.hpp"
 #include "engine/engine.hpp"
 #include "engine/status/latest.hpp"
 #include "hauberk/group.hpp"

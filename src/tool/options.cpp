@@ -4,8 +4,8 @@
 #include <iterator>
 #include <utility>
 
-#include "api/config_reader.hpp"
-#include "api/option_file.hpp"
+#include "api/options/config_reader.hpp"
+#include "api/options/option_file.hpp"
 #include "base/options.hpp"
 
 namespace hauberk::tool {

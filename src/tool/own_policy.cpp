@@ -1,6 +1,6 @@
 #include "tool/own_policy.hpp"
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 #include "engine/certificates/guard.hpp"
 #include "engine/policy/policy_steps.hpp"
 #include "engine/state_file/state_file.hpp"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "api/server_profile.hpp"
-#include "api/values.hpp"
+#include "api/options/server_profile.hpp"
+#include "api/options/values.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -1,5 +1,5 @@
 // Option files on disk: what they include, and what is not read.
-#include "api/option_file.hpp"
+#include "api/options/option_file.hpp"
 
 #include <gmock/gmock.h>
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <sstream>
 
-#include "api/option_table.hpp"
+#include "api/options/option_table.hpp"
 #include "tool/admin/option_list.hpp"
 #include "tool/log.hpp"
 

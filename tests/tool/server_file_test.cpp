@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 #include "support/certificates.hpp"
 #include "tool/options.hpp"
 

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "api/galera_keys.hpp"
-#include "api/option_table.hpp"
+#include "api/options/galera_keys.hpp"
+#include "api/options/option_table.hpp"
 #include "cluster.hpp"
 #include "library.hpp"
 

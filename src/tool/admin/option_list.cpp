@@ -4,8 +4,8 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "api/option_change.hpp"
-#include "api/option_table.hpp"
+#include "api/options/option_change.hpp"
+#include "api/options/option_table.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <variant>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
 #include "link/greeting.hpp"

@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"

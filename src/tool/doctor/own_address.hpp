@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 
 namespace hauberk::tool {
 

@@ -6,7 +6,7 @@
 #include <random>
 #include <variant>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 #include "base/format.hpp"
 #include "engine/policy/policy.hpp"
 #include "inspection/glimpse.hpp"

@@ -4,8 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "api/option_table.hpp"
-#include "api/values.hpp"
+#include "api/options/option_table.hpp"
+#include "api/options/values.hpp"
 #include "base/options.hpp"
 
 namespace hauberk {

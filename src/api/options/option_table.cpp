@@ -1,11 +1,11 @@
-#include "api/option_table.hpp"
+#include "api/options/option_table.hpp"
 
 #include <algorithm>
 #include <array>
 #include <unordered_map>
 #include <utility>
 
-#include "api/option_setters.hpp"
+#include "api/options/option_setters.hpp"
 #include "base/options.hpp"
 
 namespace hauberk::options {

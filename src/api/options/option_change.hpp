@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/option_table.hpp"
+#include "api/options/option_table.hpp"
 #include "engine/settings.hpp"
 #include "hauberk/result.hpp"
 

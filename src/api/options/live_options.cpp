@@ -1,11 +1,11 @@
-#include "api/live_options.hpp"
+#include "api/options/live_options.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "api/config_reader.hpp"
 #include "api/entering.hpp"
-#include "api/server_profile.hpp"
+#include "api/options/config_reader.hpp"
+#include "api/options/server_profile.hpp"
 #include "base/options.hpp"
 #include "engine/calls/members.hpp"
 

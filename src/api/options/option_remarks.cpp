@@ -1,6 +1,6 @@
-#include "api/option_remarks.hpp"
+#include "api/options/option_remarks.hpp"
 
-#include "api/galera_keys.hpp"
+#include "api/options/galera_keys.hpp"
 
 namespace hauberk::options {
 namespace {

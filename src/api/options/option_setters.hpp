@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/option_table.hpp"
+#include "api/options/option_table.hpp"
 #include "base/options.hpp"
 
 namespace hauberk::options {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 
 namespace hauberk::options {
 

@@ -1,10 +1,10 @@
-#include "api/option_change.hpp"
+#include "api/options/option_change.hpp"
 
 #include <algorithm>
 #include <array>
 #include <utility>
 
-#include "api/galera_keys.hpp"
+#include "api/options/galera_keys.hpp"
 #include "base/options.hpp"
 
 namespace hauberk::options {

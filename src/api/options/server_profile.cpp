@@ -1,9 +1,9 @@
-#include "api/server_profile.hpp"
+#include "api/options/server_profile.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "api/option_setters.hpp"
+#include "api/options/option_setters.hpp"
 #include "base/names.hpp"
 
 namespace hauberk::options {

@@ -8,7 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "api/values.hpp"
+#include "api/options/values.hpp"
 
 namespace hauberk::options {
 

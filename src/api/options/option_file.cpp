@@ -1,4 +1,4 @@
-#include "api/option_file.hpp"
+#include "api/options/option_file.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>

@@ -1,4 +1,4 @@
-#include "api/metrics.hpp"
+#include "api/metrics/metrics.hpp"
 
 #include <algorithm>
 #include <numeric>

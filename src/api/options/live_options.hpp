@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "api/option_change.hpp"
-#include "api/option_table.hpp"
-#include "api/values.hpp"
+#include "api/options/option_change.hpp"
+#include "api/options/option_table.hpp"
+#include "api/options/values.hpp"
 #include "base/log.hpp"
 #include "engine/engine.hpp"
 

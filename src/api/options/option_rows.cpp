@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
-#include "api/option_setters.hpp"
-#include "api/server_profile.hpp"
+#include "api/options/option_setters.hpp"
+#include "api/options/server_profile.hpp"
 #include "base/limits.hpp"
 #include "base/names.hpp"
 #include "base/options.hpp"

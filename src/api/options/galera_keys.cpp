@@ -1,9 +1,9 @@
-#include "api/galera_keys.hpp"
+#include "api/options/galera_keys.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "api/option_table.hpp"
+#include "api/options/option_table.hpp"
 #include "base/options.hpp"
 
 namespace hauberk::options {

@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-#include "api/option_setters.hpp"
+#include "api/options/option_setters.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
 #include "tls/trust/identity.hpp"

@@ -12,15 +12,15 @@
 #include <tuple>
 #include <utility>
 
-#include "api/config_reader.hpp"
-#include "api/galera_keys.hpp"
 #include "api/guarded.hpp"
-#include "api/option_change.hpp"
-#include "api/option_file.hpp"
-#include "api/option_remarks.hpp"
-#include "api/option_table.hpp"
-#include "api/server_profile.hpp"
-#include "api/values.hpp"
+#include "api/options/config_reader.hpp"
+#include "api/options/galera_keys.hpp"
+#include "api/options/option_change.hpp"
+#include "api/options/option_file.hpp"
+#include "api/options/option_remarks.hpp"
+#include "api/options/option_table.hpp"
+#include "api/options/server_profile.hpp"
+#include "api/options/values.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
 
