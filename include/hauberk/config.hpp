@@ -11,6 +11,21 @@
 
 namespace hauberk {
 
+/// The kind of value that an option takes.
+enum class option_type {
+  text,      ///< anything that is none of the others
+  boolean,   ///< such as `yes` or `0`
+  integer,   ///< a number, or a size such as `16M`
+  duration,  ///< such as `500ms` or `PT5S`
+};
+
+/// Describes an option, for a program that offers the options among its own settings.
+struct option_info {
+  std::string_view key;  ///< valid until the program ends
+  option_type type = option_type::text;
+  bool is_dynamic = false;  ///< `group::set_option` can change it while the node runs
+};
+
 /// A checked set of options. Cheap to copy.
 class HAUBERK_API config {
  public:
@@ -21,6 +36,8 @@ class HAUBERK_API config {
   /// Reads and checks an option file or a MariaDB server's my.cnf, with the files that it includes, as
   /// `hauberk --config` does. Errors: bad_file, bad_option (the text names file and line).
   static result<config> load(std::string_view file);
+  /// All options that this version has, without the other names that some of them have.
+  [[nodiscard]] static std::vector<option_info> known_options();
 
   /// The value of `key`, or its default if it was not given. Errors: bad_option (unknown key).
   [[nodiscard]] result<std::string> get(std::string_view key) const;

@@ -156,14 +156,11 @@ class HAUBERK_API group {
   /// Lifts the ban on `name`. Errors: not_primary, timed_out, closed.
   result<void> allow(std::string_view name, std::chrono::milliseconds timeout = std::chrono::seconds(10));
 
-  /// Changes an option while the node runs. `hauberk options` says what each option means.
+  /// Changes an option while the node runs. `hauberk options` and docs/reference/options.md say what each
+  /// option means, and whether it changes "for the group", "at once", "by a reload" or only "at the start".
   ///
-  /// Options of the whole group: `socket.ssl` (from no to yes, never back), `socket.ssl_cipher`,
-  /// `socket.ssl_groups`, `socket.ssl_sigalgs`, `socket.ssl_min_version`, `socket.ssl_max_version`,
-  /// `socket.ssl_profile`, `socket.ssl_identity`, `socket.ssl_rekey`, `socket.ssl_compression`,
-  /// `gcs.fc_policy`, `evs.keepalive_period` and `evs.suspect_timeout`. (If the last one differed, two
-  /// primaries would be possible.)
-  /// Blocks until the change is in force at all members or is aborted (see `policy`), at most `timeout`. All
+  /// For the group: blocks until the change is in force at all members or is aborted (see `policy`), at most
+  /// `timeout`. `socket.ssl` changes from no to yes, never back. All
   /// members need the files for the new settings before the call. If several members change options at the
   /// same time, all changes take effect; if they change the same option, one of the values wins. Errors:
   /// bad_option, bad_file, bad_certificate (this node cannot do it), refused (the text names the member that
@@ -171,17 +168,15 @@ class HAUBERK_API group {
   /// changing the policy), closed.
   /// `pc.weight` is the same as `set_weight` for this member.
   ///
-  /// Options of this node, in force at once: `cert.optimistic_pa`, `evs.auto_evict`, `evs.inactive_timeout`,
-  /// `evs.send_window`, `gcs.batch_delay`, `gcs.fc_limit`, `gcs.max_packet_size`, `gmcast.peers`,
-  /// `gmcast.peer_timeout`, `gmcast.time_wait` and `repl.max_ws_size` (only for broadcasts of this node, and
-  /// at most the value that it started with). `gmcast.allowed`, `handshake.timeout` and
-  /// `handshake.pending_max` apply to new connections; a peer that is no longer allowed also loses its link.
-  /// `gmcast.isolate=1` is `isolate`, and 0 is `reconnect`. `pc.bootstrap=yes` is `force_primary`.
-  /// `pc.ignore_sb` has no effect.
+  /// At once: the change affects only this node. `repl.max_ws_size` changes only for its own broadcasts, and
+  /// at most to the value that it started with. `gmcast.allowed` and the `handshake` options apply to new
+  /// connections; a peer that is no longer allowed also loses its link. `gmcast.isolate=1` is `isolate`, and
+  /// 0 is `reconnect`. `pc.bootstrap=yes` is `force_primary`.
   ///
-  /// `socket.ssl_cert`, `socket.ssl_key`, `socket.ssl_ca` and `socket.ssl_crl` name files. The next `reload`
-  /// or the next change of a group option reads them. `socket.ssl_reload=1` is `reload`. With
-  /// `socket.ssl_watch=yes` the node reloads by itself whenever one of these files changes.
+  /// By a reload: the option names a file. The next `reload` or the next change of a group option reads it.
+  /// `socket.ssl_reload=1` is `reload`. With `socket.ssl_watch=yes` the node reloads by itself whenever one
+  /// of these files changes.
+  ///
   /// Errors: bad_option (unknown, or it cannot change while the node runs), bad_file, bad_certificate,
   /// refused (a plaintext group has no certificates), closed.
   result<void> set_option(std::string_view key, std::string_view value,

@@ -44,40 +44,24 @@ engine::donor_wishes wishes_of(const host& hooks) {
 engine::settings settings_of(const config::values& from, std::optional<recovered_position> recovered,
                              base::logger words, host hooks) {
   engine::settings made;
-  made.group = from.group;
-  made.name = from.name;
-  made.address = from.address;
-  made.weight = from.weight;
-  made.arbitrator = from.arbitrator;
-  made.losses_max = from.losses_max;
-  made.bootstrap = from.bootstrap;
-  made.bootstrap_forced = from.bootstrap_forced;
+  static_cast<engine::node_options&>(made) = static_cast<const engine::node_options&>(from);
   made.recovered = recovered;
   made.last_message = hooks.last_message;
   made.needs_copy = hooks.needs_copy;
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
   made.may_found = hooks.may_found;
   made.card = hooks.card;
-  made.state_dir = from.state_dir;
-  made.state_file = from.state_file;
   if (!from.history_dir.empty()) made.history_file = from.history_dir + "/" + from.history_name;
-  made.history_bytes = from.history_bytes;
-  made.spool_bytes = from.spool_bytes;
   if (!made.history_file.empty())  // who keeps little in memory wants a short queue, too
     made.delivery_bytes_max =
         std::clamp<std::size_t>(from.replication.window_bytes / 8, 4U << 20U, made.delivery_bytes_max);
-  made.is_isolated = from.isolated;
   made.common = from.common();
   made.set_common = options::set_common;
-  made.watches_files = from.watches_files;
   made.entry = {from.sockets.door, from.handshake_timeout};
-  made.replication = from.replication;
   made.follows_timing = from.is_server;
   if (from.is_server)
     made.broadcast_bytes_max =
         std::exchange(made.replication.payload_bytes_max, base::limits::payload_bytes_max);
-  made.meshing = from.meshing;
-  made.sockets = from.sockets;
   made.sockets.threads = {std::move(hooks.thread_begins), std::move(hooks.thread_ends),
                           std::move(hooks.execute)};
   made.log = std::move(words);

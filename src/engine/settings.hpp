@@ -24,43 +24,47 @@ struct entry_rules {
 
 inline constexpr std::string_view default_state_file = "hauberk.state";
 
-struct settings {
+/// The settings that options set directly. `config::values` has this base, too, and hands it over as a whole.
+struct node_options {
   std::string group;
   std::string name;
   std::string address;  ///< host:port that others dial; empty host = "as you see me"; port 0 = the bound one
-  std::string card;     ///< what the application says of itself; at most limits::card_bytes_max
-  std::uint8_t weight = 1;
+  std::uint8_t weight = 1;  ///< 0 = observer
   bool arbitrator = false;
   bool bootstrap = false;         ///< start a new history, unless a configured peer is in one already
   bool bootstrap_forced = false;  ///< even where the state file says that others may be ahead
-  bool may_found = false;         ///< the same, but not beside one that is up and ahead
+  std::string state_dir;          ///< empty = memory only
+  std::string state_file{default_state_file};  ///< in that folder
+  std::uint64_t history_bytes = 0;             ///< of the history file
+  std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare
+  std::size_t losses_max = 0;  ///< of one name within an hour, then it is evicted; 0 = any number
+  bool is_isolated = false;    ///< has no links, until somebody ends that
+  bool watches_files = false;  ///< reload when a certificate file changes, once there is encryption
+
+  replica::settings replication;  ///< `policy` is filled by the engine
+  mesh::settings meshing;         ///< `self` is drawn by the engine
+  net::settings sockets;          ///< `door` is that of `settings::entry`
+};
+
+struct settings : node_options {
+  std::string card;        ///< what the application says of itself; at most limits::card_bytes_max
+  bool may_found = false;  ///< like `bootstrap_forced`, but not beside a node that is up and ahead
   std::optional<recovered_position> recovered;
   /// Set if that state was just copied: the view that came with it, or null if none did.
   std::optional<replica::view_ptr> copied_in;
   std::optional<position_t> last_message;  ///< see `host::last_message`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
-  std::string state_dir;                   ///< empty = memory only
-  std::string state_file{default_state_file};  ///< in that folder
-  std::string history_file;                    ///< empty = history is kept in memory alone
-  std::uint64_t history_bytes = 0;             ///< of that file
-  std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare
-  std::size_t losses_max = 0;  ///< of one name within an hour, then it is evicted; 0 = any number
-  bool is_isolated = false;    ///< has no links, until somebody ends that
-  bool is_guest = false;       ///< has links, for streams, and never joins
+  std::string history_file;                ///< empty = history is kept in memory alone
+  bool is_guest = false;                   ///< has links, for streams, and never joins
   std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for
 
-  common_settings common;      ///< as configured
-  bool watches_files = false;  ///< reload when one of its files changes, once there is encryption
+  common_settings common;  ///< as configured
   entry_rules entry;
   bool follows_timing =
       false;  ///< joins with the group's timeouts, whatever its own are: see timing_proposal
   /// Of this node's broadcasts, if it takes larger ones from others (`replication.payload_bytes_max`).
   std::optional<std::uint64_t> broadcast_bytes_max;
-
-  replica::settings replication;  ///< `policy` is filled by the engine
-  mesh::settings meshing;         ///< `self` is drawn by the engine
-  net::settings sockets;          ///< `door` is that of `entry`
 
   /// Events taken from the log and not yet by the application. Beyond either bound the log waits; the
   /// engine itself never does.

@@ -6,7 +6,6 @@ if(HAUBERK_TOOL)
     status_table_test.cpp
     ${PROJECT_SOURCE_DIR}/tests/loopback/net/party.cpp)
   target_link_libraries(tool_pieces PRIVATE hauberk_tool_parts)
-  target_compile_definitions(tool_pieces PRIVATE SOURCE="${PROJECT_SOURCE_DIR}")
 
   hauberk_test(tool_processes tool bad_input_test.cpp certs_test.cpp doctor_test.cpp group_test.cpp member_test.cpp
     rotate_test.cpp rotate_load_test.cpp input_test.cpp history_test.cpp standard_files_test.cpp

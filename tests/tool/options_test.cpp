@@ -1,9 +1,7 @@
-// The options' table as people read it: from the tool, and beside the call that changes them.
+// The options' table as people read it from the tool.
 #include <gmock/gmock.h>
 
-#include <fstream>
 #include <nlohmann/json.hpp>
-#include <set>
 #include <sstream>
 
 #include "api/options/option_table.hpp"
@@ -14,7 +12,6 @@ namespace hauberk::tool {
 namespace {
 
 using testing::HasSubstr;
-using keys = std::set<std::string>;
 
 TEST(OptionList, HasEveryOptionWithAMeaning) {
   std::istringstream lines(list_options({{}, true}));
@@ -28,35 +25,6 @@ TEST(OptionList, HasEveryOptionWithAMeaning) {
   const std::string named = list_options({{"wsrep_node_name"}, false});
   EXPECT_THAT(named, HasSubstr("node.name "));
   EXPECT_THAT(named, HasSubstr("allowed: 1 to 255 bytes"));
-}
-
-/// The keys that a part of the comment names.
-keys named_in(const std::string& text) {
-  keys found;
-  for (const options::row& one : options::rows())
-    for (const char* end : {"`", "="})
-      if (text.find("`" + std::string(one.key) + end) != std::string::npos)
-        found.insert(std::string(one.key));
-  return found;
-}
-
-TEST(OptionList, SaysTheSameAsTheCommentOfSetOption) {
-  std::ostringstream whole;
-  whole << std::ifstream(SOURCE "/include/hauberk/group.hpp").rdbuf();
-  const std::string text = whole.str();
-  const auto begin = text.find("/// Changes an option while the node runs"),
-             end = text.find("set_option(", begin);
-  const auto own = text.find("Options of this node", begin);
-  ASSERT_LT(begin, own);
-  ASSERT_LT(own, end);
-  keys group, node;
-  for (const options::row& one : options::rows()) {
-    const auto scope = options::scope_of(one.change);
-    if (scope == "for the group") group.insert(std::string(one.key));
-    if (scope == "at once" || scope == "by a reload") node.insert(std::string(one.key));
-  }
-  EXPECT_EQ(named_in(text.substr(begin, own - begin)), group);
-  EXPECT_EQ(named_in(text.substr(own, end - own)), node);
 }
 
 TEST(Log, LinesAsJsonHaveTheirFields) {

@@ -428,6 +428,13 @@ result<std::string> config::get(std::string_view key) const {
   return found->second;
 }
 
+std::vector<option_info> config::known_options() {
+  std::vector<option_info> all;
+  for (const options::row& row : options::rows())
+    all.push_back({row.key, row.type, row.change != options::change_kind::refused});
+  return all;
+}
+
 std::string config::text() const { return options::written(values_->in_force); }
 
 const std::string& config::given() const { return values_->given; }

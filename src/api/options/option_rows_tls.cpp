@@ -1,4 +1,4 @@
-// Who may come in, and how links are secured: the rows of the table and what each accepts.
+// The table of options: TLS, and who may connect.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -23,31 +23,6 @@ verdict set_tls(draft& to, const std::string& text) {
   const auto read = grammar::parse_boolean(text);
   if (!read) return not_allowed();
   to.wants_tls = *read;
-  return good();
-}
-
-// Percona's provider encrypts what it keeps on disk.
-verdict withhold_encryption(draft&, const std::string& text) {
-  if (text.empty() || grammar::parse_boolean(text) == false) return no_effect("no effect");
-  return withheld(
-      "it gives no protection here, the history file has the newest transactions in clear text: put "
-      "gcache.dir on an encrypted volume");
-}
-
-verdict withhold_freeze(draft&, const std::string& text) {
-  if (text.empty() || text == "-1") return no_effect("no effect");
-  return withheld("the history cannot be frozen here: make gcache.size large enough at the next start");
-}
-
-// Managers of MariaDB clusters set it by default, beside certificates.
-verdict set_dynamic(draft& to, const std::string& text) {
-  const auto read = grammar::parse_boolean(text);
-  if (!read) return not_allowed();
-  if (*read && to.is_server)
-    return withheld(
-        "a server never accepts both TLS and plaintext. With certificates all its links have TLS, and a "
-        "server without any cannot join");
-  if (*read) return refused("a node alone cannot accept both TLS and plaintext: use socket.ssl=yes or no");
   return good();
 }
 
@@ -104,44 +79,11 @@ verdict set_rekey(draft& to, const std::string& text) {
   return good();
 }
 
-verdict set_compression(draft& to, const std::string& text) {
-  std::string name = grammar::lower(text);
-  int level = 0;
-  if (name.starts_with("zstd:")) {
-    const auto read = grammar::parse_number(std::string_view(name).substr(5));
-    if (!read || *read < 1 || *read > 19) return not_allowed();
-    level = static_cast<int>(*read);
-    name = "zstd";
-  }
-  if (name == "none" || grammar::parse_boolean(name) == false) {
-    to.compression.how = wire::algorithm::none;
-  } else if (name == "lz4" || grammar::parse_boolean(name) == true) {
-    to.compression.how = wire::algorithm::lz4;
-  } else if (name == "zstd") {
-    to.compression.how = wire::algorithm::zstd;
-  } else {
-    return not_allowed();
-  }
-  to.compression.level = level;
-  return good();
-}
-
 verdict set_reload(draft&, const std::string& text) {
   const auto read = grammar::parse_boolean(text);
   if (!read) return not_allowed();
   return *read ? no_effect("it reads the files again while the node runs; at the start they are read anyway")
                : good();
-}
-
-template <typename Where>
-setter kernel_buffer_at(Where where) {
-  return [=](draft& to, const std::string& text) {
-    const auto read =
-        grammar::lower(text) == "auto" ? std::optional<std::uint64_t>(0) : grammar::parse_size(text);
-    if (!read || *read > (1U << 30U)) return not_allowed();
-    *where(to) = static_cast<int>(*read);
-    return good();
-  };
 }
 
 verdict set_pending(draft& to, const std::string& text) {
@@ -170,82 +112,171 @@ verdict set_allowed(draft& to, const std::string& text) {
   return doubtful(std::move(doubts));
 }
 
-// Galera's 1 is another CRC, which nobody needs to tell from this one.
-verdict set_checksum(draft& to, const std::string& text) {
-  if (text != "0" && text != "1" && text != "2") return not_allowed();
-  to.compression.has_checksum = text != "0";
-  return good();
-}
-
 }  // namespace
 
-std::vector<row> security_rows() {
-  return {
-      {"socket.ssl",
-       "TLS, the same at all nodes; a group never goes back to no. Default: yes if there is a certificate",
-       "", "yes or no", set_tls, change_kind::group},
-      {"socket.dynamic", "see socket.ssl", "no", yes_or_no, set_dynamic},
-      {"socket.ssl_cert", "file with this node's certificate, then the intermediate CAs", "", "a PEM file",
-       text_at([](draft& v) { return &v.security.cert_file; }), change_kind::file},
-      {"socket.ssl_key", "file with the private key of that certificate", "", "a PEM file",
-       text_at([](draft& v) { return &v.security.key_file; }), change_kind::file},
-      {"socket.ssl_ca", "file with the trusted CAs. Default: the certificate itself, the same at all nodes",
-       "", "a PEM file", text_at([](draft& v) { return &v.security.ca_file; }), change_kind::file},
-      {"socket.ssl_password_file", "file whose first line is the passphrase of the private key", "", "a file",
-       text_at([](draft& v) { return &v.security.password_file; })},
-      {"socket.ssl_cipher", "TLS 1.3 suites and TLS 1.2 names. Default: AES-GCM and ChaCha20", "",
-       "a list of cipher names", text_at([](draft& v) { return &v.security.ciphers; }), change_kind::group},
-      {"socket.ssl_min_version", "lowest TLS version. Default: 1.3", "", "1.2 or 1.3",
-       version_at([](draft& v) { return &v.security.min_version; }), change_kind::group},
-      {"socket.ssl_max_version", "highest TLS version. Default: 1.3", "", "1.2 or 1.3",
-       version_at([](draft& v) { return &v.security.max_version; }), change_kind::group},
-      {"socket.ssl_groups", "key exchange. Default: X25519MLKEM768 if OpenSSL has it, X25519, P-256, P-384",
-       "", "a list of key exchange groups", text_at([](draft& v) { return &v.security.groups; }),
-       change_kind::group},
-      {"socket.ssl_sigalgs", "signature algorithms of certificates and handshakes", "",
-       "a list of signature algorithms", text_at([](draft& v) { return &v.security.signatures; }),
-       change_kind::group},
-      {"socket.ssl_profile", "strict: no TLS 1.2, and stronger keys", "standard", "standard or strict",
-       set_profile, change_kind::group},
-      {"socket.ssl_identity",
-       "how a certificate proves a member's name. Default: name; without socket.ssl_ca: ca", "",
-       "name, ca, list:NAME,… or pin:SHA256,…", set_identity, change_kind::group},
-      {"socket.ssl_crl", "file with revocation lists; the newest of each CA is in force at all members", "",
-       "a PEM file", text_at([](draft& v) { return &v.security.crl_file; }), change_kind::file},
-      {"socket.ssl_rekey", "after so many records, bytes or so much time a link gets new keys",
-       "4194304,PT3600S",
-       "a number of records up to 16777216, a size from 64K on and a time of 1s to 24h, or some of these",
-       set_rekey, change_kind::group},
-      {"socket.ssl_reload", "1 reads certificate, key, CAs and revocation lists from their files again", "no",
-       yes_or_no, set_reload, change_kind::reload},
-      {"socket.ssl_watch", "reloads by itself whenever one of these files changes", "no", yes_or_no,
-       boolean_at([](draft& v) { return &v.watches_files; }), change_kind::watch},
-      {"socket.ssl_compression", "compression of what the links carry", "none",
-       "none, lz4, zstd, zstd:1 to zstd:19, yes (lz4) or no (none)", set_compression, change_kind::group},
-      {"socket.compression_min", "smaller frames are not compressed", "512", "a size up to 1G",
-       size_at(0, 1U << 30U, [](draft& v) { return &v.compression.threshold; })},
-      {"socket.checksum", "1 and 2 add a CRC-32C to each plaintext frame; TLS needs none", "0", "0, 1 or 2",
-       set_checksum},
-      {"socket.recv_buf_size", "the kernel's receive buffer of each link", "auto", "auto, or a size up to 1G",
-       kernel_buffer_at([](draft& v) { return &v.sockets.receive_buffer_bytes; })},
-      {"socket.send_buf_size", "the kernel's send buffer of each link", "auto", "auto, or a size up to 1G",
-       kernel_buffer_at([](draft& v) { return &v.sockets.send_buffer_bytes; })},
-      {"gmcast.allowed", "peers that may connect. Empty: all that pass the other checks", "",
-       "addresses, networks such as 10.0.0.0/8, and names, comma separated", set_allowed, change_kind::entry},
-      {"handshake.timeout", "limit for the handshake of a new connection", "PT5S", some_time,
-       duration_at(1ms, 1h, [](draft& v) { return &v.handshake_timeout; }), change_kind::entry},
-      {"handshake.pending_max", "most connections whose handshake is not over", "64", "1 to 65535",
-       set_pending, change_kind::entry},
-      {"gcache.encryption", "not offered: the history file is not encrypted", "", "no", withhold_encryption},
-      {"allocator.disk_pages_encryption", "not offered: the history file is not encrypted", "", "no",
-       withhold_encryption},
-      {"gcache.freeze_purge_at_seqno", "not offered: the history is the newest gcache.size", "", "-1",
-       withhold_freeze},
-      {"gmcast.mcast_addr", "no effect: all links are unicast", "", "", ignored("all links are unicast TLS")},
-      {"gmcast.mcast_ttl", "no effect: all links are unicast", "", "", ignored("all links are unicast TLS")},
-      {"gmcast.version", "no effect: links agree on a protocol version themselves", "", "",
-       ignored("links agree on a protocol version themselves")},
+section tls_options() {
+  std::vector<row> all = {
+      {.key = "socket.ssl",
+       .type = option_type::boolean,
+       .fallback = "",
+       .allowed = "yes or no",
+       .change = change_kind::group,
+       .apply = set_tls,
+       .meaning = "TLS, the same at all nodes; a group never goes back to no. Default: yes if there is a "
+                  "certificate",
+       .manual = "Whether the group uses TLS. The default is `yes` if a certificate is set. A running group "
+                 "can change from `no` to `yes`, but not back."},
+      {.key = "socket.ssl_cert",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a PEM file",
+       .change = change_kind::file,
+       .apply = text_at([](draft& v) { return &v.security.cert_file; }),
+       .meaning = "file with this node's certificate, then the intermediate CAs",
+       .manual = "This node's [certificate](../certificates.md), followed by any intermediate CAs."},
+      {.key = "socket.ssl_key",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a PEM file",
+       .change = change_kind::file,
+       .apply = text_at([](draft& v) { return &v.security.key_file; }),
+       .meaning = "file with the private key of that certificate",
+       .manual = "The private key of that certificate."},
+      {.key = "socket.ssl_ca",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a PEM file",
+       .change = change_kind::file,
+       .apply = text_at([](draft& v) { return &v.security.ca_file; }),
+       .meaning = "file with the trusted CAs. Default: the certificate itself, the same at all nodes",
+       .manual = "The trusted CAs. Without it, all nodes must share one self-signed certificate."},
+      {.key = "socket.ssl_crl",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a PEM file",
+       .change = change_kind::file,
+       .apply = text_at([](draft& v) { return &v.security.crl_file; }),
+       .meaning = "file with revocation lists; the newest of each CA is in force at all members",
+       .manual = "A file with [CRLs](../certificates.md#revoke-a-certificate)."},
+      {.key = "socket.ssl_password_file",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a file",
+       .apply = text_at([](draft& v) { return &v.security.password_file; }),
+       .meaning = "file whose first line is the passphrase of the private key",
+       .manual = "A file whose first line is the passphrase of the private key."},
+      {.key = "socket.ssl_reload",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .change = change_kind::reload,
+       .apply = set_reload,
+       .meaning = "1 reads certificate, key, CAs and revocation lists from their files again",
+       .manual = "Setting it [reloads](../certificates.md#reload-the-files) the certificate, key, CA and "
+                 "CRL files."},
+      {.key = "socket.ssl_watch",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .change = change_kind::watch,
+       .apply = boolean_at([](draft& v) { return &v.watches_files; }),
+       .meaning = "reloads by itself whenever one of these files changes",
+       .manual = "Reloads these files whenever one of them changes."},
+      {.key = "socket.ssl_identity",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "name, ca, list:NAME,… or pin:SHA256,…",
+       .change = change_kind::group,
+       .apply = set_identity,
+       .meaning = "how a certificate proves a member's name. Default: name; without socket.ssl_ca: ca",
+       .manual = "How a certificate must [prove a member's name](../security.md#who-may-join). The default "
+                 "is `name`, or `ca` if `socket.ssl_ca` is not set."},
+      {.key = "socket.ssl_profile",
+       .type = option_type::text,
+       .fallback = "standard",
+       .allowed = "standard or strict",
+       .change = change_kind::group,
+       .apply = set_profile,
+       .meaning = "strict: no TLS 1.2, and stronger keys",
+       .manual = "Selects the [defaults and limits](../security.md#tls-settings) of the TLS versions, cipher "
+                 "suites, key exchange groups and signature algorithms."},
+      {.key = "socket.ssl_min_version",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "1.2 or 1.3",
+       .change = change_kind::group,
+       .apply = version_at([](draft& v) { return &v.security.min_version; }),
+       .meaning = "lowest TLS version. Default: 1.3",
+       .manual = "The lowest TLS version. The default is 1.3."},
+      {.key = "socket.ssl_max_version",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "1.2 or 1.3",
+       .change = change_kind::group,
+       .apply = version_at([](draft& v) { return &v.security.max_version; }),
+       .meaning = "highest TLS version. Default: 1.3",
+       .manual = "The highest TLS version. The default is 1.3."},
+      {.key = "socket.ssl_cipher",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a list of cipher names",
+       .change = change_kind::group,
+       .apply = text_at([](draft& v) { return &v.security.ciphers; }),
+       .meaning = "TLS 1.3 suites and TLS 1.2 names. Default: AES-GCM and ChaCha20",
+       .manual = "The cipher suites for TLS 1.3 and TLS 1.2."},
+      {.key = "socket.ssl_groups",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a list of key exchange groups",
+       .change = change_kind::group,
+       .apply = text_at([](draft& v) { return &v.security.groups; }),
+       .meaning = "key exchange. Default: X25519MLKEM768 if OpenSSL has it, X25519, P-256, P-384",
+       .manual = "The key exchange groups."},
+      {.key = "socket.ssl_sigalgs",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a list of signature algorithms",
+       .change = change_kind::group,
+       .apply = text_at([](draft& v) { return &v.security.signatures; }),
+       .meaning = "signature algorithms of certificates and handshakes",
+       .manual = "The signature algorithms of the handshake."},
+      {.key = "socket.ssl_rekey",
+       .type = option_type::text,
+       .fallback = "4194304,PT3600S",
+       .allowed =
+           "a number of records up to 16777216, a size from 64K on and a time of 1s to 24h, or some of these",
+       .change = change_kind::group,
+       .apply = set_rekey,
+       .meaning = "after so many records, bytes or so much time a link gets new keys",
+       .manual = "A link changes its keys when it reaches the first of these limits."},
+      {.key = "gmcast.allowed",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "addresses, networks such as 10.0.0.0/8, and names, comma separated",
+       .change = change_kind::entry,
+       .apply = set_allowed,
+       .meaning = "peers that may connect. Empty: all that pass the other checks",
+       .manual = "The peers that may connect to this node. If it is empty, every peer that passes the other "
+                 "checks may connect."},
+      {.key = "handshake.timeout",
+       .type = option_type::duration,
+       .fallback = "PT5S",
+       .allowed = some_time,
+       .change = change_kind::entry,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.handshake_timeout; }),
+       .meaning = "limit for the handshake of a new connection",
+       .manual = "The time limit for authenticating a new connection."},
+      {.key = "handshake.pending_max",
+       .type = option_type::integer,
+       .fallback = "64",
+       .allowed = "1 to 65535",
+       .change = change_kind::entry,
+       .apply = set_pending,
+       .meaning = "most connections whose handshake is not over",
+       .manual = "The [limit](../security.md#connection-limits) on connections that have not yet "
+                 "authenticated."},
   };
+  return {"TLS and access", std::move(all)};
 }
 
 }  // namespace hauberk::options

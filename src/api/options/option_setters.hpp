@@ -18,10 +18,14 @@ constexpr std::uint64_t size_max = std::uint64_t{1} << 50U;
 constexpr std::string_view some_time = "a duration of 1ms to 1h, such as PT0.5S or 500ms";
 constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
 
-// The parts of the table, in its order.
-[[nodiscard]] std::vector<row> node_rows();
-[[nodiscard]] std::vector<row> timing_and_flow_rows();
-[[nodiscard]] std::vector<row> security_rows();
+// The sections of the table, in its order.
+[[nodiscard]] section identity_options();
+[[nodiscard]] section membership_options();
+[[nodiscard]] section timeout_options();
+[[nodiscard]] section flow_options();
+[[nodiscard]] section history_options();
+[[nodiscard]] section tls_options();
+[[nodiscard]] section unsupported_options();
 
 inline verdict good() { return {}; }
 inline verdict not_allowed() { return {verdict::kind::not_allowed}; }

@@ -47,11 +47,16 @@ std::string_view scope_of(change_kind what) {
   return "at the start";
 }
 
+std::vector<section> sections() {
+  return {identity_options(), membership_options(), timeout_options(),    flow_options(),
+          history_options(),  tls_options(),        unsupported_options()};
+}
+
 const std::vector<row>& rows() {
   static const std::vector<row> all = [] {
-    std::vector<row> gathered = node_rows();
-    for (auto* part : {&timing_and_flow_rows, &security_rows})
-      for (row& one : part()) gathered.push_back(std::move(one));
+    std::vector<row> gathered;
+    for (section& part : sections())
+      for (row& one : part.rows) gathered.push_back(std::move(one));
     return gathered;
   }();
   return all;

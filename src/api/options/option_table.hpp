@@ -1,5 +1,6 @@
-// Every key that we know: one row each, with its default, what is allowed and how it is applied.
-// config.cpp walks the rows; nothing else knows a key by name.
+// The table of options, whose rows are in option_rows_*.cpp. Parsing, `hauberk options`, the variables of a
+// MariaDB server and docs/reference/options.md follow from it. Rules that concern several options are in
+// config.cpp. docs/contributing.md says how to add an option.
 #pragma once
 
 #include <cstdint>
@@ -51,13 +52,22 @@ enum class change_kind {
 
 struct row {
   std::string_view key;
-  std::string_view meaning;   ///< for people, in a few words
+  option_type type;           ///< `text` if some values are words, such as `auto`
   std::string_view fallback;  ///< the default as text; empty = none, or worked out from the other options
   std::string_view allowed;   ///< completes "allowed: ..."
-  setter apply;
   change_kind change = change_kind::refused;
+  setter apply;
+  std::string_view meaning;  ///< a few words for `hauberk options`
+  std::string_view manual;   ///< complete sentences for docs/reference/options.md, in Markdown
 };
 
+struct section {
+  std::string_view heading;  ///< in docs/reference/options.md
+  std::vector<row> rows;
+};
+
+[[nodiscard]] std::vector<section> sections();
+/// The rows of all sections.
 [[nodiscard]] const std::vector<row>& rows();
 /// The row of `key` or of the key that it is another name for; nullptr when we know neither.
 [[nodiscard]] const row* find(std::string_view key);

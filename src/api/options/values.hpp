@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -16,46 +15,27 @@
 #include "engine/policy/policy.hpp"
 #include "engine/settings.hpp"
 #include "hauberk/config.hpp"
-#include "mesh/mesh.hpp"
-#include "net/transport.hpp"
-#include "replica/replica.hpp"
 #include "tls/settings.hpp"
 #include "wire/codec.hpp"
 
 namespace hauberk {
 
-struct config::values {
+struct config::values : engine::node_options {
   bool is_server = false;           ///< node.profile=mariadb: see server_profile.hpp
-  std::string group;                ///< group.name
-  std::string name;                 ///< node.name
-  std::string address;              ///< host:port that others dial; empty host = "as you see me"
   std::vector<std::string> listen;  ///< host:port, IPv6 in brackets; also in `sockets.listen`
   std::vector<std::string> peers;   ///< host:port; also in `meshing.seeds`
 
-  bool encrypted = true;       ///< socket.ssl
-  tls::settings security;      ///< meaningful when `encrypted`
-  bool watches_files = false;  ///< socket.ssl_watch
+  bool encrypted = true;   ///< socket.ssl
+  tls::settings security;  ///< meaningful when `encrypted`
   wire::compression compression;
 
-  replica::settings replication;
-  mesh::settings meshing;  ///< `self` is the process id: filled by whoever draws it
-  net::settings sockets;
   base::duration handshake_timeout = std::chrono::seconds(5);  ///< TLS and hellos together
 
-  std::uint8_t weight = 1;  ///< 0 = observer
-  bool arbitrator = false;
-  bool bootstrap = false, bootstrap_forced = false;
-  bool isolated = false;  ///< gmcast.isolate
   bool wait_prim = true;
   base::duration wait_prim_timeout = std::chrono::seconds(30);
-  std::string state_dir;                               ///< empty = memory only
-  std::string state_file{engine::default_state_file};  ///< in that folder
-  std::size_t losses_max = 0;                          ///< evs.auto_evict
-  std::string history_dir;                             ///< gcache.dir; empty = history in memory alone
-  std::string history_name = "hauberk.history";        ///< gcache.name
-  std::uint64_t history_bytes = 0;                     ///< of that file
-  std::uint64_t history_memory = 128U << 20U;          ///< gcache.mem_size: of it, in memory
-  std::optional<std::uint64_t> spool_bytes;            ///< gcache.spool_size; nothing = auto
+  std::string history_dir;                       ///< gcache.dir; empty = history in memory alone
+  std::string history_name = "hauberk.history";  ///< gcache.name
+  std::uint64_t history_memory = 128U << 20U;    ///< gcache.mem_size: of it, in memory
 
   std::map<std::string, std::string, std::less<>> in_force;  ///< every key, as text: what `get` answers
   std::string given;                                         ///< see `config::given`

@@ -4,20 +4,13 @@
 
 #include <functional>
 #include <string>
-#include <vector>
 
 #include "wsrep/abi.hpp"
 
 namespace hauberk::wsrep {
 
-struct parameter_row {
-  const char* key;
-  int flags;  ///< of `abi::parameter_flag`
-};
-/// Ours and Galera's.
-[[nodiscard]] const std::vector<parameter_row>& parameter_rows();
-
-/// Calls `call` for each, until it answers anything but `ok`. `value_of` says what is in force, as text.
+/// Calls `call` for each option, ours and Galera's, until it answers anything but `ok`. `value_of` says what
+/// is in force, as text.
 abi::status tell_parameters(const std::function<std::string(const std::string& key)>& value_of,
                             abi::parameter_call call, void* context);
 

@@ -394,7 +394,7 @@ TEST(Config, WhatIgnoringWouldWeakenIsRefused) {
     EXPECT_THAT(refusal(std::string(secured) + text),
                 AllOf(HasSubstr(text), HasSubstr("a node alone cannot")))
         << text;
-  EXPECT_TRUE(parsed(std::string(plain) + "gmcast.isolate=1").inside().isolated);
+  EXPECT_TRUE(parsed(std::string(plain) + "gmcast.isolate=1").inside().is_isolated);
   for (const char* more : {"", "; pc.ignore_sb=yes"})
     EXPECT_THAT(refusal(std::string(plain) + "pc.ignore_quorum=true" + more),
                 AllOf(HasSubstr("pc.ignore_quorum=true"), HasSubstr("without a quorum")))

@@ -18,19 +18,26 @@ struct source_string {
   std::string file, text;
 };
 
-/// The string literals of `code`; those that follow one another are one.
+/// Whether `code` ends with a field of an option's row that only `hauberk options` or the manual shows.
+bool ends_with_description_field(std::string_view code) {
+  code = code.substr(0, code.find_last_not_of(" \n") + 1);
+  return code.ends_with(" .meaning =") || code.ends_with(" .manual =");
+}
+
+/// The string literals of `code`, but for descriptions; those that follow one another are one.
 std::vector<std::string> strings_of(std::string_view code) {
   std::vector<std::string> all;
-  bool is_adjacent = false;
+  bool is_adjacent = false, is_description = false;
   for (std::size_t at = 0; at < code.size(); ++at) {
     const char first = code[at];
     const bool separates_digits = at > 0 && std::isalnum(static_cast<unsigned char>(code[at - 1])) != 0;
     if (code.substr(at).starts_with("//") || code.substr(at).starts_with("#include")) {
       at = std::min(code.find('\n', at), code.size());
     } else if (first == '"' || (first == '\'' && !separates_digits)) {
+      if (!is_adjacent) is_description = ends_with_description_field(code.substr(0, at));
       std::string text;
       for (++at; at < code.size() && code[at] != first; ++at) text += code[code[at] == '\\' ? ++at : at];
-      if (first == '"') (is_adjacent ? all.back() : all.emplace_back()) += text;
+      if (first == '"' && !is_description) (is_adjacent ? all.back() : all.emplace_back()) += text;
       is_adjacent = first == '"';
     } else if (first != ' ' && first != '\n') {
       is_adjacent = false;
@@ -74,14 +81,13 @@ bool is_option_text(const std::string& text) { return text.find(' ') == std::str
 
 /// Beginnings of the strings that cannot reach a server's log, each with the reason.
 constexpr auto never_logged = std::to_array<std::string_view>({
-    "folder of the history file. Default: node.state_dir",  // for hauberk options
-    "option group.name is missing",                         // a server has a default
-    ": it names no peers. To begin a new group",            // not said to a server
-    "node.state_dir is not set",                            // the provider sets it
-    "option pc.arbitrator=yes is not allowed with",         // a server is no arbitrator
-    "host::card has more than",                             // the provider's is shorter
-    " was copied, but host::take_state returned another",   // the provider returns an error instead
-    ": wait_writable, then try again",                      // the provider waits
+    "option group.name is missing",                        // a server has a default
+    ": it names no peers. To begin a new group",           // not said to a server
+    "node.state_dir is not set",                           // the provider sets it
+    "option pc.arbitrator=yes is not allowed with",        // a server is no arbitrator
+    "host::card has more than",                            // the provider's is shorter
+    " was copied, but host::take_state returned another",  // the provider returns an error instead
+    ": wait_writable, then try again",                     // the provider waits
 });
 
 TEST(ServerWords, no_string_keeps_a_word_of_the_library) {
@@ -117,6 +123,8 @@ TEST(ServerWords, the_check_finds_new_lines) {
   const auto found =
       strings_of("log(\"set node.\"\n  \"name\" + a + \"x\"); // \"group.name\"\n f('\"', 1'000);");
   EXPECT_THAT(found, testing::ElementsAre("set node.name", "x"));
+  EXPECT_THAT(strings_of(R"({.key = "k", .manual = "a" "b", .allowed = "c"})"),
+              testing::ElementsAre("k", "c"));
   for (const char* line : {"set node.name", "call group::leave", "send it a HUP", "use pc.bootstrap=force",
                            "stop it and empty its data folder"})
     EXPECT_NE(library_word_in(in_server_words(line)), "") << line;

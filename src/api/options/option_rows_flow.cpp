@@ -1,0 +1,327 @@
+// The table of options: timeouts, flow control, performance and history.
+#include <algorithm>
+#include <utility>
+
+#include "api/options/option_setters.hpp"
+#include "base/limits.hpp"
+#include "base/options.hpp"
+
+namespace hauberk::options {
+namespace {
+
+using namespace std::chrono_literals;
+namespace grammar = base::options;
+
+constexpr std::uint64_t send_window_min = 64U << 10U;
+
+verdict set_send_window(draft& to, const std::string& text) {
+  const auto read = grammar::parse_size(text);
+  if (!read || *read == 0 || *read > size_max) return not_allowed();
+  if (*read < send_window_min &&
+      grammar::parse_number(text)) {  // Galera's default is 4, and for a WAN people write 512
+    to.send_window.reset();
+    return no_effect(
+        "a number of packets, as in Galera, is ignored: here it is a size, such as 16M, and the default "
+        "applies");
+  }
+  to.send_window = std::max(*read, send_window_min);
+  return *read < send_window_min ? no_effect("raised to 64K") : good();
+}
+
+// A plain number counts entries, as in Galera.
+verdict set_backlog(draft& to, const std::string& text) {
+  const auto read = grammar::parse_size(text);
+  if (!read || *read == 0) return not_allowed();
+  const bool is_entries = grammar::parse_number(text).has_value();
+  (is_entries ? to.replication.backlog_entries_max : to.replication.backlog_bytes_max) = *read;
+  return good();
+}
+
+verdict set_flow_policy(draft& to, const std::string& text) {
+  const std::string small = grammar::lower(text);
+  const auto at = std::ranges::find(replica::flow_policy_names, small);
+  if (at == replica::flow_policy_names.end()) return not_allowed();
+  to.replication.policy = static_cast<replica::flow_policy>(at - replica::flow_policy_names.begin());
+  return good();
+}
+
+/// For an option that the provider for MariaDB reads.
+verdict check_boolean(draft&, const std::string& text) {
+  return grammar::parse_boolean(text) ? good() : not_allowed();
+}
+
+verdict set_compression(draft& to, const std::string& text) {
+  std::string name = grammar::lower(text);
+  int level = 0;
+  if (name.starts_with("zstd:")) {
+    const auto read = grammar::parse_number(std::string_view(name).substr(5));
+    if (!read || *read < 1 || *read > 19) return not_allowed();
+    level = static_cast<int>(*read);
+    name = "zstd";
+  }
+  if (name == "none" || grammar::parse_boolean(name) == false) {
+    to.compression.how = wire::algorithm::none;
+  } else if (name == "lz4" || grammar::parse_boolean(name) == true) {
+    to.compression.how = wire::algorithm::lz4;
+  } else if (name == "zstd") {
+    to.compression.how = wire::algorithm::zstd;
+  } else {
+    return not_allowed();
+  }
+  to.compression.level = level;
+  return good();
+}
+
+// Galera's 1 is another CRC, which nobody needs to tell from this one.
+verdict set_checksum(draft& to, const std::string& text) {
+  if (text != "0" && text != "1" && text != "2") return not_allowed();
+  to.compression.has_checksum = text != "0";
+  return good();
+}
+
+template <typename Where>
+setter kernel_buffer_at(Where where) {
+  return [=](draft& to, const std::string& text) {
+    const auto read =
+        grammar::lower(text) == "auto" ? std::optional<std::uint64_t>(0) : grammar::parse_size(text);
+    if (!read || *read > (1U << 30U)) return not_allowed();
+    *where(to) = static_cast<int>(*read);
+    return good();
+  };
+}
+
+// Lines for Galera may name its own file, with a folder.
+verdict set_history_name(draft& to, const std::string& text) {
+  const bool is_plain =
+      text != "." && text != ".." && text.size() <= 200 && text.find('/') == std::string::npos;
+  if (!is_plain) return no_effect("expected the name of a file, without a folder: use gcache.dir for that");
+  if (text.empty()) return good();
+  to.history_name = text;
+  return good();
+}
+
+verdict set_history_memory(draft& to, const std::string& text) {
+  constexpr std::uint64_t least = 256U << 10U;
+  const auto read = grammar::parse_size(text);
+  if (!read || *read > size_max) return no_effect("it is not a size");
+  if (*read != 0) to.history_memory = std::max(*read, least);
+  return good();
+}
+
+verdict set_spool_size(draft& to, const std::string& text) {
+  const auto read = grammar::parse_size(text);
+  if (text != "auto" && (!read || *read > size_max)) return not_allowed();
+  to.spool_bytes = read ? std::optional<std::uint64_t>(*read) : std::nullopt;
+  return good();
+}
+
+}  // namespace
+
+section timeout_options() {
+  std::vector<row> all = {
+      {.key = "evs.keepalive_period",
+       .type = option_type::duration,
+       .fallback = "PT0.1S",
+       .allowed = some_time,
+       .change = change_kind::group,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.keepalive_period; }),
+       .meaning = "time between two heartbeats",
+       .manual = "The time between two heartbeats."},
+      {.key = "evs.suspect_timeout",
+       .type = option_type::duration,
+       .fallback = "PT1S",
+       .allowed = some_time,
+       .change = change_kind::group,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.suspect_timeout; }),
+       .meaning = "after this silence a member is suspected, and is no longer primary itself",
+       .manual = "After this much silence, the others suspect a member, and replace it if it is the leader. "
+                 "By then the silent member has stopped being primary."},
+      {.key = "evs.inactive_timeout",
+       .type = option_type::duration,
+       .fallback = "PT5S",
+       .allowed = some_time,
+       .change = change_kind::node,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.inactive_timeout; }),
+       .meaning = "after this silence a member is removed",
+       .manual = "After this much silence, a member is removed from the group."},
+      {.key = "gmcast.peer_timeout",
+       .type = option_type::duration,
+       .fallback = "PT3S",
+       .allowed = some_time,
+       .change = change_kind::node,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.sockets.dial_timeout; }),
+       .meaning = "limit for opening a connection; then the log names a joining node's missing links",
+       .manual = "The time limit for opening a connection. After this time, the log output names any link "
+                 "that a joining node still lacks."},
+      {.key = "gmcast.time_wait",
+       .type = option_type::duration,
+       .fallback = "PT1S",
+       .allowed = some_time,
+       .change = change_kind::node,
+       .apply = duration_at(1ms, 1h, [](draft& v) { return &v.meshing.retry_max; }),
+       .meaning = "longest pause between two attempts to connect to an address",
+       .manual = "The longest pause between two attempts to connect to an address."},
+  };
+  return {"Timeouts", std::move(all)};
+}
+
+section flow_options() {
+  std::vector<row> all = {
+      {.key = "evs.send_window",
+       .type = option_type::integer,
+       .fallback = "16M",
+       .allowed = "a size above 0, such as 16M",
+       .change = change_kind::node,
+       .apply = set_send_window,
+       .meaning = "this node's broadcasts that may be on their way; a larger payload is sent alone",
+       .manual = "The amount of this node's broadcasts that may be [uncommitted](../concepts.md#limits). A "
+                 "larger payload is sent on its own. The default shrinks to a quarter of the history in "
+                 "memory if that is less. A value that you set must fit into that history."},
+      {.key = "gcs.fc_limit",
+       .type = option_type::integer,
+       .fallback = "64M",
+       .allowed = "a size above 0, such as 64M, or a number of messages",
+       .change = change_kind::node,
+       .apply = set_backlog,
+       .meaning = "how far this node's application may be behind before gcs.fc_policy acts",
+       .manual = "How far this node's application may [fall behind](../membership.md#slow-applications) "
+                 "before `gcs.fc_policy` applies."},
+      {.key = "gcs.fc_policy",
+       .type = option_type::text,
+       .fallback = "throttle",
+       .allowed = "throttle, demote or evict",
+       .change = change_kind::group,
+       .apply = set_flow_policy,
+       .meaning = "what happens when an application is too far behind",
+       .manual = "What the group does when an application is too far behind."},
+      {.key = "gcs.batch_delay",
+       .type = option_type::duration,
+       .fallback = "PT0S",
+       .allowed = "a duration of 0 to 50ms, such as 5ms",
+       .change = change_kind::node,
+       .apply = duration_at(0ms, 50ms, [](draft& v) { return &v.replication.batch_delay; }),
+       .meaning = "under load, how long messages may gather for members that only listen; 0: never",
+       .manual = "How long messages may be collected into [batches](../membership.md#batches). 0 turns "
+                 "batches off."},
+      {.key = "gcs.max_packet_size",
+       .type = option_type::integer,
+       .fallback = "1M",
+       .allowed = "a size from 1K to 4M",
+       .change = change_kind::node,
+       .apply = size_at(1U << 10U, base::limits::frame_payload_bytes_max,
+                        [](draft& v) { return &v.replication.chunk_bytes; }),
+       .meaning = "larger payloads are sent in pieces of this size",
+       .manual = "Larger payloads are sent in pieces of this size."},
+      {.key = "repl.max_ws_size",
+       .type = option_type::integer,
+       .fallback = "2147483647",
+       .allowed = "a size of 1 to 2147483647 bytes",
+       .change = change_kind::node,
+       .apply = size_at(1, base::limits::payload_bytes_max,
+                        [](draft& v) { return &v.replication.payload_bytes_max; }),
+       .meaning = "largest payload. A MariaDB server: largest that it sends",
+       .manual = "The largest payload that this node sends or receives. At a MariaDB server, it limits only "
+                 "what the server sends."},
+      {.key = "cert.optimistic_pa",
+       .type = option_type::boolean,
+       .fallback = "yes",
+       .allowed = yes_or_no,
+       .change = change_kind::node,
+       .apply = check_boolean,
+       .meaning = "at a MariaDB server: no applies a transaction after all that its sender had",
+       .manual = "With `no`, a MariaDB server applies a transaction only after everything that the "
+                 "originating server had committed before it."},
+      {.key = "io.threads",
+       .type = option_type::integer,
+       .fallback = "",
+       .allowed = "1 to 256",
+       .apply = size_at(1, 256, [](draft& v) { return &v.sockets.io_threads; }),
+       .meaning = "threads that encrypt in parallel under load. Default: one a peer, fewer than cores",
+       .manual = "The number of threads that encrypt in parallel under load. The default is one per "
+                 "configured peer and at least two, but fewer than there are cores."},
+      {.key = "socket.ssl_compression",
+       .type = option_type::text,
+       .fallback = "none",
+       .allowed = "none, lz4, zstd, zstd:1 to zstd:19, yes (lz4) or no (none)",
+       .change = change_kind::group,
+       .apply = set_compression,
+       .meaning = "compression of what the links carry",
+       .manual = "The compression of payloads, which happens before encryption."},
+      {.key = "socket.compression_min",
+       .type = option_type::integer,
+       .fallback = "512",
+       .allowed = "a size up to 1G",
+       .apply = size_at(0, 1U << 30U, [](draft& v) { return &v.compression.threshold; }),
+       .meaning = "smaller frames are not compressed",
+       .manual = "Frames below this size are not compressed."},
+      {.key = "socket.checksum",
+       .type = option_type::integer,
+       .fallback = "0",
+       .allowed = "0, 1 or 2",
+       .apply = set_checksum,
+       .meaning = "1 and 2 add a CRC-32C to each plaintext frame; TLS needs none",
+       .manual = "1 and 2 both add a CRC-32C to each frame of a plaintext link. TLS links need none."},
+      {.key = "socket.recv_buf_size",
+       .type = option_type::text,
+       .fallback = "auto",
+       .allowed = "auto, or a size up to 1G",
+       .apply = kernel_buffer_at([](draft& v) { return &v.sockets.receive_buffer_bytes; }),
+       .meaning = "the kernel's receive buffer of each link",
+       .manual = "The size of the kernel's receive buffer for each link."},
+      {.key = "socket.send_buf_size",
+       .type = option_type::text,
+       .fallback = "auto",
+       .allowed = "auto, or a size up to 1G",
+       .apply = kernel_buffer_at([](draft& v) { return &v.sockets.send_buffer_bytes; }),
+       .meaning = "the kernel's send buffer of each link",
+       .manual = "The size of the kernel's send buffer for each link."},
+  };
+  return {"Flow control and performance", std::move(all)};
+}
+
+section history_options() {
+  std::vector<row> all = {
+      {.key = "gcache.size",
+       .type = option_type::integer,
+       .fallback = "128M",
+       .allowed = "a size from 256K on, such as 128M",
+       .apply = size_at(256U << 10U, size_max, [](draft& v) { return &v.replication.window_bytes; }),
+       .meaning = "size of the history that is kept for members that were away",
+       .manual = "The size of the [history](../history.md) that this node keeps for members that were away. "
+                 "A history file has at least 8M."},
+      {.key = "gcache.mem_size",
+       .type = option_type::integer,
+       .fallback = "128M",
+       .allowed = "0 for the default, or a size from 256K on",
+       .apply = set_history_memory,
+       .meaning = "part of the history that is also in memory; flow control uses this size",
+       .manual = "The part of the history that is also kept in memory. It is raised to `evs.send_window` if "
+                 "you set that higher."},
+      {.key = "gcache.dir",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a folder",
+       .apply = text_at([](draft& v) { return &v.history_dir; }),
+       .meaning = "folder of the history file. Default: node.state_dir. Empty: only in memory",
+       .manual = "The directory of the history file. The default is `node.state_dir`. With an empty value, "
+                 "the history is kept only in memory."},
+      {.key = "gcache.name",
+       .type = option_type::text,
+       .fallback = "hauberk.history",
+       .allowed = "the name of a file, without a folder",
+       .apply = set_history_name,
+       .meaning = "name of the history file",
+       .manual = "The name of the history file. If you set `node.state_file`, the default is `history.` "
+                 "followed by that name. A MariaDB server ignores this option."},
+      {.key = "gcache.spool_size",
+       .type = option_type::text,
+       .fallback = "auto",
+       .allowed = "a size such as 20G, or auto for half of the volume's free space",
+       .apply = set_spool_size,
+       .meaning = "disk space beyond gcache.size for a slow application or a joiner; 0: none",
+       .manual = "The disk space that the [spool](../history.md#the-spool) may use. 0 turns the spool off."},
+  };
+  return {"History", std::move(all)};
+}
+
+}  // namespace hauberk::options

@@ -1,0 +1,118 @@
+// The table of options: those of Galera that are refused, or that have no effect.
+#include <utility>
+
+#include "api/options/option_setters.hpp"
+#include "base/options.hpp"
+
+namespace hauberk::options {
+namespace {
+
+namespace grammar = base::options;
+
+verdict refuse_split_brain(draft&, const std::string& text) {
+  if (grammar::parse_boolean(text) == false) return good();
+  return refused(
+      "without a quorum two halves of the group would go on separately, and their histories could never be "
+      "merged: remove this option");
+}
+
+bool is_duration(const std::string& text) { return grammar::parse_duration(text).has_value(); }
+
+// Managers of MariaDB clusters set it by default, beside certificates.
+verdict set_dynamic(draft& to, const std::string& text) {
+  const auto read = grammar::parse_boolean(text);
+  if (!read) return not_allowed();
+  if (*read && to.is_server)
+    return withheld(
+        "a server never accepts both TLS and plaintext. With certificates all its links have TLS, and a "
+        "server without any cannot join");
+  if (*read) return refused("a node alone cannot accept both TLS and plaintext: use socket.ssl=yes or no");
+  return good();
+}
+
+// Percona's provider encrypts what it keeps on disk.
+verdict withhold_encryption(draft&, const std::string& text) {
+  if (text.empty() || grammar::parse_boolean(text) == false) return no_effect("no effect");
+  return withheld(
+      "it gives no protection here, the history file has the newest transactions in clear text: put "
+      "gcache.dir on an encrypted volume");
+}
+
+verdict withhold_freeze(draft&, const std::string& text) {
+  if (text.empty() || text == "-1") return no_effect("no effect");
+  return withheld("the history cannot be frozen here: make gcache.size large enough at the next start");
+}
+
+}  // namespace
+
+section unsupported_options() {
+  std::vector<row> all = {
+      {.key = "pc.ignore_quorum",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = "no",
+       .apply = refuse_split_brain,
+       .meaning = "refused: no part of a group goes on without a quorum",
+       .manual = "`yes` is refused. No part of a group continues without a quorum."},
+      {.key = "socket.dynamic",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .apply = set_dynamic,
+       .meaning = "see socket.ssl",
+       .manual = "A node never accepts both TLS and plaintext. A program refuses `yes`, and a MariaDB "
+                 "server ignores it with a warning."},
+      {.key = "gcache.encryption",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "no",
+       .apply = withhold_encryption,
+       .meaning = "not offered: the history file is not encrypted",
+       .manual = "The history file cannot be encrypted."},
+      {.key = "allocator.disk_pages_encryption",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "no",
+       .apply = withhold_encryption,
+       .meaning = "not offered: the history file is not encrypted",
+       .manual = "The spool cannot be encrypted."},
+      {.key = "gcache.freeze_purge_at_seqno",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "-1",
+       .apply = withhold_freeze,
+       .meaning = "not offered: the history is the newest gcache.size",
+       .manual = "The history always holds the newest `gcache.size` of messages."},
+      {.key = "evs.delay_margin",
+       .type = option_type::duration,
+       .fallback = "PT1S",
+       .allowed = some_time,
+       .apply = checked_only(is_duration),
+       .meaning = "no effect yet",
+       .manual = "It has no effect."},
+      {.key = "gmcast.mcast_addr",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "",
+       .apply = ignored("all links are unicast TLS"),
+       .meaning = "no effect: all links are unicast",
+       .manual = "It has no effect, because all links are unicast."},
+      {.key = "gmcast.mcast_ttl",
+       .type = option_type::integer,
+       .fallback = "",
+       .allowed = "",
+       .apply = ignored("all links are unicast TLS"),
+       .meaning = "no effect: all links are unicast",
+       .manual = "It has no effect, because all links are unicast."},
+      {.key = "gmcast.version",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "",
+       .apply = ignored("links agree on a protocol version themselves"),
+       .meaning = "no effect: links agree on a protocol version themselves",
+       .manual = "It has no effect, because nodes negotiate the protocol version."},
+  };
+  return {"Galera options that are not supported", std::move(all)};
+}
+
+}  // namespace hauberk::options

@@ -1,0 +1,304 @@
+// The table of options: identity, addresses, membership and quorum.
+#include <algorithm>
+#include <utility>
+
+#include "api/options/option_setters.hpp"
+#include "api/options/server_profile.hpp"
+#include "base/limits.hpp"
+#include "base/names.hpp"
+#include "base/options.hpp"
+#include "base/utf8.hpp"
+
+namespace hauberk::options {
+namespace {
+
+using namespace std::chrono_literals;
+namespace grammar = base::options;
+
+constexpr std::string_view addresses =
+    "host or host:port, comma separated, IPv6 in brackets; ssl:// or tcp:// may come first";
+
+verdict set_name(std::string& to, const std::string& text) {
+  if (text.empty() || text.size() > base::limits::name_bytes_max) return not_allowed();
+  to = text;
+  return doubtful(base::as_utf8(text) == text ? "" : "the name is not UTF-8: save the file as UTF-8");
+}
+
+// `config::parse` has looked at it before all other options.
+verdict check_profile(draft&, const std::string& text) {
+  const std::string small = grammar::lower(text);
+  return small == "program" || small == server_profile ? good() : not_allowed();
+}
+
+verdict set_listen(draft& to, const std::string& text) {
+  std::vector<std::string> listen = grammar::split_list(text);
+  if (listen.empty()) return not_allowed();
+  bool on_ssl = false;
+  for (std::string& one : listen) {
+    const auto address = grammar::parse_address(one);
+    if (!address) return not_allowed();
+    on_ssl = on_ssl || address->scheme == "ssl";
+    // The port may come from base_port, which can stand later in the text: `config::parse` adds it.
+    const bool any = address->host.empty() || address->host == "*";
+    const std::string host = any ? "::" : address->host;
+    one = address->port ? grammar::join_address(host, *address->port)
+                        : (host.find(':') == std::string::npos ? host : '[' + host + ']');
+  }
+  to.listen = std::move(listen);
+  to.listens_on_ssl = on_ssl;
+  return good();
+}
+
+verdict set_peers(draft& to, const std::string& text) {
+  std::vector<std::string> peers = grammar::split_list(text), hosts;
+  for (std::string& one : peers) {
+    const auto address = grammar::parse_address(one);
+    if (!address || address->host.empty() || address->host == "*" || address->port == std::uint16_t{0})
+      return not_allowed();
+    hosts.push_back(address->host.substr(0, address->host.find('%')));
+    one = address->port
+              ? grammar::join_address(address->host, *address->port)
+              : (address->host.find(':') == std::string::npos ? address->host : '[' + address->host + ']');
+  }
+  to.peers = std::move(peers);
+  return doubtful(doubts_about(hosts));
+}
+
+verdict set_host(std::string& to, const std::string& text) {
+  const bool bare_v6 = std::count(text.begin(), text.end(), ':') > 1 && !text.starts_with('[');
+  const auto address = grammar::parse_address(bare_v6 ? '[' + text + ']' : text);
+  if (!text.empty() && (!address || address->port || !address->scheme.empty())) return not_allowed();
+  to = address ? address->host : "";
+  return good();
+}
+
+verdict set_node_address(draft& to, const std::string& written) {
+  const bool bare_v6 = std::ranges::count(written, ':') > 1 && written.find_first_of("[/") == written.npos;
+  const std::string text = bare_v6 ? '[' + written + ']' : written;
+  const auto address = grammar::parse_address(text);
+  if (!text.empty() && (!address || address->host.empty() || address->host == "*")) return not_allowed();
+  to.node_address = text;
+  return good();
+}
+
+verdict set_base_port(draft& to, const std::string& text) {
+  const auto port = grammar::parse_number(text);
+  if (!port || *port < 1 || *port > 65535) return not_allowed();
+  to.base_port = text;
+  return good();
+}
+
+// Other files are made from it: with `.old` behind, `lists.` before and more.
+verdict set_state_file(draft& to, const std::string& text) {
+  constexpr std::size_t bytes_max = 200;
+  const bool is_plain = !text.empty() && text != "." && text != ".." && text.size() <= bytes_max &&
+                        text.find('/') == std::string::npos;
+  if (!is_plain) return not_allowed();
+  to.state_file = text;
+  return good();
+}
+
+verdict set_segment(draft&, const std::string& text) {
+  const auto read = grammar::parse_number(text);
+  if (!read || *read > 255) return not_allowed();
+  return *read == 0 ? good() : no_effect("only a MariaDB server uses it, to choose its donor");
+}
+
+// `force` starts a history even where the state file says that others may be ahead.
+verdict set_bootstrap(draft& to, const std::string& text) {
+  to.bootstrap_forced = text == "force";
+  const auto read = grammar::parse_boolean(to.bootstrap_forced ? "yes" : text);
+  if (!read) return not_allowed();
+  to.bootstrap = *read;
+  return good();
+}
+
+// The provider for MariaDB reads it. For a program it is safe to pass over: who wants more than there is
+// finds out by a node that waits, not by two histories.
+verdict set_ignore_sb(draft& to, const std::string& text) {
+  const auto read = grammar::parse_boolean(text);
+  if (!read) return not_allowed();
+  return *read && !to.is_server ? no_effect("no effect: half of a group never goes on by itself") : good();
+}
+
+}  // namespace
+
+std::string doubts_about(const std::vector<std::string>& names) {
+  constexpr std::size_t shown_max = 8;
+  std::string words;
+  std::size_t bad = 0;
+  for (const std::string& one : names) {
+    const std::string_view flaw = base::flaw_of_name(one);
+    if (flaw.empty() || ++bad > shown_max) continue;
+    words +=
+        (bad == 1 ? "'" : "; '") + one.substr(0, base::limits::name_bytes_max) + "' " + std::string(flaw);
+  }
+  return bad > shown_max ? words + "; and " + std::to_string(bad - shown_max) + " more" : words;
+}
+
+section identity_options() {
+  std::vector<row> all = {
+      {.key = "node.name",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "1 to 255 bytes",
+       .apply = [](draft& v, auto& t) { return set_name(v.name, t); },
+       .meaning = "this member's name; its certificate must have it. Default: the host name",
+       .manual = "The name of this member, which must be unique in the group. The default is the host name."},
+      {.key = "group.name",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "1 to 255 bytes",
+       .apply = [](draft& v, auto& t) { return set_name(v.group, t); },
+       .meaning = "the same at all nodes of a group; others are refused",
+       .manual = "The name of the group. Nodes with a different name are refused."},
+      {.key = profile_key,
+       .type = option_type::text,
+       .fallback = "program",
+       .allowed = "program or mariadb",
+       .apply = check_profile,
+       .meaning = "mariadb: the defaults of the provider for MariaDB, which sets it",
+       .manual = "`mariadb` selects the [defaults for MariaDB](#defaults-at-a-mariadb-server). The provider "
+                 "sets it by itself."},
+      {.key = "gmcast.listen_addr",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = addresses,
+       .apply = set_listen,
+       .meaning = "address that this node listens on. Default: all addresses, with base_port",
+       .manual = "The addresses that this node listens on. The default is all addresses, with `base_port`."},
+      {.key = "gmcast.peers",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = addresses,
+       .change = change_kind::node,
+       .apply = set_peers,
+       .meaning = "members that this node connects to first; they tell it of the others",
+       .manual = "The members that this node contacts first. They tell it about the others."},
+      {.key = "node.address",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "host or host:port",
+       .apply = set_node_address,
+       .meaning = "address that other members connect to. Default: the host that they see",
+       .manual = "The [address](../operating.md#addresses) at which other members should reach this node. "
+                 "By default they use the host that they see."},
+      {.key = "base_host",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a host name or address",
+       .apply = [](draft& v, auto& t) { return set_host(v.base_host, t); },
+       .meaning = "this node's host name or address for other members, without a port",
+       .manual = "The host part of this node's address, if `node.address` is not set."},
+      {.key = "base_port",
+       .type = option_type::integer,
+       .fallback = "4567",
+       .allowed = "a port, 1 to 65535",
+       .apply = set_base_port,
+       .meaning = "port for addresses that have none",
+       .manual = "The port for addresses that have none."},
+      {.key = "gmcast.segment",
+       .type = option_type::integer,
+       .fallback = "0",
+       .allowed = "0 to 255",
+       .apply = set_segment,
+       .meaning = "a MariaDB server prefers a donor of its own segment; no other effect",
+       .manual = "A MariaDB server prefers a donor in its own segment. The option has no other effect."},
+      {.key = "gmcast.isolate",
+       .type = option_type::integer,
+       .fallback = "0",
+       .allowed = "0 or 1",
+       .change = change_kind::isolation,
+       .apply = boolean_at([](draft& v) { return &v.is_isolated; }),
+       .meaning = "1 closes all links and the port; 0 opens them again",
+       .manual = "1 closes all links and the port. 0 opens them again."},
+      {.key = "node.state_dir",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a folder",
+       .apply = text_at([](draft& v) { return &v.state_dir; }),
+       .meaning = "folder of the state file. Without it a restarted node is a new one",
+       .manual = "The directory of the state file. Without it, a restarted node counts as a new node."},
+      {.key = "node.state_file",
+       .type = option_type::text,
+       .fallback = "hauberk.state",
+       .allowed = "the name of a file, without a folder, of at most 200 bytes",
+       .apply = set_state_file,
+       .meaning = "name of the state file; revocation lists are kept beside it",
+       .manual = "The name of the state file. CRLs are stored next to it."},
+  };
+  return {"Identity and addresses", std::move(all)};
+}
+
+section membership_options() {
+  std::vector<row> all = {
+      {.key = "pc.bootstrap",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = "yes, no, true, false, on, off, 1, 0, or force",
+       .change = change_kind::bootstrap,
+       .apply = set_bootstrap,
+       .meaning = "begins a new group. While running: makes this node and those it reaches the group",
+       .manual = "At startup, it starts a new group, and `force` does so even if other nodes may have newer "
+                 "data. At a running node, it "
+                 "[forces a primary](../operating.md#most-nodes-are-gone-for-good)."},
+      {.key = "pc.recovery",
+       .type = option_type::boolean,
+       .fallback = "yes",
+       .allowed = yes_or_no,
+       .apply = boolean_at([](draft& v) { return &v.replication.recovers; }),
+       .meaning = "after a crash of all nodes the group re-forms by itself",
+       .manual = "Lets the group re-form by itself after all nodes have crashed."},
+      {.key = "pc.weight",
+       .type = option_type::integer,
+       .fallback = "1",
+       .allowed = "0 to 255",
+       .change = change_kind::weight,
+       .apply = size_at(0, 255, [](draft& v) { return &v.weight; }),
+       .meaning = "this member's share in every quorum; 0: an observer, without a vote",
+       .manual = "The [number of votes](../membership.md#weight) of this member. 0 makes it an observer."},
+      {.key = "pc.arbitrator",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .apply = boolean_at([](draft& v) { return &v.arbitrator; }),
+       .meaning = "this member has a vote and no data",
+       .manual = "Makes this member an [arbitrator](../membership.md#arbitrators), which votes but stores "
+                 "no data."},
+      {.key = "pc.wait_prim",
+       .type = option_type::boolean,
+       .fallback = "yes",
+       .allowed = yes_or_no,
+       .apply = boolean_at([](draft& v) { return &v.wait_prim; }),
+       .meaning = "joining blocks until this node is in a group with a quorum",
+       .manual = "Makes `join` block until this node is in a group with a quorum."},
+      {.key = "pc.wait_prim_timeout",
+       .type = option_type::duration,
+       .fallback = "PT30S",
+       .allowed = "a duration of 1ms to 24h, such as PT30S",
+       .apply = duration_at(1ms, 24h, [](draft& v) { return &v.wait_prim_timeout; }),
+       .meaning = "how long pc.wait_prim blocks at most",
+       .manual = "The longest time that `join` blocks."},
+      {.key = "pc.ignore_sb",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .change = change_kind::node,
+       .apply = set_ignore_sb,
+       .meaning = "at a MariaDB server: half of a cluster goes on, and commits can be lost",
+       .manual = "Lets exactly half of a MariaDB cluster continue, which "
+                 "[can lose commits](../crashes.md#two-servers-with-pcignore_sb). It has no effect in other "
+                 "programs."},
+      {.key = "evs.auto_evict",
+       .type = option_type::integer,
+       .fallback = "0",
+       .allowed = "0 to 1000",
+       .change = change_kind::node,
+       .apply = size_at(0, 1000, [](draft& v) { return &v.losses_max; }),
+       .meaning = "evicts a member that was lost this many times within an hour; 0: never",
+       .manual = "Evicts a member that the group has lost this many times within an hour. 0 means never."},
+  };
+  return {"Membership and quorum", std::move(all)};
+}
+
+}  // namespace hauberk::options
