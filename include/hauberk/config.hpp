@@ -21,9 +21,9 @@ enum class option_type {
 
 /// Describes an option, for a program that offers the options among its own settings.
 struct option_info {
-  std::string_view key;  ///< valid until the program ends
-  option_type type = option_type::text;
-  bool is_dynamic = false;  ///< `group::set_option` can change it while the node runs
+  std::string_view key;                  ///< valid until the program ends
+  option_type type = option_type::text;  ///< the kind of its value
+  bool is_dynamic = false;               ///< `group::set_option` can change it while the node runs
 };
 
 /// A checked set of options. Cheap to copy.

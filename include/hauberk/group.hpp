@@ -160,12 +160,11 @@ class HAUBERK_API group {
   /// option means, and whether it changes "for the group", "at once", "by a reload" or only "at the start".
   ///
   /// For the group: blocks until the change is in force at all members or is aborted (see `policy`), at most
-  /// `timeout`. `socket.ssl` changes from no to yes, never back. All
-  /// members need the files for the new settings before the call. If several members change options at the
-  /// same time, all changes take effect; if they change the same option, one of the values wins. Errors:
-  /// bad_option, bad_file, bad_certificate (this node cannot do it), refused (the text names the member that
-  /// cannot, and why), not_primary, timed_out (the change may still happen), superseded (other members kept
-  /// changing the policy), closed.
+  /// `timeout`. `socket.ssl` changes from no to yes, never back. All members need the files for the new
+  /// settings before the call. If several members change options at the same time, all changes take effect;
+  /// if they change the same option, one of the values wins. Errors: bad_option, bad_file, bad_certificate
+  /// (this node cannot do it), refused (the text names the member that cannot, and why), not_primary,
+  /// timed_out (the change may still happen), superseded (other members kept changing the policy), closed.
   /// `pc.weight` is the same as `set_weight` for this member.
   ///
   /// At once: the change affects only this node. `repl.max_ws_size` changes only for its own broadcasts, and
@@ -232,6 +231,13 @@ class HAUBERK_API group {
   [[nodiscard]] std::vector<link_row> links() const;
   /// What this node has counted and measured since `join`.
   [[nodiscard]] hauberk::metrics metrics() const;
+  /// One metric by its name for Prometheus, such as `hauberk_members`, including those that the struct
+  /// `metrics` does not have. Times are in seconds. For a histogram, append `_count` or `_sum` to the name. A
+  /// metric with a label is the sum of its samples, and a value that is not known is 0. Errors: bad_option
+  /// (unknown name), closed.
+  [[nodiscard]] result<double> metric(std::string_view name) const;
+  /// All metrics as text for a Prometheus server, in the form of `metrics::prometheus`.
+  [[nodiscard]] std::string prometheus() const;
   /// The port that this node listens on (useful if the option says port 0).
   [[nodiscard]] std::uint16_t port() const noexcept;
 

@@ -48,7 +48,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 9
+#define HAUBERK_ABI 10
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.2.0". Do not free it. */
@@ -417,7 +417,11 @@ typedef struct hauberk_metrics {
 } hauberk_metrics;
 /** Writes the metrics to `metrics`. Set its `struct_size` first. */
 HAUBERK_C_API int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_error* error);
-/** The same as text for a Prometheus server (format 0.0.4). hauberk_free it. */
+/** One metric by its name for Prometheus, such as "hauberk_members", including those that hauberk_metrics
+   does not have. Errors: BAD_OPTION (unknown name). Since HAUBERK_ABI 10. */
+HAUBERK_C_API int hauberk_get_metric(hauberk_group* group, const char* name, double* value,
+                                     hauberk_error* error);
+/** All metrics as text for a Prometheus server (format 0.0.4). hauberk_free it. */
 HAUBERK_C_API int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_error* error);
 
 /** Frees a result of a call that says "hauberk_free it". NULL is allowed. Errors: MISUSE (not such a result,

@@ -11,6 +11,8 @@
 #include "hauberk/export.hpp"
 #include "hauberk/types.hpp"
 
+struct hauberk_metrics;
+
 namespace hauberk {
 
 /// A histogram of durations. The upper bounds of its buckets double: 16 µs, 32 µs, … 8.4 s. A last bucket
@@ -59,7 +61,8 @@ struct refusals {
   std::uint64_t other = 0;           ///< in most cases a connection that broke
 };
 
-/// Counters and gauges since `join`. Bytes are payload bytes unless said otherwise.
+/// Counters and gauges since `join`. Bytes are payload bytes unless said otherwise. Newer metrics have no
+/// member here: `group::metric` and `group::prometheus` have them all.
 struct HAUBERK_API metrics {
   std::string group;  ///< `group.name`
   std::string node;   ///< `node.name`
@@ -127,5 +130,8 @@ struct HAUBERK_API metrics {
   /// `node`. Names begin with `hauberk_`. Values that are not known are left out.
   [[nodiscard]] std::string prometheus() const;
 };
+
+/// For the library only.
+void fill_c_struct(const metrics& from, hauberk_metrics& to);
 
 }  // namespace hauberk

@@ -369,10 +369,19 @@ std::vector<link_row> group::links() const {
 
 hauberk::metrics group::metrics() const {
   if (!is_usable(impl_)) return {};
-  hauberk::metrics made = metrics_of(impl_->inside().counted());
-  made.group = impl_->inside().group();
-  made.node = impl_->inside().name();
-  return made;
+  const engine::engine& node = impl_->inside();
+  return metrics_of(node.counted(), node.group(), node.name());
+}
+
+result<double> group::metric(std::string_view name) const {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return metric_named(name, impl_->inside().counted());
+}
+
+std::string group::prometheus() const {
+  if (!is_usable(impl_)) return prometheus_of({}, {}, {});
+  const engine::engine& node = impl_->inside();
+  return prometheus_of(node.counted(), node.group(), node.name());
 }
 
 std::uint16_t group::port() const noexcept {

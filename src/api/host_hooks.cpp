@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "base/format.hpp"
+
 namespace hauberk {
 namespace {
 
@@ -16,11 +18,10 @@ void to_stderr(const log_line& line) {
   std::timespec_get(&now, TIME_UTC);
   std::tm local{};
   localtime_r(&now.tv_sec, &local);
-  std::array<char, 32> stamp{};
-  const std::size_t length = std::strftime(stamp.data(), stamp.size(), "%Y-%m-%d %H:%M:%S", &local);
-  std::fprintf(stderr, "%.*s.%03ld hauberk %s: %.*s\n", static_cast<int>(length), stamp.data(),
-               now.tv_nsec / 1000000, names[static_cast<std::size_t>(line.level)],
-               static_cast<int>(line.text.size()), line.text.data());
+  const std::string stamp = base::utc_text(now.tv_sec + local.tm_gmtoff, "%Y-%m-%d %H:%M:%S");  // local time
+  std::fprintf(stderr, "%s.%03ld hauberk %s: %.*s\n", stamp.c_str(), now.tv_nsec / 1000000,
+               names[static_cast<std::size_t>(line.level)], static_cast<int>(line.text.size()),
+               line.text.data());
 }
 
 }  // namespace

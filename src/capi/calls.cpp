@@ -384,7 +384,7 @@ int hauberk_get_links(hauberk_group* group, const hauberk_links** links, hauberk
 int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_error* error) {
   return guarded(error, [&] {
     const char*& to = place(text, "text");
-    lend(to, (*ledger::here().find(group))->metrics().prometheus());
+    lend(to, (*ledger::here().find(group))->prometheus());
     return report(error, HAUBERK_OK, {});
   });
 }

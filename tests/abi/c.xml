@@ -75,6 +75,7 @@
   <elf-symbol name='hauberk_free_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_applied_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_links_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_get_metric_in_HAUBERK_1_6' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_metrics_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_notes_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -193,6 +194,7 @@
   <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='72' id='4a11d4e4'>
    <subrange length='9' type-id='f0981eeb' id='12e4273c' />
   </array-type-def>
+  <type-decl name='double' size-in-bits='64' id='a0eb0f08' />
   <type-decl name='int' size-in-bits='32' id='95e97e5e' />
   <type-decl name='long int' size-in-bits='64' id='95e97e5f' />
   <class-decl name='hauberk_bytes' size-in-bits='128' is-struct='yes' visibility='default' id='8fe7d19b'>
@@ -912,6 +914,7 @@
   <qualified-type-def type-id='e67f0e80' const='yes' id='7a063a70' />
   <pointer-type-def type-id='7a063a70' size-in-bits='64' id='71cddbae' />
   <pointer-type-def type-id='71cddbae' size-in-bits='64' id='ab1090cc' />
+  <pointer-type-def type-id='a0eb0f08' size-in-bits='64' id='7408d286' />
   <pointer-type-def type-id='be1679fc' size-in-bits='64' id='25aefb4b' />
   <pointer-type-def type-id='63f275b8' size-in-bits='64' id='7b66bfcf' />
   <pointer-type-def type-id='2d136ac9' size-in-bits='64' id='9cd6931c' />
@@ -945,6 +948,7 @@
   <pointer-type-def type-id='c2e52218' size-in-bits='64' id='fb00e6f2' />
   <pointer-type-def type-id='883324d5' size-in-bits='64' id='ce627781' />
   <pointer-type-def type-id='6d5542fa' size-in-bits='64' id='c9f93f3c' />
+  <pointer-type-def type-id='88da2432' size-in-bits='64' id='257e14ec' />
   <pointer-type-def type-id='2405b4aa' size-in-bits='64' id='fd2346cc' />
   <pointer-type-def type-id='84a8f232' size-in-bits='64' id='757b7d44' />
   <pointer-type-def type-id='5cfc7e24' size-in-bits='64' id='ab9bf67e' />
@@ -1375,6 +1379,10 @@
    <parameter type-id='c51f0133' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_get_metric_in_HAUBERK_1_6' mangled-name='hauberk_get_metric_in_HAUBERK_1_6' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_get_metric_in_HAUBERK_1_6'>
+   <parameter type-id='257e14ec' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_get_metrics_in_HAUBERK_1' mangled-name='hauberk_get_metrics_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_get_metrics_in_HAUBERK_1'>
    <parameter type-id='97ea281e' />
    <return type-id='48b5725f' />
@@ -1558,6 +1566,13 @@
    <parameter type-id='80f4b756' />
    <parameter type-id='9da381c4' />
    <parameter type-id='93239b44' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='88da2432'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='7408d286' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>

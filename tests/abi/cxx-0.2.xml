@@ -42,6 +42,7 @@
   <elf-symbol name='symbol_ZN7hauberk5groupD1Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5groupD2Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5groupaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk6config13known_optionsEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -60,11 +61,13 @@
   <elf-symbol name='symbol_ZN7hauberk6streamaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group12current_viewEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group4holdEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group4portEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group5linksEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group6closedEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group7appliedEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group7metricsEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -99,6 +102,8 @@
   <elf-symbol name='type_member' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_message' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_metrics' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_option_info' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_option_type' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_outcome' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_outcome_kind' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_peer' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -139,6 +144,7 @@
   <type-decl name='unsigned short int' size-in-bits='16' id='f0981eec' />
   <pointer-type-def type-id='650ab529' size-in-bits='64' id='eecade95' />
   <pointer-type-def type-id='c894953d' size-in-bits='64' id='d8e6b335' />
+  <pointer-type-def type-id='e67e5faf' size-in-bits='64' id='2a39a1ab' />
   <pointer-type-def type-id='a4d41e8d' size-in-bits='64' id='b2a50389' />
   <pointer-type-def type-id='ffe75410' size-in-bits='64' id='4941c962' />
   <pointer-type-def type-id='dc3a1004' size-in-bits='64' id='a5c294ce' />
@@ -152,9 +158,13 @@
   <pointer-type-def type-id='227ddad6' size-in-bits='64' id='30b06c58' />
   <pointer-type-def type-id='8c1915cf' size-in-bits='64' id='6052cbb3' />
   <pointer-type-def type-id='7860108d' size-in-bits='64' id='2b299df1' />
+  <pointer-type-def type-id='e01ce560' size-in-bits='64' id='97d8a4e2' />
   <qualified-type-def type-id='c894953d' const='yes' id='4ab96a04' />
   <qualified-type-def type-id='a84c031d' const='yes' id='9b45d938' />
   <pointer-type-def type-id='9b45d938' size-in-bits='64' id='80f4b756' />
+  <qualified-type-def type-id='a0eb0f08' const='yes' id='c80c3491' />
+  <reference-type-def kind='lvalue' type-id='c80c3491' size-in-bits='64' id='a236fc15' />
+  <pointer-type-def type-id='c80c3491' size-in-bits='64' id='a6370261' />
   <qualified-type-def type-id='8ae1361d' const='yes' id='9f32bf8a' />
   <reference-type-def kind='lvalue' type-id='9f32bf8a' size-in-bits='64' id='48e3bbc4' />
   <pointer-type-def type-id='9f32bf8a' size-in-bits='64' id='3ce3a8e0' />
@@ -176,6 +186,8 @@
   <qualified-type-def type-id='4caf7f1e' const='yes' id='a77b2acd' />
   <reference-type-def kind='lvalue' type-id='a77b2acd' size-in-bits='64' id='91e48ff1' />
   <pointer-type-def type-id='a77b2acd' size-in-bits='64' id='8de489a5' />
+  <qualified-type-def type-id='fa9b3a87' const='yes' id='2137b828' />
+  <pointer-type-def type-id='2137b828' size-in-bits='64' id='4cb6ab26' />
   <qualified-type-def type-id='223e4362' const='yes' id='00b093f3' />
   <pointer-type-def type-id='00b093f3' size-in-bits='64' id='eef8be9b' />
   <qualified-type-def type-id='e325c15d' const='yes' id='9cc03bde' />
@@ -239,6 +251,9 @@
   <reference-type-def kind='lvalue' type-id='20f5f452' size-in-bits='64' id='572fd29c' />
   <pointer-type-def type-id='20f5f452' size-in-bits='64' id='5b2fd8e8' />
   <pointer-type-def type-id='28622cb4' size-in-bits='64' id='12065316' />
+  <reference-type-def kind='lvalue' type-id='a0eb0f08' size-in-bits='64' id='8008e56a' />
+  <reference-type-def kind='rvalue' type-id='a0eb0f08' size-in-bits='64' id='da00f6a4' />
+  <pointer-type-def type-id='a0eb0f08' size-in-bits='64' id='7408d286' />
   <pointer-type-def type-id='3343e7fe' size-in-bits='64' id='04a63134' />
   <pointer-type-def type-id='819e940d' size-in-bits='64' id='f6a91cae' />
   <reference-type-def kind='lvalue' type-id='8ae1361d' size-in-bits='64' id='85d6be29' />
@@ -266,6 +281,8 @@
   <pointer-type-def type-id='c8e6ffed' size-in-bits='64' id='65cd10cd' />
   <pointer-type-def type-id='368985ce' size-in-bits='64' id='35717134' />
   <pointer-type-def type-id='0f235c40' size-in-bits='64' id='f7bc0736' />
+  <pointer-type-def type-id='80f54acb' size-in-bits='64' id='d9c2ff8b' />
+  <pointer-type-def type-id='68a439da' size-in-bits='64' id='0a60a80f' />
   <pointer-type-def type-id='fa939e15' size-in-bits='64' id='61694e95' />
   <pointer-type-def type-id='9c1ef957' size-in-bits='64' id='7710b886' />
   <pointer-type-def type-id='384f83cf' size-in-bits='64' id='9605f4a7' />
@@ -273,6 +290,7 @@
   <pointer-type-def type-id='eca12725' size-in-bits='64' id='207e483e' />
   <pointer-type-def type-id='4caf7f1e' size-in-bits='64' id='fc5ddcd4' />
   <pointer-type-def type-id='435f47fe' size-in-bits='64' id='1cf4b6d4' />
+  <pointer-type-def type-id='fa9b3a87' size-in-bits='64' id='509e730f' />
   <pointer-type-def type-id='223e4362' size-in-bits='64' id='6caad450' />
   <pointer-type-def type-id='e325c15d' size-in-bits='64' id='873f6a7d' />
   <pointer-type-def type-id='2557d7a0' size-in-bits='64' id='8eb9bd76' />
@@ -332,438 +350,6 @@
   <qualified-type-def type-id='86de309b' volatile='yes' id='676618b5' />
   <pointer-type-def type-id='676618b5' size-in-bits='64' id='64b8c24d' />
   <type-decl name='void' id='48b5725f' />
-  <function-decl name='type_config' mangled-name='type_config' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_config'>
-   <parameter type-id='91d6d10d' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_errc' mangled-name='type_errc' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_errc'>
-   <parameter type-id='9f570a83' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_condition' mangled-name='type_condition' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_condition'>
-   <parameter type-id='f6a91cae' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_error' mangled-name='type_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_error'>
-   <parameter type-id='5444aa37' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_certificate' mangled-name='type_certificate' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_certificate'>
-   <parameter type-id='04a63134' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_member' mangled-name='type_member' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_member'>
-   <parameter type-id='65cd10cd' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_link_row' mangled-name='type_link_row' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row'>
-   <parameter type-id='47004eb6' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_link_row_check' mangled-name='type_link_row_check' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row_check'>
-   <parameter type-id='1c260282' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_view' mangled-name='type_view' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_view'>
-   <parameter type-id='3d54cb28' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_policy_step' mangled-name='type_policy_step' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy_step'>
-   <parameter type-id='207e483e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_policy' mangled-name='type_policy' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy'>
-   <parameter type-id='2b5247d9' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_fragment' mangled-name='type_fragment' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_fragment'>
-   <parameter type-id='b8deb107' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_message' mangled-name='type_message' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_message'>
-   <parameter type-id='35717134' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_filler' mangled-name='type_filler' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_filler'>
-   <parameter type-id='707812e9' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_outcome_kind' mangled-name='type_outcome_kind' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome_kind'>
-   <parameter type-id='7710b886' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_outcome' mangled-name='type_outcome' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome'>
-   <parameter type-id='61694e95' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_expiry_of' mangled-name='type_expiry_of' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry_of'>
-   <parameter type-id='68ca166a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_expiry' mangled-name='type_expiry' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry'>
-   <parameter type-id='0b475c4a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_state_request' mangled-name='type_state_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_request'>
-   <parameter type-id='34830ac8' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_farewell' mangled-name='type_farewell' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_farewell'>
-   <parameter type-id='47d192db' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_group' mangled-name='type_group' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_group'>
-   <parameter type-id='322b579c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_peer' mangled-name='type_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_peer'>
-   <parameter type-id='9605f4a7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_donor_request' mangled-name='type_donor_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_donor_request'>
-   <parameter type-id='345e18bf' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_host' mangled-name='type_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_host'>
-   <parameter type-id='64e74411' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_level' mangled-name='type_log_level' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_level'>
-   <parameter type-id='585fe26c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_field' mangled-name='type_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_field'>
-   <parameter type-id='a6a52b9a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_line' mangled-name='type_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_line'>
-   <parameter type-id='755e45f8' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_histogram' mangled-name='type_histogram' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_histogram'>
-   <parameter type-id='0dce341f' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_refusals' mangled-name='type_refusals' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_refusals'>
-   <parameter type-id='1cf4b6d4' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_metrics' mangled-name='type_metrics' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_metrics'>
-   <parameter type-id='f7bc0736' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
-   <parameter type-id='dea6f7f7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_stream_wait' mangled-name='type_stream_wait' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream_wait'>
-   <parameter type-id='5737ae9c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_uuid' mangled-name='type_uuid' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_uuid'>
-   <parameter type-id='d32a0d12' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_recovered_position' mangled-name='type_recovered_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_recovered_position'>
-   <parameter type-id='fc5ddcd4' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='5f0df7ea' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk14error_categoryEv' mangled-name='symbol_ZN7hauberk14error_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk14error_categoryEv'>
-   <parameter type-id='64924c0e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk18condition_categoryEv' mangled-name='symbol_ZN7hauberk18condition_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk18condition_categoryEv'>
-   <parameter type-id='64924c0e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='a5c294ce' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group12set_desyncedEb' mangled-name='symbol_ZN7hauberk5group12set_desyncedEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12set_desyncedEb'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13begin_leavingEv' mangled-name='symbol_ZN7hauberk5group13begin_leavingEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingEv'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' mangled-name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' mangled-name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE'>
-   <parameter type-id='4941c962' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' mangled-name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7isolateEv' mangled-name='symbol_ZN7hauberk5group7isolateEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7isolateEv'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='30b06c58' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7receiveEv' mangled-name='symbol_ZN7hauberk5group7receiveEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveEv'>
-   <parameter type-id='30b06c58' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9reconnectEv' mangled-name='symbol_ZN7hauberk5group9reconnectEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9reconnectEv'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC1EOS0_' mangled-name='symbol_ZN7hauberk5groupC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC2EOS0_' mangled-name='symbol_ZN7hauberk5groupC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupD1Ev' mangled-name='symbol_ZN7hauberk5groupD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD1Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupD2Ev' mangled-name='symbol_ZN7hauberk5groupD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD2Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupaSEOS0_' mangled-name='symbol_ZN7hauberk5groupaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupaSEOS0_'>
-   <parameter type-id='62e33a76' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='b2a50389' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='b2a50389' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream8set_rateEm' mangled-name='symbol_ZN7hauberk6stream8set_rateEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream8set_rateEm'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC1EOS0_' mangled-name='symbol_ZN7hauberk6streamC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC2EOS0_' mangled-name='symbol_ZN7hauberk6streamC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamD1Ev' mangled-name='symbol_ZN7hauberk6streamD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD1Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamD2Ev' mangled-name='symbol_ZN7hauberk6streamD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD2Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamaSEOS0_' mangled-name='symbol_ZN7hauberk6streamaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamaSEOS0_'>
-   <parameter type-id='a204f4df' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' mangled-name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE'>
-   <parameter type-id='3dda1a5b' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group12current_viewEv' mangled-name='symbol_ZNK7hauberk5group12current_viewEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group12current_viewEv'>
-   <parameter type-id='5dfbdda7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group4holdEv' mangled-name='symbol_ZNK7hauberk5group4holdEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4holdEv'>
-   <parameter type-id='6052cbb3' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group4portEv' mangled-name='symbol_ZNK7hauberk5group4portEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4portEv'>
-   <parameter type-id='0ced1758' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group5linksEv' mangled-name='symbol_ZNK7hauberk5group5linksEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group5linksEv'>
-   <parameter type-id='2b299df1' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group6closedEv' mangled-name='symbol_ZNK7hauberk5group6closedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6closedEv'>
-   <parameter type-id='eecade95' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7appliedEv' mangled-name='symbol_ZNK7hauberk5group7appliedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7appliedEv'>
-   <parameter type-id='11d2eed0' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7metricsEv' mangled-name='symbol_ZNK7hauberk5group7metricsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7metricsEv'>
-   <parameter type-id='050a9a6e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7optionsB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config4textB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config4textB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config4textB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5givenB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5notesB5cxx11Ev'>
-   <parameter type-id='6e1e3154' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream4peerB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk9histogram5countEv' mangled-name='symbol_ZNK7hauberk9histogram5countEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram5countEv'>
-   <parameter type-id='0ced1757' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk9histogram8quantileEd' mangled-name='symbol_ZNK7hauberk9histogram8quantileEd' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram8quantileEd'>
-   <parameter type-id='12065316' />
-   <return type-id='48b5725f' />
-  </function-decl>
   <namespace-decl name='hauberk'>
    <class-decl name='config' size-in-bits='128' visibility='default' id='8ae1361d'>
     <member-type access='private'>
@@ -779,6 +365,11 @@
     </member-type>
     <data-member access='private' layout-offset-in-bits='0'>
      <var-decl name='impl_' type-id='b44d2d90' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='result&lt;double&gt;' size-in-bits='448' visibility='default' id='fa9b3a87'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='state_' type-id='bfc5d418' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='result&lt;hauberk::config&gt;' size-in-bits='448' visibility='default' id='223e4362'>
@@ -870,6 +461,13 @@
     <enumerator name='warning' value='1' />
     <enumerator name='info' value='2' />
     <enumerator name='debug' value='3' />
+   </enum-decl>
+   <enum-decl name='option_type' id='68a439da'>
+    <underlying-type type-id='9cac1fee' />
+    <enumerator name='text' value='0' />
+    <enumerator name='boolean' value='1' />
+    <enumerator name='integer' value='2' />
+    <enumerator name='duration' value='3' />
    </enum-decl>
    <enum-decl name='outcome_kind' id='9c1ef957'>
     <underlying-type type-id='9cac1fee' />
@@ -1291,6 +889,17 @@
      <var-decl name='spool_file_bytes' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
+   <class-decl name='option_info' size-in-bits='192' is-struct='yes' visibility='default' id='80f54acb'>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='key' type-id='edda6ac0' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='128'>
+     <var-decl name='type' type-id='68a439da' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='160'>
+     <var-decl name='is_dynamic' type-id='c894953d' visibility='default' />
+    </data-member>
+   </class-decl>
    <class-decl name='outcome' size-in-bits='256' is-struct='yes' visibility='default' id='fa939e15'>
     <data-member access='public' layout-offset-in-bits='0'>
      <var-decl name='ticket' type-id='ad3630b3' visibility='default' />
@@ -1489,6 +1098,458 @@
    <typedef-decl name='position_t' type-id='9c313c2d' id='e0f1fa4c' />
    <typedef-decl name='ticket_t' type-id='9c313c2d' id='ad3630b3' />
   </namespace-decl>
+  <function-decl name='type_option_type' mangled-name='type_option_type' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_type'>
+   <parameter type-id='0a60a80f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_option_info' mangled-name='type_option_info' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_info'>
+   <parameter type-id='d9c2ff8b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_config' mangled-name='type_config' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_config'>
+   <parameter type-id='91d6d10d' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_errc' mangled-name='type_errc' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_errc'>
+   <parameter type-id='9f570a83' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_condition' mangled-name='type_condition' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_condition'>
+   <parameter type-id='f6a91cae' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_error' mangled-name='type_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_error'>
+   <parameter type-id='5444aa37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_certificate' mangled-name='type_certificate' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_certificate'>
+   <parameter type-id='04a63134' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_member' mangled-name='type_member' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_member'>
+   <parameter type-id='65cd10cd' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_link_row' mangled-name='type_link_row' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row'>
+   <parameter type-id='47004eb6' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_link_row_check' mangled-name='type_link_row_check' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row_check'>
+   <parameter type-id='1c260282' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_view' mangled-name='type_view' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_view'>
+   <parameter type-id='3d54cb28' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_policy_step' mangled-name='type_policy_step' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy_step'>
+   <parameter type-id='207e483e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_policy' mangled-name='type_policy' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy'>
+   <parameter type-id='2b5247d9' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_fragment' mangled-name='type_fragment' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_fragment'>
+   <parameter type-id='b8deb107' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_message' mangled-name='type_message' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_message'>
+   <parameter type-id='35717134' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_filler' mangled-name='type_filler' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_filler'>
+   <parameter type-id='707812e9' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_outcome_kind' mangled-name='type_outcome_kind' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome_kind'>
+   <parameter type-id='7710b886' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_outcome' mangled-name='type_outcome' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome'>
+   <parameter type-id='61694e95' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_expiry_of' mangled-name='type_expiry_of' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry_of'>
+   <parameter type-id='68ca166a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_expiry' mangled-name='type_expiry' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry'>
+   <parameter type-id='0b475c4a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_state_request' mangled-name='type_state_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_request'>
+   <parameter type-id='34830ac8' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_farewell' mangled-name='type_farewell' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_farewell'>
+   <parameter type-id='47d192db' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_group' mangled-name='type_group' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_group'>
+   <parameter type-id='322b579c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_peer' mangled-name='type_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_peer'>
+   <parameter type-id='9605f4a7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_donor_request' mangled-name='type_donor_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_donor_request'>
+   <parameter type-id='345e18bf' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_host' mangled-name='type_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_host'>
+   <parameter type-id='64e74411' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_level' mangled-name='type_log_level' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_level'>
+   <parameter type-id='585fe26c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_field' mangled-name='type_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_field'>
+   <parameter type-id='a6a52b9a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_line' mangled-name='type_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_line'>
+   <parameter type-id='755e45f8' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_histogram' mangled-name='type_histogram' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_histogram'>
+   <parameter type-id='0dce341f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_refusals' mangled-name='type_refusals' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_refusals'>
+   <parameter type-id='1cf4b6d4' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_metrics' mangled-name='type_metrics' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_metrics'>
+   <parameter type-id='f7bc0736' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
+   <parameter type-id='dea6f7f7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_stream_wait' mangled-name='type_stream_wait' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream_wait'>
+   <parameter type-id='5737ae9c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_uuid' mangled-name='type_uuid' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_uuid'>
+   <parameter type-id='d32a0d12' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_recovered_position' mangled-name='type_recovered_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_recovered_position'>
+   <parameter type-id='fc5ddcd4' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='5f0df7ea' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk14error_categoryEv' mangled-name='symbol_ZN7hauberk14error_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk14error_categoryEv'>
+   <parameter type-id='64924c0e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk18condition_categoryEv' mangled-name='symbol_ZN7hauberk18condition_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk18condition_categoryEv'>
+   <parameter type-id='64924c0e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='a5c294ce' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group12set_desyncedEb' mangled-name='symbol_ZN7hauberk5group12set_desyncedEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12set_desyncedEb'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13begin_leavingEv' mangled-name='symbol_ZN7hauberk5group13begin_leavingEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingEv'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' mangled-name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' mangled-name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE'>
+   <parameter type-id='4941c962' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' mangled-name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7isolateEv' mangled-name='symbol_ZN7hauberk5group7isolateEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7isolateEv'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='30b06c58' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7receiveEv' mangled-name='symbol_ZN7hauberk5group7receiveEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveEv'>
+   <parameter type-id='30b06c58' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9reconnectEv' mangled-name='symbol_ZN7hauberk5group9reconnectEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9reconnectEv'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC1EOS0_' mangled-name='symbol_ZN7hauberk5groupC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC2EOS0_' mangled-name='symbol_ZN7hauberk5groupC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupD1Ev' mangled-name='symbol_ZN7hauberk5groupD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD1Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupD2Ev' mangled-name='symbol_ZN7hauberk5groupD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD2Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupaSEOS0_' mangled-name='symbol_ZN7hauberk5groupaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupaSEOS0_'>
+   <parameter type-id='62e33a76' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config13known_optionsEv' mangled-name='symbol_ZN7hauberk6config13known_optionsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config13known_optionsEv'>
+   <parameter type-id='97d8a4e2' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='b2a50389' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='b2a50389' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream8set_rateEm' mangled-name='symbol_ZN7hauberk6stream8set_rateEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream8set_rateEm'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC1EOS0_' mangled-name='symbol_ZN7hauberk6streamC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC2EOS0_' mangled-name='symbol_ZN7hauberk6streamC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamD1Ev' mangled-name='symbol_ZN7hauberk6streamD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD1Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamD2Ev' mangled-name='symbol_ZN7hauberk6streamD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD2Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamaSEOS0_' mangled-name='symbol_ZN7hauberk6streamaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamaSEOS0_'>
+   <parameter type-id='a204f4df' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' mangled-name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE'>
+   <parameter type-id='3dda1a5b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group12current_viewEv' mangled-name='symbol_ZNK7hauberk5group12current_viewEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group12current_viewEv'>
+   <parameter type-id='5dfbdda7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group4holdEv' mangled-name='symbol_ZNK7hauberk5group4holdEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4holdEv'>
+   <parameter type-id='6052cbb3' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group4portEv' mangled-name='symbol_ZNK7hauberk5group4portEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4portEv'>
+   <parameter type-id='0ced1758' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group5linksEv' mangled-name='symbol_ZNK7hauberk5group5linksEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group5linksEv'>
+   <parameter type-id='2b299df1' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group6closedEv' mangled-name='symbol_ZNK7hauberk5group6closedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6closedEv'>
+   <parameter type-id='eecade95' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='2a39a1ab' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7appliedEv' mangled-name='symbol_ZNK7hauberk5group7appliedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7appliedEv'>
+   <parameter type-id='11d2eed0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7metricsEv' mangled-name='symbol_ZNK7hauberk5group7metricsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7metricsEv'>
+   <parameter type-id='050a9a6e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7optionsB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config4textB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config4textB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config4textB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5givenB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5notesB5cxx11Ev'>
+   <parameter type-id='6e1e3154' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream4peerB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk9histogram5countEv' mangled-name='symbol_ZNK7hauberk9histogram5countEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram5countEv'>
+   <parameter type-id='0ced1757' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk9histogram8quantileEd' mangled-name='symbol_ZNK7hauberk9histogram8quantileEd' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram8quantileEd'>
+   <parameter type-id='12065316' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <namespace-decl name='std'>
    <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
     <data-member access='private' layout-offset-in-bits='0'>
@@ -1677,6 +1738,7 @@
    <class-decl name='unique_ptr&lt;hauberk::group::impl, std::default_delete&lt;hauberk::group::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='b44d2d90' />
    <class-decl name='unique_ptr&lt;hauberk::stream::impl, std::default_delete&lt;hauberk::stream::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='76459134' />
    <class-decl name='unique_ptr&lt;std::thread::_State, std::default_delete&lt;std::thread::_State&gt; &gt;' visibility='default' is-declaration-only='yes' id='a90654e6' />
+   <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
    <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
    <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
    <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
@@ -1684,6 +1746,7 @@
    <class-decl name='variant&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='29b075f8' />
    <class-decl name='vector&lt;hauberk::link_row, std::allocator&lt;hauberk::link_row&gt; &gt;' visibility='default' is-declaration-only='yes' id='18aa01d1' />
    <class-decl name='vector&lt;hauberk::member, std::allocator&lt;hauberk::member&gt; &gt;' visibility='default' is-declaration-only='yes' id='17473751' />
+   <class-decl name='vector&lt;hauberk::option_info, std::allocator&lt;hauberk::option_info&gt; &gt;' visibility='default' is-declaration-only='yes' id='817de4dd' />
    <class-decl name='vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;' visibility='default' is-declaration-only='yes' id='d2fbbdeb' />
    <class-decl name='__atomic_base&lt;unsigned int&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='671ca727' />
    <class-decl name='array&lt;long unsigned int, 21&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='581f079c' />
@@ -1777,6 +1840,10 @@
    <parameter type-id='95e97e5e' />
    <return type-id='4caf7f1e' />
   </function-type>
+  <function-type size-in-bits='64' id='e67e5faf'>
+   <parameter type-id='95e97e5e' />
+   <return type-id='fa9b3a87' />
+  </function-type>
   <function-type size-in-bits='64' id='a4d41e8d'>
    <return type-id='223e4362' />
   </function-type>
@@ -1824,6 +1891,9 @@
   <function-type size-in-bits='64' id='7860108d'>
    <parameter type-id='95e97e5e' />
    <return type-id='18aa01d1' />
+  </function-type>
+  <function-type size-in-bits='64' id='e01ce560'>
+   <return type-id='817de4dd' />
   </function-type>
   <function-type size-in-bits='64' id='77d0108c'>
    <return type-id='68bf85c9' />

@@ -96,6 +96,7 @@ static void look(void) {
   hauberk_metrics metrics = {0};
   const char* text = NULL;
   uint64_t commits = 0;
+  double value = 0;
   size_t i;
   OK(hauberk_get_view(group[0], &view, &why));
   CHECK(view->is_primary && view->members_count == nodes && view->banned_count == 0);
@@ -111,6 +112,10 @@ static void look(void) {
   CHECK(metrics.delivered_messages == 4 && metrics.certificate_ends > 0);
   for (i = 0; i < 21; ++i) commits += metrics.commit_time.counts[i];
   CHECK(commits == 1 && metrics.commit_time.sum_ns > 0);
+  OK(hauberk_get_metric(group[0], "hauberk_delivered_messages_total", &value, &why));
+  CHECK(value == 4);
+  CHECK(hauberk_get_metric(group[0], "hauberk_nothing", &value, &why) == HAUBERK_BAD_OPTION && value == 0);
+  CHECK(hauberk_get_metric(group[0], NULL, &value, &why) == HAUBERK_MISUSE);
   OK(hauberk_get_prometheus(group[0], &text, &why));
   CHECK(strstr(text, "hauberk_primary{group=\"test\",node=\"db1\"} 1\n") != NULL);
   OK(hauberk_free(text));

@@ -26,6 +26,7 @@ std::vector<std::pair<const char*, call>> calls() {
   static const char* text;
   static const void* held;
   static std::uint64_t number;
+  static double value;
   static std::uint16_t port;
   static hauberk_metrics metrics{};
   static hauberk_stream* opened;
@@ -65,6 +66,8 @@ std::vector<std::pair<const char*, call>> calls() {
       {"get_links", [](group_t g, error_t e) { return hauberk_get_links(g, &links, e); }},
       {"get_port", [](group_t g, error_t e) { return hauberk_get_port(g, &port, e); }},
       {"get_metrics", [](group_t g, error_t e) { return hauberk_get_metrics(g, &metrics, e); }},
+      {"get_metric",
+       [](group_t g, error_t e) { return hauberk_get_metric(g, "hauberk_members", &value, e); }},
       {"get_prometheus", [](group_t g, error_t e) { return hauberk_get_prometheus(g, &text, e); }},
       {"open_stream",
        [](group_t g, error_t e) { return hauberk_open_stream(g, "db1", "copy", 0, &opened, e); }},

@@ -20,6 +20,7 @@ TEST(OptionList, HasEveryOptionWithAMeaning) {
     const auto one = nlohmann::json::parse(line);
     EXPECT_EQ(one["key"], options::rows()[count].key);
     EXPECT_NE(one["meaning"], "") << one["key"];
+    EXPECT_NE(options::rows()[count].manual, "") << one["key"];
   }
   EXPECT_EQ(count, options::rows().size());
   const std::string named = list_options({{"wsrep_node_name"}, false});

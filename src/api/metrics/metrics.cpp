@@ -1,32 +1,32 @@
 #include "api/metrics/metrics.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <numeric>
+#include <type_traits>
+#include <utility>
+
+#include "base/format.hpp"
 
 namespace hauberk {
 namespace {
 
-refusals refusals_of(const engine::snapshot& from) {
-  const auto by = [&](tls::check which) { return from.refused_by[static_cast<std::size_t>(which)]; };
-  refusals made;
-  made.foreign = by(tls::check::foreign);
-  made.parameters = by(tls::check::parameters);
-  made.no_certificate = by(tls::check::no_certificate);
-  made.chain = by(tls::check::chain);
-  made.date = by(tls::check::date);
-  made.revoked = by(tls::check::revoked);
-  made.identity = by(tls::check::identity);
-  made.version = by(tls::check::version);
-  made.group = by(tls::check::group);
-  made.policy = by(tls::check::policy);
-  made.not_allowed = by(tls::check::not_allowed);
-  made.host = by(tls::check::host);
-  made.frames = by(tls::check::frames);
-  made.crowded = by(tls::check::crowded);
-  made.timed_out = by(tls::check::time);
-  made.by_peer = by(tls::check::by_peer);
-  made.other = by(tls::check::other);
-  return made;
+metric_value as_value(const histogram& from) { return from; }
+template <typename Number>
+metric_value as_value(Number from) {
+  return static_cast<std::uint64_t>(from);
+}
+
+void store(const metric_value& value, histogram& to) { to = std::get<histogram>(value); }
+void store(const metric_value& value, hauberk_histogram& to) {
+  const auto& from = std::get<histogram>(value);
+  static_assert(sizeof to.counts == sizeof from.counts);
+  std::ranges::copy(from.counts, std::begin(to.counts));
+  to.sum_ns = from.sum_ns;
+}
+template <typename Number>
+void store(const metric_value& value, Number& to) {
+  to = static_cast<Number>(std::get<std::uint64_t>(value));
 }
 
 }  // namespace
@@ -49,54 +49,62 @@ double histogram::quantile(double share) const noexcept {
   return counts[bounds_count] > 0 ? bound(bounds_count - 1) : 0;
 }
 
-metrics metrics_of(const engine::snapshot& from) {
-  metrics made;
-  made.primary = from.group.primary;
-  made.leader = from.group.as == replica::role::leader;
-  made.epoch = from.group.epoch;
-  made.view_number = from.group.view_number;
-  made.members = from.members;
-  made.history_start = from.group.log_start;
-  made.held = from.group.held;
-  made.committed = from.group.committed;
-  made.delivered = from.group.delivered;
-  made.stable = from.group.stable;
-  made.broadcast_messages = from.broadcast_messages;
-  made.broadcast_bytes = from.broadcast_bytes;
-  made.delivered_messages = from.delivered_messages;
-  made.delivered_bytes = from.delivered_bytes;
-  made.in_flight_bytes = from.in_flight_bytes;
-  made.window_bytes = from.group.window_bytes;
-  made.backlog_bytes = from.group.backlog_bytes + from.spooled_bytes;
-  made.throttled = from.group.is_throttled;
-  made.waits_for = from.waits_for;
-  made.throttled_times = from.throttled_times;
-  made.throttled_ns = static_cast<std::uint64_t>(from.throttled_time / std::chrono::nanoseconds(1));
-  made.awaited_times = from.awaited_times;
-  made.links_up = from.links_up;
-  made.links_refused = from.links_refused;
-  made.dials_failed = from.dials_failed;
-  made.refused = refusals_of(from);
-  made.links_dropped = from.links_dropped;
-  made.reloads = from.reloads;
-  made.reloads_failed = from.reloads_failed;
-  made.certificate_ends = from.certificate_ends;
-  made.peer_certificates_end = from.peer_certificates_end;
-  made.anchors_end = from.anchors_end;
-  made.quorum_ends = from.quorum_ends;
-  made.elections = from.group.elections;
-  made.refused_messages = from.group.refused_messages;
-  made.fetches = from.group.fetches;
-  made.mesh_incomplete = from.group.mesh_incomplete;
-  made.commit_time = from.commit_time;
-  made.run_time = from.run_time;
-  made.state_file_time = from.state_file_time;
-  made.outage_time = from.outage_time;
-  made.history_file_start = from.history_file_start;
-  made.history_file_seconds = static_cast<std::uint64_t>(from.history_file_age / std::chrono::seconds(1));
-  made.spooled_bytes = from.spooled_bytes;
-  made.spool_file_bytes = from.spool_file_bytes;
-  return made;
+metric_value value_of(const metric_row& row, const engine::snapshot& from) {
+  const auto read = [&](auto source) {
+    if constexpr (std::is_invocable_v<decltype(source), const replica::status&>)
+      return as_value(std::invoke(source, from.group));
+    else
+      return as_value(std::invoke(source, from));
+  };
+  return std::visit(read, row.source);
+}
+
+metric_value value_of(const metric_row& row, const metrics& from) {
+  return std::visit([&](auto member) { return as_value(from.*member); }, row.member.cxx);
+}
+
+metrics metrics_of(const engine::snapshot& from, std::string group, std::string node) {
+  metrics to;
+  to.group = std::move(group);
+  to.node = std::move(node);
+  to.waits_for = from.waits_for;
+  for (const metric_section& section : metric_sections())
+    for (const metric_row& row : section.rows)
+      if (!row.member.name.empty())
+        std::visit([&](auto member) { store(value_of(row, from), to.*member); }, row.member.cxx);
+  for (const refusal_reason& reason : refusal_reasons())
+    to.refused.*reason.cxx = from.refused_by[static_cast<std::size_t>(reason.check)];
+  return to;
+}
+
+void fill_c_struct(const metrics& from, hauberk_metrics& to) {
+  for (const metric_section& section : metric_sections())
+    for (const metric_row& row : section.rows)
+      if (!row.member.name.empty())
+        std::visit([&](auto member) { store(value_of(row, from), to.*member); }, row.member.c);
+  for (const refusal_reason& reason : refusal_reasons()) to.*reason.c = from.refused.*reason.cxx;
+}
+
+result<double> metric_named(std::string_view name, const engine::snapshot& from) {
+  for (const metric_section& section : metric_sections())
+    for (const metric_row& row : section.rows) {
+      if (!name.starts_with(row.name)) continue;
+      const std::string_view suffix = name.substr(row.name.size());
+      const metric_value value = value_of(row, from);
+      if (const auto* times = std::get_if<histogram>(&value)) {
+        if (suffix == "_count") return static_cast<double>(times->count());
+        if (suffix == "_sum") return seconds_of(times->sum_ns);
+        if (suffix.empty())
+          return error(errc::bad_option,
+                       fmt::format("{0} is a histogram: ask for {0}_count or {0}_sum", name));
+      } else if (suffix.empty()) {
+        const auto number = std::get<std::uint64_t>(value);
+        return row.type == metric_type::time_counter ? seconds_of(number) : static_cast<double>(number);
+      }
+    }
+  return error(
+      errc::bad_option,
+      fmt::format("unknown metric '{}': expected a name for Prometheus, such as hauberk_members", name));
 }
 
 }  // namespace hauberk

@@ -1,6 +1,7 @@
 #include "api/options/option_remarks.hpp"
 
 #include "api/options/galera_keys.hpp"
+#include "base/format.hpp"
 
 namespace hauberk::options {
 namespace {
@@ -35,8 +36,7 @@ void remarks::write(config::values& to) const {
   to.warnings = to.notes.size();
   for (const auto& [key, line] : notes_) to.notes.push_back(line);
   if (unneeded_.first.empty()) return;
-  std::string line = "options not needed here, ignored: ";
-  for (const std::string& one : unneeded_.first) line += (&one == &unneeded_.first.front() ? "" : ", ") + one;
+  const std::string line = "options not needed here, ignored: " + base::join(unneeded_.first, ", ");
   to.notes.push_back(line + and_more(unneeded_.all.size(), unneeded_.first.size()));
 }
 

@@ -4,6 +4,7 @@
 
 #include "api/options/option_setters.hpp"
 #include "api/options/server_profile.hpp"
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "base/names.hpp"
 #include "base/options.hpp"
@@ -125,15 +126,15 @@ verdict set_ignore_sb(draft& to, const std::string& text) {
 
 std::string doubts_about(const std::vector<std::string>& names) {
   constexpr std::size_t shown_max = 8;
-  std::string words;
+  std::vector<std::string> doubts;
   std::size_t bad = 0;
   for (const std::string& one : names) {
     const std::string_view flaw = base::flaw_of_name(one);
     if (flaw.empty() || ++bad > shown_max) continue;
-    words +=
-        (bad == 1 ? "'" : "; '") + one.substr(0, base::limits::name_bytes_max) + "' " + std::string(flaw);
+    doubts.push_back(fmt::format("'{}' {}", one.substr(0, base::limits::name_bytes_max), flaw));
   }
-  return bad > shown_max ? words + "; and " + std::to_string(bad - shown_max) + " more" : words;
+  if (bad > shown_max) doubts.push_back(fmt::format("and {} more", bad - shown_max));
+  return base::join(doubts, "; ");
 }
 
 section identity_options() {

@@ -16,7 +16,7 @@
 
 namespace hauberk::engine {
 
-/// What `engine::counted` tells.
+/// What `engine::counted` returns. A row in api/metrics/metric_table.cpp makes a member a public metric.
 struct snapshot {
   replica::status group;
   std::uint64_t members = 0;

@@ -270,7 +270,7 @@ int run_node(const node_request& what) {
   state.is_member = true;
   std::unique_ptr<exporter> metrics;
   if (!what.metrics.empty()) {
-    auto started = exporter::start(what.metrics, [&seat] { return seat->metrics().prometheus(); });
+    auto started = exporter::start(what.metrics, [&seat] { return seat->prometheus(); });
     if (!started) return failed(started.error());
     metrics = std::move(*started);
     log(log_level::info, "metrics at " + metrics->url());

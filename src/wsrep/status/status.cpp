@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <cstdio>
-#include <ctime>
 #include <utility>
 
+#include "base/format.hpp"
 #include "wsrep/capabilities.hpp"
 
 namespace hauberk::wsrep {
@@ -27,28 +26,25 @@ const char* words_of(local_state state) {
   return names[static_cast<std::size_t>(state)];
 }
 
-template <typename All, typename Text>
-std::string joined(const All& all, const char* between, Text text_of) {
-  std::string made;
-  for (const auto& one : all) {
-    const std::string text = text_of(one);
-    if (!text.empty()) made.append(made.empty() ? "" : between).append(text);
-  }
-  return made;
+/// Leaves out the items whose text is empty.
+template <typename Items, typename TextOf>
+std::string join_nonempty(const Items& items, std::string_view separator, TextOf text_of) {
+  std::vector<std::string> texts;
+  for (const auto& item : items)
+    if (std::string text = text_of(item); !text.empty()) texts.push_back(std::move(text));
+  return base::join(texts, separator);
 }
 
 /// As Galera tells its round trips: least, mean, greatest, deviation (s), and how many.
 std::string in_seconds(const tally& microseconds) {
-  std::array<char, 160> text{};
-  std::snprintf(text.data(), text.size(), "%g/%g/%g/%g/%llu", static_cast<double>(microseconds.least()) / 1e6,
-                microseconds.mean() / 1e6, static_cast<double>(microseconds.most()) / 1e6,
-                microseconds.deviation() / 1e6, static_cast<unsigned long long>(microseconds.count()));
-  return text.data();
+  return fmt::format("{:g}/{:g}/{:g}/{:g}/{}", static_cast<double>(microseconds.least()) / 1e6,
+                     microseconds.mean() / 1e6, static_cast<double>(microseconds.most()) / 1e6,
+                     microseconds.deviation() / 1e6, microseconds.count());
 }
 
 /// Each pair of members once, with what protects their link.
 std::string text_of(const std::vector<link_row>& links) {
-  return joined(links, "; ", [](const link_row& one) -> std::string {
+  return join_nonempty(links, "; ", [](const link_row& one) -> std::string {
     if (one.from >= one.to) return {};
     return one.from + " - " + one.to + ": " +
            (one.word == link_row::check::missing ? "missing"
@@ -58,13 +54,7 @@ std::string text_of(const std::vector<link_row>& links) {
 }
 
 std::string date_of(std::int64_t second) {
-  if (second == 0) return {};
-  const auto moment = static_cast<std::time_t>(second);
-  std::tm parts{};
-  std::array<char, 32> text{};
-  if (::gmtime_r(&moment, &parts) == nullptr) return {};
-  std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S", &parts);
-  return text.data();
+  return second == 0 ? "" : base::utc_text(second, "%Y-%m-%d %H:%M:%S");
 }
 
 double share(std::uint64_t part, std::uint64_t of) {
@@ -148,15 +138,14 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   const auto links = in == nullptr ? std::vector<link_row>() : in->links();
   add("cert_index_size", static_cast<std::uint64_t>(of.index_size.load()));
   const std::vector<server_card> in_reach = of.in_reach();
-  add("incoming_addresses",
-      joined(in_reach.empty() ? of.members() : in_reach, ",", [](const auto& one) { return one.incoming; }));
+  add("incoming_addresses", join_nonempty(in_reach.empty() ? of.members() : in_reach, ",",
+                                          [](const auto& one) { return one.incoming; }));
   add("cluster_weight", std::uint64_t{of.weight});
   add("desync_count", static_cast<std::uint64_t>(of.holders()));
-  add("evs_delayed", joined(links, ",", [&](const link_row& one) {
+  add("evs_delayed", join_nonempty(links, ",", [&](const link_row& one) {
         return one.from == measured.node && one.word == link_row::check::missing ? one.to : std::string();
       }));
-  add("evs_evict_list",
-      joined(seen ? seen->banned : std::vector<std::string>(), ",", [](const auto& name) { return name; }));
+  add("evs_evict_list", seen ? base::join(seen->banned, ",") : "");
   add("evs_repl_latency", in_seconds(of.counted.round_trip));
   add("evs_state", std::string(in == nullptr ? "CLOSED" : measured.primary ? "OPERATIONAL" : "GATHER"));
   add("gcomm_uuid", to_string(of.host.card.server));

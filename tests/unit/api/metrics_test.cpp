@@ -1,14 +1,18 @@
-// Histograms, and the page for a Prometheus server read the way such a server reads it.
+// Histograms, the table of metrics, and the page for a Prometheus server read the way such a server reads it.
 #include "hauberk/metrics.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <array>
+#include <bit>
 #include <map>
 #include <regex>
 #include <set>
 #include <sstream>
 #include <string>
+
+#include "api/metrics/metrics.hpp"
 
 namespace hauberk {
 namespace {
@@ -47,7 +51,8 @@ TEST(Histogram, AQuantileIsWithinItsBucket) {
 
 /// Sample by name and labels; fails for what such a server would not take.
 std::map<std::string, double> read(const std::string& page) {
-  static const std::regex sample(R"re(([a-z_]+)(\{(?:[a-z]+="(?:[^"\\\n]|\\[n"\\])*",?)*\}) ([-+.e0-9]+))re");
+  static const std::regex sample(
+      R"re(([a-z_0-9]+)(\{(?:[a-z]+="(?:[^"\\\n]|\\[n"\\])*",?)*\}) ([-+.e0-9]+))re");
   std::map<std::string, double> found;
   std::set<std::string> typed;
   std::istringstream lines(page);
@@ -99,6 +104,83 @@ TEST(Prometheus, LabelsAreUtf8WhateverPeopleTyped) {
   EXPECT_THAT(
       from.prometheus(),
       HasSubstr("hauberk_members{group=\"gr\xef\xbf\xbd\xef\xbf\xbd\x65r\",node=\"" + from.node + "\"} 0\n"));
+}
+
+/// Each member that a row names has a value of its own.
+engine::snapshot busy_node() {
+  engine::snapshot node;
+  std::uint64_t next = 1000;
+  for (const metric_section& section : metric_sections())
+    for (const metric_row& row : section.rows) {
+      if (const auto* number = std::get_if<std::uint64_t engine::snapshot::*>(&row.source))
+        node.** number = ++next;
+      if (const auto* number = std::get_if<std::uint64_t replica::status::*>(&row.source))
+        node.group.** number = ++next;
+      if (const auto* date = std::get_if<std::int64_t engine::snapshot::*>(&row.source))
+        node.** date = static_cast<std::int64_t>(++next);
+      if (const auto* times = std::get_if<histogram engine::snapshot::*>(&row.source)) {
+        (node.**times).counts.fill(++next);
+        (node.**times).sum_ns = ++next;
+      }
+    }
+  for (std::uint64_t& count : node.refused_by) count = ++next;
+  node.group.primary = node.group.is_throttled = true;
+  node.group.as = replica::role::leader;
+  node.group.mesh_incomplete = 2;
+  node.throttled_time = 1500ms;
+  node.history_file_age = 1min;
+  return node;
+}
+
+TEST(MetricTable, EachRowIsInThePrometheusTextAndCanBeReadByName) {
+  const engine::snapshot node = busy_node();
+  const auto samples = read(prometheus_of(node, "g", "n"));
+  for (const metric_section& section : metric_sections())
+    for (const metric_row& row : section.rows) {
+      const std::string name(row.name);
+      SCOPED_TRACE(name);
+      EXPECT_TRUE(name.starts_with("hauberk_"));
+      EXPECT_EQ(name.ends_with("_total"), prometheus_type(row.type) == "counter");
+      const auto expect_equal = [&](const std::string& sample) {
+        EXPECT_EQ(metric_named(sample, node).value(), samples.at(sample + R"({group="g",node="n"})"));
+      };
+      if (row.type == metric_type::histogram) {
+        expect_equal(name + "_count");
+        expect_equal(name + "_sum");
+      } else if (row.type != metric_type::refusal_counter) {
+        expect_equal(name);
+      }
+    }
+  EXPECT_EQ(metric_named("hauberk_throttled_seconds_total", node).value(), 1.5);
+  EXPECT_EQ(metric_named("hauberk_history_file_seconds", node).value(), 60);
+  EXPECT_EQ(metric_named("hauberk_links_refused_total", node).value(), node.links_refused);
+}
+
+TEST(MetricTable, OtherNamesAreRefused) {
+  for (const char* name :
+       {"", "members", "hauberk_member", "hauberk_members_count", "hauberk_run_seconds_bucket"})
+    EXPECT_THAT(metric_named(name, {}).error().text, HasSubstr("unknown metric")) << name;
+  EXPECT_THAT(metric_named("hauberk_run_seconds", {}).error().text, HasSubstr("hauberk_run_seconds_sum"));
+}
+
+TEST(MetricTable, TheStructsGetEveryValue) {
+  const engine::snapshot node = busy_node();
+  const metrics in_cxx = metrics_of(node, "g", "n");
+  EXPECT_THAT(read(in_cxx.prometheus()), testing::IsSubsetOf(read(prometheus_of(node, "g", "n"))));
+  hauberk_metrics in_c{};
+  in_c.struct_size = sizeof in_c;
+  fill_c_struct(in_cxx, in_c);
+  EXPECT_THAT((std::bit_cast<std::array<std::uint64_t, sizeof in_c / 8>>(in_c)),
+              testing::Each(testing::Ne(0U)));
+  EXPECT_EQ(in_c.history_start, node.group.log_start);
+  EXPECT_EQ(in_c.refused_timed_out, node.refused_by[static_cast<std::size_t>(tls::check::time)]);
+  EXPECT_EQ(in_c.run_time.sum_ns, node.run_time.sum_ns);
+}
+
+TEST(Prometheus, TheSpoolIsLeftOutWithoutAHistoryFile) {
+  engine::snapshot node = busy_node();
+  node.history_file_start = 0;
+  EXPECT_THAT(prometheus_of(node, "g", "n"), Not(HasSubstr("hauberk_spool")));
 }
 
 }  // namespace

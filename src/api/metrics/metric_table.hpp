@@ -1,0 +1,67 @@
+// The table of metrics. The Prometheus text, `group::metric`, the structs for C++ and C and
+// docs/reference/metrics.md follow from it. docs/contributing.md says how to add a metric.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+#include <variant>
+
+#include "engine/status/numbers.hpp"
+#include "hauberk/hauberk.h"
+#include "hauberk/metrics.hpp"
+
+namespace hauberk {
+
+enum class metric_type {
+  gauge,
+  counter,
+  time_counter,     ///< a counter of nanoseconds, shown in seconds
+  date,             ///< a gauge in Unix time; 0 = not known, and left out of the Prometheus text
+  histogram,        ///< of durations, shown in seconds
+  refusal_counter,  ///< the Prometheus text has a sample for each of `refusal_reasons`
+};
+
+/// Where the value comes from: a member of the snapshot or of the replica's status in it, or a function.
+using metric_source = std::variant<std::uint64_t engine::snapshot::*, std::int64_t engine::snapshot::*,
+                                   histogram engine::snapshot::*, std::uint64_t replica::status::*,
+                                   std::uint64_t (*)(const engine::snapshot&)>;
+
+/// The place of a metric in the public structs.
+struct metric_member {
+  std::string_view name;  ///< in C++; empty = the structs do not have this metric
+  std::variant<std::uint64_t metrics::*, std::int64_t metrics::*, bool metrics::*, histogram metrics::*> cxx;
+  std::variant<std::uint64_t hauberk_metrics::*, std::int64_t hauberk_metrics::*,
+               hauberk_histogram hauberk_metrics::*>
+      c;
+};
+
+struct metric_row {
+  std::string_view name;  ///< for Prometheus; that of a counter ends in `_total`
+  metric_type type;
+  metric_source source;
+  std::string_view help;            ///< one line for Prometheus and for the manual
+  std::string_view manual = {};     ///< replaces `help` in the manual; may be Markdown
+  bool needs_history_file = false;  ///< left out of the Prometheus text while that file is missing or empty
+  metric_member member = {};        ///< a new metric has none, so that the ABI stays as it is
+};
+
+struct metric_section {
+  std::string_view heading;  ///< in docs/reference/metrics.md
+  std::span<const metric_row> rows;
+};
+
+[[nodiscard]] std::span<const metric_section> metric_sections();
+
+/// Why a link did not come up.
+struct refusal_reason {
+  std::string_view label;
+  tls::check check;
+  std::uint64_t refusals::*cxx;
+  std::uint64_t hauberk_metrics::*c;
+  std::string_view manual;
+};
+
+[[nodiscard]] std::span<const refusal_reason> refusal_reasons();
+
+}  // namespace hauberk
