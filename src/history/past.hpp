@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "replica/past.hpp"
-#include "replica/pool.hpp"
+#include "replica/state/pool.hpp"
 #include "wire/codec.hpp"
 
 namespace hauberk::history {

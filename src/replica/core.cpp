@@ -6,7 +6,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
-#include "replica/obstacles.hpp"
+#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/log.hpp"
-#include "replica/member_state.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 

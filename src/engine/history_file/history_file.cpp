@@ -4,7 +4,7 @@
 #include <future>
 #include <utility>
 
-#include "replica/log.hpp"
+#include "replica/state/log.hpp"
 
 namespace hauberk::engine {
 namespace {

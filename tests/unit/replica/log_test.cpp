@@ -1,5 +1,5 @@
 // The window of the log: epochs and their boundaries, cutting at the end, trimming at the front.
-#include "replica/log.hpp"
+#include "replica/state/log.hpp"
 
 #include <gtest/gtest.h>
 

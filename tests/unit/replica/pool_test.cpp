@@ -1,5 +1,5 @@
 // Payloads between their sender and the order: runs, holes, chunks, and the way back from a cut log.
-#include "replica/pool.hpp"
+#include "replica/state/pool.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,0 +1,28 @@
+// Committed entries on their way to this node's history file.
+#pragma once
+
+#include <optional>
+
+#include "replica/past.hpp"
+#include "replica/state/member_state.hpp"
+
+namespace hauberk::replica {
+
+class ordering;
+
+class history_feed {
+ public:
+  history_feed(member_state& my, ordering& ordering) : my_(my), ordering_(ordering) {}
+
+  /// The next record behind `after`; nothing = no more is committed. What has left the log is passed over.
+  [[nodiscard]] std::optional<past> next(position_t after);
+  /// Up to here the file had everything when it last asked; nothing = there is none.
+  [[nodiscard]] std::optional<position_t> taken() const { return taken_; }
+
+ private:
+  member_state& my_;
+  ordering& ordering_;
+  std::optional<position_t> taken_;
+};
+
+}  // namespace hauberk::replica

@@ -1,0 +1,351 @@
+// The leader admits a process that has a working link with every member. It enters with weight 0, and a
+// second view gives it its weight, once it holds what the others hold.
+#include "replica/membership/admission.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/limits.hpp"
+#include "replica/leadership/election.hpp"
+#include "replica/leadership/matching.hpp"
+#include "replica/liveness/heartbeats.hpp"
+#include "replica/liveness/primacy.hpp"
+#include "replica/ordering/fetching.hpp"
+#include "replica/recovery/reforming.hpp"
+
+namespace hauberk::replica {
+
+namespace {
+template <typename One>
+bool contains(const std::vector<One>& set, const One& one) {
+  return std::find(set.begin(), set.end(), one) != set.end();
+}
+}  // namespace
+
+base::level level_of(errc refusal) {
+  return refusal == errc::state_transfer_needed ? base::level::info : base::level::warning;
+}
+
+void admission::handle(peer& from, const join& m) {
+  if (my_.role == role::joiner || !my_.in_history()) return;
+  if (m.seat.process != from.process || m.seat.number != from.seat || m.name != from.name) {
+    return out_.refuse(from.process, "it asks to join as " + m.name + " (" + to_string(m.seat) + ")");
+  }
+  if (my_.views.newest &&
+      my_.views.newest->find_removal(m.seat) != nullptr) {  // it is told when that is decided
+    const removal* gone = my_.views.committed ? my_.views.committed->find_removal(m.seat) : nullptr;
+    if (gone != nullptr)
+      out_.send_to(from.process, removed{my_.history, *gone, true, my_.views.committed_at});
+    return;
+  }
+  if (!m.arbitrator) from.brought = m.recovered.position;  // whose log begins with the view that admits it
+  candidate& c = joiners_[from.process];
+  if (c.asked.seat != m.seat) {
+    c = {m, my_.now, my_.now};
+    c.beats = heartbeats_.newest();
+  }
+  c.asked = m;
+  c.asked_at = my_.now;
+  for (const seat_id& seat : m.succeeds) {
+    const bool is_quiet = my_.is_silent(seat, my_.settings.suspect_timeout);
+    if (fate_of(my_.find_peer(seat.process), seat, c, is_quiet) == predecessor::dead) note_dead(seat, m.name);
+  }
+  note_given_up(m);
+  if (my_.role == role::leader && my_.is_in_newest(m.seat)) matching_.send_epoch_start(from);
+}
+
+void admission::admit(view& next) {
+  for (auto it = joiners_.begin(); it != joiners_.end();) {
+    candidate& c = it->second;
+    const bool is_stale = my_.now > c.asked_at + 5 * my_.settings.keepalive_period;
+    if (is_stale || my_.is_in_newest(c.asked.seat)) {
+      it = joiners_.erase(it);
+      continue;
+    }
+    view with = next;
+    if (admissible(c, with)) next = std::move(with);
+    it = c.is_refused ? joiners_.erase(it) : std::next(it);
+  }
+}
+
+std::size_t admission::kept_out() const {
+  return static_cast<std::size_t>(std::ranges::count_if(joiners_, [&](const auto& one) {
+    return !one.second.missing.is_nil() && my_.now > one.second.since + my_.settings.peer_timeout;
+  }));
+}
+
+// Adds the joiner to `next` if nothing speaks against it.
+bool admission::admissible(candidate& c, view& next) {
+  const join& asked = c.asked;
+  const peer* p = my_.find_peer(asked.seat.process);
+  if (p == nullptr || !p->is_up || p->seat != asked.seat.number) return false;
+  // The request may have been on its way for long. So the joiner must have heard me recently, over the link
+  // by which it joins. It need not echo my beats: to a process from another history my seat may be a removed
+  // one.
+  if (my_.now - p->direct_at >= my_.settings.inactive_timeout) return false;
+  if (next.members.size() >= base::limits::members_max) return false;
+  if (is_banned(c) || is_put_off(c)) return false;
+  if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
+  const member* missing = missing_link(asked.seat.process, next);
+  c.missing = missing == nullptr ? uuid{} : missing->seat.process;
+  if (missing != nullptr) {
+    if (!c.is_named && my_.now > c.since + my_.settings.peer_timeout) name_missing_link(c, *missing);
+    return false;
+  }
+  return take_in(c, next);
+}
+
+// A member of that name has to be proven dead, or to be silent for so long that it is certainly gone. Then
+// `next` is without it.
+bool admission::takes_its_name(candidate& c, view& next) {
+  const join& asked = c.asked;
+  const auto old = std::find_if(next.members.begin(), next.members.end(),
+                                [&](const member& m) { return m.name == asked.name; });
+  if (old == next.members.end()) return true;
+  const peer* before = my_.find_peer(old->seat.process);
+  bool is_proven = old->seat.process == asked.seat.process;
+  if (contains(asked.succeeds, old->seat)) {
+    const predecessor end =
+        old->seat == my_.self
+            ? predecessor::alive
+            : fate_of(before, old->seat, c, my_.is_silent(old->seat, my_.settings.suspect_timeout));
+    if (end == predecessor::unheard) return false;
+    if (end == predecessor::alive) return refuse_copy(c, *old);
+    is_proven = true;
+  }
+  const bool is_down = before != nullptr && !before->is_up && before->is_refused;
+  if (!is_proven && (old->seat == my_.self ||
+                     (before != nullptr && my_.is_reachable(*before) && !my_.is_suspected(old->seat)))) {
+    // A former member may have lost its power before its file named that seat: the seat has to answer first.
+    if (!asked.succeeds.empty() && old->seat != my_.self && before->echo <= c.beats) return false;
+    c.is_refused = true;
+    refuse_join(asked.seat, errc::name_in_use, true,
+                "the name " + asked.name + " belongs to a live member of the group (" + old->address +
+                    "): give this node another node.name, or stop that one first");
+    return false;
+  }
+  const bool is_certain = is_down && my_.is_silent(old->seat, my_.settings.surely_silent_after());
+  const time_point gate =
+      std::max(my_.removal_gate(old->seat), my_.views.committed_since + my_.settings.lease_max());
+  if (!is_proven && !(is_certain && gate <= my_.now)) return false;
+  next.lost.push_back(*old);
+  next.members.erase(old);
+  return true;
+}
+
+// History and position do not tell: a restored folder continues its history a second time.
+bool admission::is_of_other_line(candidate& c, const view& next) {
+  const std::optional<position_t> shared = my_.views.newest->parts_from(c.asked.line);
+  if (!shared) return false;
+  c.is_refused = true;
+  refuse_join(
+      c.asked.seat, errc::state_transfer_needed, true,
+      "by its state file it has followed history " + to_string(c.asked.line.seen.history) +
+          " in another way than the group from position " + std::to_string(*shared + 1) +
+          " on, as happens when a group is started from a restored folder: with a state from there it "
+          "needs a full state transfer from " +
+          donor_for(c.asked.seat, next) + ". Who replaces the state by hand has to empty node.state_dir, too",
+      shared);
+  return true;
+}
+
+// The state of its application must lie in this history, and the log here must have what follows it.
+bool admission::has_state(candidate& c, const view& next) {
+  const join& asked = c.asked;
+  if (!asked.arbitrator && !my_.views.newest->continues(asked.recovered)) {
+    c.is_refused = true;
+    const std::string has = asked.recovered.position == 0
+                                ? "its state did not begin with this group's history"
+                                : "its state is position " + std::to_string(asked.recovered.position) +
+                                      " of history " + to_string(asked.recovered.history) +
+                                      ", the group is in " + to_string(my_.history) +
+                                      ", which does not include it";
+    refuse_join(asked.seat, errc::state_transfer_needed, true,
+                has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
+    return false;
+  }
+  const position_t from = asked.recovered.position;
+  if (my_.identity.arbitrator && !asked.arbitrator &&
+      from + 1 < my_.log.start()) {  // who leads after me may have more
+    if (!c.is_named && my_.now > c.since + my_.settings.peer_timeout) {
+      c.is_named = true;
+      refuse_join(
+          asked.seat, errc::refused, false,
+          "its state is position " + std::to_string(from) +
+              ", and only arbitrators of the group run, which keep no history: it waits for a member with "
+              "data, or needs a state (the position that its application recovered) of at least position " +
+              std::to_string(my_.log.start() - 1));
+    }
+    return false;
+  }
+  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < my_.log.start())) {
+    c.is_refused = true;
+    refuse_join(asked.seat, errc::state_transfer_needed, true,
+                transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
+                                                          std::to_string(my_.log.end()) + ")"
+                                                    : "it has",
+                               from, donor_for(asked.seat, next), my_.log.start()));
+    return false;
+  }
+  return true;
+}
+
+bool admission::is_banned(candidate& c) {
+  const bool is_soon = std::ranges::any_of(my_.lead->wanted, [&](const wanted_change& one) {
+    const auto* what = std::get_if<eviction>(&one.what);
+    return what != nullptr && what->name == c.asked.name;
+  });
+  if (is_soon) return true;  // and is told so when it is
+  const ban* why = my_.views.newest->find_ban(c.asked.name);
+  if (why == nullptr) return false;
+  c.is_refused = true;
+  refuse_join(c.asked.seat, errc::evicted, true,
+              c.asked.name + " was evicted by " + why->by + ": " + why->text +
+                  "; a member has to allow that name before it can join");
+  return true;
+}
+
+// A new member would have to prove the prepared policy, too. So it waits for the outcome.
+bool admission::is_put_off(candidate& c) {
+  const group_policy& p = my_.views.newest->policy;
+  if (p.prepared.empty()) return false;
+  if (!std::exchange(c.is_put_off, true)) {
+    refuse_join(c.asked.seat, errc::refused, false,
+                "the group is about to change its policy, as " + p.by +
+                    " asked: joining nodes wait until that is over, which takes a few seconds");
+  }
+  return true;
+}
+
+bool admission::refuse_copy(candidate& c, const member& original) {
+  c.is_refused = true;
+  refuse_join(c.asked.seat, errc::name_in_use, true,
+              "its state file is a copy of that of " + original.name +
+                  ", which is a live member of the group (" + original.address +
+                  "): a copied machine needs a node.name, a certificate and an empty node.state_dir of its "
+                  "own; to move the node, stop it there before it starts here");
+  return false;
+}
+
+// The view uses the newest version that all its members speak. An older joiner takes it to an older version,
+// until that one is gone or upgraded.
+bool admission::take_in(candidate& c, view& next) {
+  const join& asked = c.asked;
+  member m;
+  m.seat = asked.seat;
+  m.name = asked.name;
+  m.address = asked.address;
+  m.weight_wanted = asked.weight;
+  m.catching_up = true;
+  m.arbitrator = asked.arbitrator;
+  m.speaks = asked.speaks;
+  m.card = asked.card;
+  next.members.push_back(std::move(m));
+  if (next.common_protocol() == 0) {
+    next.members.pop_back();
+    c.is_refused = true;
+    refuse_join(asked.seat, errc::refused, true,
+                "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
+                    std::to_string(asked.speaks.max) + ", this group is in version " +
+                    std::to_string(my_.views.newest->protocol) +
+                    ", and some member speaks none of those: upgrade the older side first");
+    return false;
+  }
+  next.joined.push_back(asked.seat);
+  return true;
+}
+
+admission::predecessor admission::fate_of(const peer* before, const seat_id& seat, const candidate& successor,
+                                          bool is_silent) {
+  if (before == nullptr || before->seat != seat.number) return predecessor::dead;
+  if (before->echo > successor.beats) return predecessor::alive;
+  const bool is_linked = before->is_up || !before->via.is_nil();
+  return is_linked && !is_silent ? predecessor::unheard : predecessor::dead;
+}
+
+// The seat of a member of that name is proven dead: its successor holds its state file.
+void admission::note_dead(const seat_id& seat, const std::string& name) {
+  const auto was_it = [&](const view_ptr& v) {
+    const member* old = v ? v->find(seat) : nullptr;
+    return old != nullptr && old->name == name;
+  };
+  // While a view is pending, the one before it counts as well, and so do its dead members.
+  if (seat == my_.self || contains(my_.dead, seat) ||
+      (!was_it(my_.views.newest) && !was_it(my_.views.committed)))
+    return;
+  my_.dead.push_back(seat);
+  primacy_.judge();
+  // Half of the weight can elect if the rest is proven dead, but only in a new epoch that names the dead.
+  if (my_.role == role::leader && !my_.wins(my_.live_seats(), my_.epoch_dead)) {
+    election_.step_down("a member is proven dead: a new epoch must say so");
+  }
+}
+
+// A process that asks with a new seat has given up the one before, which neither votes nor holds anything any
+// more.
+void admission::note_given_up(const join& m) {
+  for (const view_ptr& v : {my_.views.newest, my_.views.committed}) {
+    const member* old = v ? v->find_process(m.seat.process) : nullptr;
+    if (old != nullptr && old->seat.number < m.seat.number) note_dead(old->seat, m.name);
+  }
+}
+
+// The member whose state a joiner should copy: the first one with weight after it in the order of seats that
+// is not the leader; the leader if it is alone.
+std::string admission::donor_for(const seat_id& joiner, const view& from) const {
+  const member* best = nullptr;
+  for (const member& m : from.members) {
+    if (m.seat == my_.self || m.weight == 0 || my_.is_suspected(m.seat)) continue;
+    const bool is_after = joiner < m.seat, is_best_after = best != nullptr && joiner < best->seat;
+    if (best == nullptr || (is_after && !is_best_after)) best = &m;
+  }
+  return best == nullptr ? my_.identity.name : best->name;
+}
+
+// Every member of `next` must report a link with the joiner, and the joiner a link with every one of them.
+// Returns the first member for which that is not so; null if there is none.
+const member* admission::missing_link(const uuid& joiner, const view& next) {
+  const peer& j = my_.peers.at(joiner);
+  for (const member& m : next.members) {
+    if (m.seat == my_.self || m.seat.process == joiner) continue;
+    const peer* p = my_.find_peer(m.seat.process);
+    const bool is_seen = p != nullptr && my_.is_reachable(*p) && contains(p->links, joiner);
+    if (!is_seen || !contains(j.links, m.seat.process)) return &m;
+  }
+  return nullptr;
+}
+
+// A missing link keeps the joiner out, by design. If one member lacks links with several joiners, that member
+// is the one to look at (PROTOCOL 12). Both ends are told.
+void admission::name_missing_link(candidate& c, const member& m) {
+  c.is_named = true;
+  const std::string& name = c.asked.name;
+  const peer* p = my_.find_peer(m.seat.process);
+  const bool there = p != nullptr && my_.is_reachable(*p) && contains(p->links, c.asked.seat.process);
+  const bool back = contains(my_.peers.at(c.asked.seat.process).links, m.seat.process);
+  const auto kept_out = std::count_if(joiners_.begin(), joiners_.end(), [&](const auto& one) {
+    return one.second.missing == m.seat.process && my_.now > one.second.since + my_.settings.peer_timeout;
+  });
+  std::string text = "mesh incomplete: no link between " + name + " and " + m.name;
+  if (there) text += " (seen from there only)";
+  if (back) text += " (seen from the joiner only)";
+  if (kept_out > 1) {
+    text += ", which keeps out " + std::to_string(kept_out) + " joiners: look at " + m.name + " (" +
+            m.address + ") first";
+  } else {
+    text += ": check that " + m.address + " and " + c.asked.address + " can reach each other";
+  }
+  refuse_join(c.asked.seat, errc::refused, false, text);
+  out_.send_to(m.seat.process,
+               join_refused{c.asked.seat, static_cast<std::uint32_t>(errc::refused), false, text});
+}
+
+void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
+                            std::optional<position_t> shared) {
+  out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
+  if (is_final) reforming_.await_no_more(my_.name_of(seat));
+  out_.send_to(seat.process,
+               join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text), shared});
+}
+
+}  // namespace hauberk::replica

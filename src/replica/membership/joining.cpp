@@ -1,0 +1,107 @@
+// A process asks again in every keepalive period until it is admitted.
+#include "replica/membership/joining.hpp"
+
+#include <algorithm>
+
+#include "replica/membership/admission.hpp"
+#include "replica/membership/seats.hpp"
+#include "replica/recovery/catch_up.hpp"
+#include "replica/recovery/recorder.hpp"
+
+namespace hauberk::replica {
+
+void joining::handle(peer& from, const join_refused& m) {
+  if (m.seat != my_.self) {  // about a joiner that I have no link with
+    if (my_.is_member() && my_.is_in_newest({from.process, from.seat}))
+      out_.say(level_of(static_cast<errc>(m.reason)), from.name + " cannot admit a joiner: " + m.text);
+    return;
+  }
+  if (my_.role != role::joiner) return;
+  out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
+  if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
+  if (m.final && static_cast<errc>(m.reason) == errc::state_transfer_needed)
+    return catch_up_.begin(from.name + " refused: " + m.text);
+  if (m.final) seats_.farewell(static_cast<errc>(m.reason), from.name + " refused: " + m.text);
+}
+
+// No history file can mend a state of another line. One from before the lines parted needs no mending.
+void joining::leave_line(position_t shared, std::string why) {
+  const bool is_shared = recovered_.position <= shared;
+  recorder_.give_up(is_shared ? 0 : recovered_.position);
+  my_.identity.on_file = {};
+  if (!is_shared) return seats_.farewell(errc::state_transfer_needed, std::move(why));
+  out_.say(base::level::info, "its application has nothing of that line: this node asks again");
+  seats_.take_new();
+}
+
+bool joining::is_given_up() const {
+  return recovered_.position != 0 && recovered_.position <= recorder_.known().given_up.value_or(0);
+}
+
+// The file of another group, or one from before a copy, says nothing about the application's state.
+bool joining::is_line_known() const {
+  const record& file = recorder_.known();
+  if (my_.identity.arbitrator) return false;
+  return file.is_empty() ? is_given_up() : file.newest()->goes_on_from(recovered_.history);
+}
+
+void joining::begin(recovered_position recovered) {
+  recovered_ = recovered;
+  next_ = began_at_ = my_.now;
+}
+
+void joining::begin_again(recovered_position recovered) {
+  recovered_ = recovered;
+  my_.identity.on_file = {};
+  succeeds_.clear();
+}
+
+void joining::ask_now() {
+  if (!catch_up_.is_under_way()) next_ = my_.now;
+}
+
+void joining::handle_time() {
+  if (my_.now >= next_) ask();
+}
+
+void joining::ask() {
+  if (my_.role == role::joiner) {
+    next_ = my_.now + my_.settings.keepalive_period;
+    join ask;
+    ask.seat = my_.self;
+    ask.name = my_.identity.name;
+    ask.address = my_.identity.address;
+    ask.weight = my_.identity.weight;
+    if (!my_.identity.arbitrator) ask.recovered = recovered_;
+    // A state that did not begin with the group's messages is reported as that of another history, which
+    // members of any version understand.
+    if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
+    if (is_line_known()) ask.line = recorder_.known().line;
+    ask.succeeds = succeeds_;
+    ask.arbitrator = my_.identity.arbitrator;
+    ask.speaks = my_.identity.speaks;
+    ask.card = my_.identity.card;
+    ask.needs_copy = my_.identity.needs_copy;
+    for (const auto& [process, p] : my_.peers) {
+      if (p.is_up && !p.history.is_nil()) out_.send_to(process, ask);
+    }
+    return;
+  }
+  // The admission was lost with its leader. My seat is in no view of the log; or it is in one that I do not
+  // hold, and no leader can bring me there. Then ask again, with a new seat. But not while payloads are
+  // arriving: that view may stand behind them.
+  const bool is_served = std::ranges::any_of(my_.peers, [&](const auto& one) {
+    const time_point at = one.second.served_at;
+    return at != time_point{} && my_.now < at + my_.settings.inactive_timeout;
+  });
+  const bool is_awaited =
+      is_served || (my_.is_member() && (my_.progress.held >= my_.views.newest_at || my_.is_led_by_live()));
+  if (is_awaited) matched_since_ = my_.now;
+  if (!my_.seat.is_admitted && !is_awaited && my_.now > matched_since_ + my_.settings.inactive_timeout) {
+    seats_.leave_old(0, true);
+    return;
+  }
+  next_ = my_.seat.is_admitted ? base::never : my_.now + my_.settings.keepalive_period;
+}
+
+}  // namespace hauberk::replica

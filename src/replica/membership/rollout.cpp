@@ -1,0 +1,232 @@
+// One view prepares a policy. Every member proves that it can use it, by a working link with every other
+// member that was made with it. Then a second view puts it in force, or says why not. Both views repeat the
+// members, so all rules for views hold for them. The leader collects the proofs, and a new leader collects
+// them anew.
+//
+// While a policy is prepared nobody is admitted. If a member is to go before it has proved, the proposal is
+// aborted first. So no node that was a member when it was proposed is left outside with the old policy.
+#include "replica/membership/rollout.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+#include "base/limits.hpp"
+#include "replica/membership/changes.hpp"
+
+namespace hauberk::replica {
+
+void rollout::handle(peer& from, const policy_proof& m) { note_proof({from.process, from.seat}, m); }
+
+void rollout::note_own(std::uint64_t prepared_in, proof state, std::string words) {
+  if (my_.is_gone() || (mine_.prepared_in == prepared_in && mine_.state != proof::pending)) return;
+  policy_proof now{prepared_in, state, std::move(words)};
+  if (now == mine_) return;
+  mine_ = std::move(now);
+  told_at_ = time_point{};
+}
+
+// One proposal after the other, while changes of the members go on beside them.
+void rollout::consider() {
+  if (my_.is_gone() || my_.role == role::joiner || !my_.in_history()) return;
+  tell_proof();
+  if (my_.role != role::leader) return;
+  if (my_.views.newest_at > my_.progress.applied) return;
+  if (!my_.views.newest->policy.prepared.empty()) {
+    if (my_.lead->policy.collected_for != my_.views.newest->policy.prepared_in)
+      my_.lead->policy.collected_since = my_.now;
+    my_.lead->policy.collected_for = my_.views.newest->policy.prepared_in;
+    return;
+  }
+  my_.lead->policy.proofs.clear();
+  drop_settled_proposals();
+}
+
+// At commit, not at delivery: a slow application delays no change of policy.
+void rollout::note_committed(const view_ptr& v) {
+  if (my_.role == role::leader && my_.lead->policy.tried.in == v->number) {
+    std::erase_if(my_.lead->policy.proposals, [&](wanted_change& one) {
+      if (std::get<policy_change>(one.what) != my_.lead->policy.tried.what) return false;
+      changes_.conclude(std::move(one), my_.lead->policy.tried.answer, my_.lead->policy.tried.words);
+      return true;
+    });
+    my_.lead->policy.tried = {};
+  }
+  if (v->find(my_.self) == nullptr && !my_.seat.is_admitted) return;  // from before my own
+  const group_policy& p = v->policy;
+  const bool is_known = applied_ && applied_->number == p.number && applied_->text == p.text &&
+                        applied_->prepared == p.prepared && applied_->prepared_in == p.prepared_in;
+  if (is_known) return;
+  applied_ = p;
+  out_.emit(apply_policy{v});
+}
+
+// For the first view of a history: the newest policy that may be in force. A prepared one is dropped, since
+// it was not decided.
+group_policy rollout::founding_policy(const std::vector<view_ptr>& known) const {
+  group_policy made;
+  made.number = my_.identity.policy.number;
+  made.text = my_.identity.policy.text;
+  for (const view_ptr& v : known) {
+    if (!v || v->policy.number <= made.number) continue;
+    made.number = v->policy.number;
+    made.text = v->policy.text;
+  }
+  // My last entries may have an activation that the others have gone on without. Its number is not used
+  // again.
+  if (my_.views.newest && my_.views.newest->policy.number > made.number)
+    made.number = my_.views.newest->policy.number + 1;
+  return made;
+}
+
+bool rollout::is_due() const {
+  return my_.views.newest->policy.prepared.empty() ? !my_.lead->policy.proposals.empty()
+                                                   : judge_proofs().has_value();
+}
+
+// `next` is the newest view with its number raised.
+bool rollout::take_step(view& next) {
+  group_policy& p = next.policy;
+  if (!p.prepared.empty()) {
+    const std::optional<outcome_of_proofs> how = judge_proofs();
+    if (how) end(next, *how);
+    return how.has_value();
+  }
+  drop_settled_proposals();
+  if (my_.lead->policy.proposals.empty()) return false;
+  const auto& wanted = std::get<policy_change>(my_.lead->policy.proposals.front().what);
+  p.step = policy_step::prepare;
+  p.prepared = wanted.text;
+  p.prepared_in = next.number;
+  p.is_trial = wanted.is_trial;
+  p.by = my_.lead->policy.proposals.front().by;
+  return true;
+}
+
+// A member that goes without a proof would later find the others with a policy by which it cannot link. So
+// the policy stays as it is. Returns the member that `next` lacks and that has not proved; or null.
+const member* rollout::gone_unproved(const view& next) const {
+  if (next.policy.prepared.empty()) return nullptr;
+  const auto is_gone = [&](const member& m) { return next.find(m.seat) == nullptr && !has_proved(m.seat); };
+  const auto at = std::find_if(my_.views.newest->members.begin(), my_.views.newest->members.end(), is_gone);
+  return at == my_.views.newest->members.end() ? nullptr : &*at;
+}
+
+void rollout::abort(view& next, const std::string& culprit, std::string reason) {
+  end(next, {policy_step::abort, errc::refused, culprit, std::move(reason)});
+}
+
+std::optional<error> rollout::objection(const policy_change& c) const {
+  if (!c.text.empty() && c.text.size() <= base::limits::policy_bytes_max) return std::nullopt;
+  return error(errc::refused, "a policy has 1 to " + std::to_string(base::limits::policy_bytes_max) +
+                                  " bytes, got " + std::to_string(c.text.size()));
+}
+
+void rollout::note_proof(const seat_id& seat, const policy_proof& m) {
+  const bool is_open =
+      my_.role == role::leader && my_.is_in_newest(seat) && !my_.views.newest->policy.prepared.empty();
+  const bool is_meant = is_open && m.prepared_in == my_.views.newest->policy.prepared_in;
+  if (!is_open || !is_meant) return;
+  policy_proof& known = my_.lead->policy.proofs[seat];
+  if (known.prepared_in != m.prepared_in || known.state == proof::pending) known = m;
+}
+
+// Repeated until the outcome is committed here, since a new leader may not know the proof.
+void rollout::tell_proof() {
+  if (!my_.views.committed || my_.views.committed->policy.prepared.empty() || mine_.prepared_in == 0 ||
+      my_.views.committed->policy.prepared_in != mine_.prepared_in || !my_.is_member())
+    return;
+  if (my_.recorded < my_.views.committed_at) return;  // started anew, it would not know what it has proved
+  if (my_.role == role::leader) return note_proof(my_.self, mine_);
+  const peer* p = my_.find_peer(my_.leader);
+  if (p == nullptr || !my_.is_reachable(*p)) return;
+  if (told_at_ != time_point{} && my_.now < told_at_ + my_.settings.repeat_after()) return;
+  told_at_ = my_.now;
+  out_.send_to(my_.leader, mine_);
+}
+
+// Its proof of the prepared policy; null if there is none.
+const policy_proof* rollout::proof_of(const seat_id& seat) const {
+  const auto said = my_.lead->policy.proofs.find(seat);
+  const bool is_meant = said != my_.lead->policy.proofs.end() &&
+                        said->second.prepared_in == my_.views.newest->policy.prepared_in;
+  return is_meant ? &said->second : nullptr;
+}
+
+bool rollout::has_proved(const seat_id& seat) const {
+  const policy_proof* said = proof_of(seat);
+  return said != nullptr && said->state == proof::proved;
+}
+
+// The result of the proofs; nothing while it is open.
+std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
+  const auto& members = my_.views.newest->members;
+  std::size_t proved = 0;
+  for (const member& m : members) {
+    const policy_proof* said = proof_of(m.seat);
+    if (said != nullptr && said->state == proof::cannot)
+      return outcome_of_proofs{policy_step::abort, errc::refused, m.name, m.name + " cannot: " + said->text};
+    if (has_proved(m.seat)) ++proved;
+  }
+  if (proved == members.size()) {
+    if (!my_.views.newest->policy.is_trial) return outcome_of_proofs{policy_step::activate, errc::ok, {}, {}};
+    const std::string all = members.size() == 1 ? "the only member" : "all " + std::to_string(members.size());
+    return outcome_of_proofs{
+        policy_step::abort, errc::ok, {}, all + (members.size() == 1 ? "" : " members") + " can"};
+  }
+  const bool is_late = my_.lead->policy.collected_for == my_.views.newest->policy.prepared_in &&
+                       my_.now >= my_.lead->policy.collected_since + my_.settings.policy_timeout;
+  if (!is_late) return std::nullopt;
+  outcome_of_proofs late{policy_step::abort, errc::refused, {}, {}};
+  for (const member& m : members) {
+    if (has_proved(m.seat)) continue;
+    const policy_proof* said = proof_of(m.seat);
+    if (late.culprit.empty()) late.culprit = m.name;
+    late.reason += (late.reason.empty() ? "" : "; ") + m.name + " has not proved it within " +
+                   std::to_string(my_.settings.policy_timeout / std::chrono::seconds(1)) + " s: " +
+                   (said == nullptr || said->text.empty() ? std::string("it has said nothing") : said->text);
+  }
+  return late;
+}
+
+void rollout::end(view& next, outcome_of_proofs how) {
+  group_policy& p = next.policy;
+  if (how.reason.size() > base::limits::reason_bytes_max) how.reason.resize(base::limits::reason_bytes_max);
+  my_.lead->policy.tried = {next.number, {p.prepared, p.number, p.is_trial}, how.answer, how.reason};
+  p.step = how.step;
+  if (how.step == policy_step::activate) {
+    ++p.number;
+    p.text = p.prepared;
+  }
+  p.prepared.clear();
+  p.prepared_in = 0;
+  p.culprit = std::move(how.culprit);
+  p.words = std::move(how.reason);
+}
+
+// Answers proposals that need no step, since they are in force already or can never be.
+void rollout::drop_settled_proposals() {
+  while (!my_.lead->policy.proposals.empty()) {
+    wanted_change& first = my_.lead->policy.proposals.front();
+    const auto& c = std::get<policy_change>(first.what);
+    std::optional<error> end = objection(c);
+    if (!end && my_.views.newest->policy.text == c.text) end = error(errc::ok, {});
+    if (!end) end = supersession(c);
+    if (!end) break;
+    changes_.conclude(std::move(first), static_cast<errc>(end->code.value()), end->text);
+    my_.lead->policy.proposals.pop_front();
+  }
+}
+
+// The proposal was made from a policy that is no longer in force. It would undo what was changed since, and
+// the requester would not see that. The same holds for a proposal that was carried out and then changed
+// again, if only its answer was lost.
+std::optional<error> rollout::supersession(const policy_change& c) const {
+  const std::uint64_t number = my_.views.newest->policy.number;
+  if (c.base == number) return std::nullopt;
+  return error(errc::superseded, "the group's policy is number " + std::to_string(number) +
+                                     " now, and this was made from number " + std::to_string(c.base) +
+                                     ": look at what has changed, and ask again");
+}
+
+}  // namespace hauberk::replica

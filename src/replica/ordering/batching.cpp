@@ -1,0 +1,115 @@
+// To the protocol a batch that waits is a link or an application that is slow for a moment, so no invariant
+// rests on this.
+#include "replica/ordering/batching.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <span>
+
+#include "base/limits.hpp"
+
+namespace hauberk::replica {
+
+namespace {
+/// A member that has broadcast or fenced will probably do so again, and then waits for all before it.
+constexpr duration active_for = std::chrono::seconds(1);
+/// A larger batch saves nothing more.
+constexpr position_t entries_max = 64;
+constexpr std::uint64_t bytes_max = 32U << 10U;
+/// The load is measured over the time of so many, so a few messages in a row never wait.
+constexpr position_t measured_batches = 20;
+}  // namespace
+
+void batching::release() {
+  if (due_ == base::never) return;
+  due_ = base::never;
+  is_deferred_ = false;
+  for (auto& [process, p] : my_.peers) p.is_deferred = false;
+}
+
+void batching::choose() {
+  const bool is_on = is_busy() && is_steady();
+  if (is_on && my_.role == role::leader) choose_followers();
+  is_deferred_ = is_on && my_.role == role::follower && may_delivery_wait();
+  if (!is_deferred_) delivered_upto_ = my_.progress.applied;
+}
+
+// With fewer messages a batch would mostly be one, and only wait for its timer.
+bool batching::is_busy() {
+  const duration apart = my_.settings.batch_delay / 2;
+  if (apart == duration{}) return false;
+  if (const auto batches = static_cast<position_t>((my_.now - load_.since) / apart);
+      batches >= measured_batches)
+    load_ = {my_.now, my_.progress.applied, my_.progress.applied >= load_.from + batches};
+  return load_.is_high;
+}
+
+bool batching::is_steady() const {
+  if (!my_.is_primary || my_.is_leaving || !my_.views.newest) return false;
+  if (my_.views.newest_at > my_.progress.applied || my_.log.epoch_at(my_.progress.applied) != my_.epoch)
+    return false;
+  return my_.role == role::follower || (my_.lead && !my_.lead->is_paused && my_.lead->heir == seat_id{});
+}
+
+// The quorum is made of those whose word came first last time. Each batch brings the newest entry to the
+// others as well, so one that has become quicker takes the place of a slower one.
+void batching::choose_followers() {
+  struct follower {
+    peer* is;
+    const member* as;
+  };
+  std::array<follower, base::limits::members_max> all;
+  std::size_t count = 0;
+  tally quick(*my_.views.newest, my_.epoch_dead);
+  for (const member& m : my_.views.newest->members) {
+    if (m.seat == my_.self) quick.count(m);
+    peer* p = my_.find_peer(m.seat.process);
+    if (p != nullptr && p->seat == m.seat.number && p->next_order != 0 && p->is_up && p->via.is_nil())
+      all[count++] = {p, &m};
+  }
+  const std::span followers = std::span(all).first(count);
+  std::ranges::sort(followers, [](const follower& a, const follower& b) {
+    return a.is->helped_upto != b.is->helped_upto ? a.is->helped_upto > b.is->helped_upto : a.as < b.as;
+  });
+  for (const auto& [p, as] : followers) {
+    const bool is_needed = as->weight != 0 && !quick.is_quorum();
+    quick.count(*as);
+    if (p->next_order > my_.log.end()) continue;
+    p->is_deferred = defer(!is_needed && is_little(p->next_order, my_.log.end()), p->batch_at, p->active_at);
+  }
+}
+
+// What waits here must not look like a slow application.
+bool batching::may_delivery_wait() {
+  const position_t first = std::max(delivered_upto_, my_.progress.delivered) + 1, last = my_.progress.applied;
+  const bool is_limit_far = my_.settings.backlog_bytes_max >= 4 * bytes_max &&
+                            (my_.settings.backlog_entries_max == 0 ||
+                             my_.settings.backlog_entries_max > 4 * (last - my_.progress.delivered));
+  return first <= last && defer(is_limit_far && is_little(first, last), batch_at_, active_at_);
+}
+
+// From half of the delay on a batch leaves with whatever comes next, so a steady load does not wait for a
+// timer.
+bool batching::defer(bool may_wait, time_point& batch_at, time_point active_at) {
+  const duration delay = my_.settings.batch_delay;
+  if (!may_wait || my_.now >= batch_at + delay / 2 || my_.now < active_at + active_for) {
+    batch_at = my_.now;
+    return false;
+  }
+  due_ = std::min(due_, batch_at + delay);
+  return true;
+}
+
+/// A few small messages, and nothing else.
+bool batching::is_little(position_t first, position_t last) const {
+  if (first < my_.log.start() || last - first >= entries_max) return false;
+  std::uint64_t bytes = 0;
+  for (position_t at = first; at <= last; ++at) {
+    if (my_.log.at(at).what != kind::message) return false;
+    bytes += my_.log.bytes_at(at);
+  }
+  return bytes < bytes_max;
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,417 @@
+#include "replica/recovery/assembly.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace hauberk::replica {
+
+namespace {
+
+bool is_same_pending(const record& a, const record& b) {
+  return a.pending && b.pending && a.pending_at == b.pending_at && a.pending_epoch == b.pending_epoch &&
+         a.pending->number == b.pending->number;
+}
+
+bool is_newer(const view_ptr& a, const view_ptr& b) {
+  return !b || std::pair(a->number, a->history) > std::pair(b->number, b->history);
+}
+
+/// Both are of one group, however often that went on anew.
+bool is_kin(const view& a, const view& b) {
+  return a.root == b.root || a.goes_on_from(b.history) || b.goes_on_from(a.history);
+}
+
+/// Once, though two views need it.
+void add(std::vector<std::string_view>& names, std::string_view name) {
+  if (std::ranges::find(names, name) == names.end()) names.push_back(name);
+}
+
+std::string listed(const std::vector<std::string_view>& names) {
+  std::string text;
+  for (const std::string_view name : names) (text += text.empty() ? "" : ", ") += name;
+  return text;
+}
+
+}  // namespace
+
+// A node without a state file uses the newest view that has its name.
+assembly::assembly(std::vector<one> all, view_ptr mine, std::string_view name)
+    : all_(std::move(all)), mine_(std::move(mine)) {
+  std::sort(all_.begin(), all_.end(), [](const one& a, const one& b) { return a.process < b.process; });
+  view_ptr group = mine_;
+  for (const bool is_named : {true, false}) {
+    for (const one& c : mine_ || (!is_named && group) ? std::vector<one>() : all_) {
+      const view_ptr& v = c.said->known.newest();
+      const bool is_fit = v && (!is_named || v->find_name(std::string(name)) != nullptr);
+      if (is_fit && is_newer(v, group)) group = v;
+    }
+  }
+  const auto stray = std::stable_partition(all_.begin(), all_.end(), [&](const one& c) {
+    const view_ptr& v = c.said->known.newest();
+    return !v || !group || is_kin(*v, *group);
+  });
+  strays_.assign(stray, all_.end());
+  all_.erase(stray, all_.end());
+  set_rivals_aside(group);
+}
+
+// Their view numbers and positions mean something else.
+void assembly::set_rivals_aside(const view_ptr& group) {
+  const auto teller =
+      std::ranges::find_if(all_, [&](const one& c) { return c.said->known.newest() == group; });
+  if (teller == all_.end()) return;
+  const record& line = teller->said->known;
+  const auto rival = std::stable_partition(all_.begin(), all_.end(),
+                                           [&](const one& c) { return !line.is_rival_of(c.said->known); });
+  rivals_.assign(rival, all_.end());
+  all_.erase(rival, all_.end());
+}
+
+// A seat is in the file before it has weight. So an older file without it was restored, and proves as little
+// as none.
+void assembly::void_restored_files() {
+  for (one& c : all_) {
+    const member* m = base_->find_name(std::string(c.name));
+    const view_ptr& last = c.said->known.newest();
+    if (m == nullptr || m->weight == 0 || find(m->seat) != nullptr) continue;
+    if (c.said->is_alive || !last || last->number >= base_->number) continue;
+    claim& without = voided_.emplace_back(*c.said);
+    without.known = {};
+    c.said = &without;
+  }
+}
+
+std::string assembly::rivalry() const {
+  for (const one& c : rivals_) {
+    assembly theirs(rivals_, c.said->known.newest(), c.name);
+    if (theirs.find_base() && theirs.missing().empty() && theirs.is_dead()) {
+      return std::string(c.name) +
+             " has followed another line of this history, since a folder was restored, and either could go "
+             "on. "
+             "Stop the nodes of the wrong one, and start them again once the group runs";
+    }
+  }
+  return {};
+}
+
+std::vector<launch> assembly::launches() const {
+  for (const one& c : all_) {
+    const record& known = c.said->known;
+    if (known.decided == base_ || known.pending == base_) return known.line.launches;
+  }
+  return {};
+}
+
+std::vector<assembly::one> assembly::gather(const one& mine, const std::map<uuid, peer>& peers) {
+  std::vector<one> all{mine};
+  for (const auto& [process, p] : peers) {
+    if (p.is_up && p.said) all.push_back({process, p.name, p.said.get()});
+  }
+  return all;
+}
+
+bool assembly::find_base() {
+  for (const one& c : all_) {
+    const view_ptr& v = c.said->known.decided;
+    if (v && is_newer(v, base_)) base_ = v;
+  }
+  if (!base_) return false;
+  void_restored_files();
+  const view_ptr decided = base_;
+  dead_ = outweighs_dead(*decided) || is_unknown_to_the_living(*decided) || is_barred_by_the_living(*decided);
+  need(*decided);
+  // A view that was held beyond the base may have committed if members with half of the weight have it on
+  // file. With more than half no other view can follow, so only its own members are needed.
+  for (const one& c : all_) {
+    const view_ptr& v = c.said->known.pending;
+    if (!v || v->number <= decided->number) continue;
+    std::uint32_t weight = 0, forgotten = 0;
+    for (const member& m : decided->members) {
+      const one* there = find(m.seat);
+      if (there != nullptr && is_same_pending(there->said->known, c.said->known)) weight += m.weight;
+      if (there == nullptr && find_bereft(m, *decided) != nullptr) forgotten += m.weight;
+    }
+    if (2 * (weight + forgotten) < decided->total_weight()) continue;
+    dead_ = dead_ || outweighs_dead(*v);
+    if (2 * weight > decided->total_weight()) {
+      base_ = v;
+      needed_.clear();
+      weightless_.clear();
+      need(*v);
+      break;
+    }
+    need(*v);
+  }
+  need_data();
+  founder_ = choose_founder(present(), *base_);
+  find_newest_data();
+  candidates_ = {base_};
+  for (const one& c : all_) {
+    const view_ptr& v = c.said->known.pending;
+    if (v && v->number > base_->number) candidates_.push_back(v);
+  }
+  return true;
+}
+
+std::string assembly::missing() const {
+  std::vector<std::string_view> away, bereft, strays, rivals;
+  for (const needed& each : needed_) {
+    if (find(each.who.seat) != nullptr || !each.bereft.is_nil()) continue;
+    const bool is_here = find_bereft(each.who, *base_) != nullptr;
+    const bool is_rival = std::ranges::find(rivals_, each.who.name, &one::name) != rivals_.end();
+    auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : away;
+    add(is_here ? bereft : other, each.who.name);
+  }
+  std::string text;
+  const auto say = [&](const char* what, const std::vector<std::string_view>& names, const char* then) {
+    if (!names.empty()) text += (text.empty() ? "" : "; ") + std::string(what) + listed(names) + then;
+  };
+  say("not back yet: ", away, "");
+  say("back with the state of another group: ", strays,
+      " (stop it, empty its node.state_dir and start it again)");
+  say("back from another line of this history, since a folder was restored: ", rivals, "");
+  say("back without its state: ", bereft,
+      away.empty()
+          ? ", and the group may have gone on there. To go on from what is left, make the node with the "
+            "newest state the group: kill -USR2 or group::force_primary, or pc.bootstrap=force when it "
+            "starts"
+          : "");
+  return text;
+}
+
+std::string_view assembly::told_by() const {
+  if (mine_ && !is_newer(base_, mine_)) return {};
+  for (const one& c : all_) {
+    const record& known = c.said->known;
+    if (known.decided == base_ || known.pending == base_) return c.name;
+  }
+  return {};
+}
+
+std::vector<assembly::one> assembly::present() const {
+  std::vector<one> made;
+  for (const one& c : all_) {
+    if (is_needed(c)) made.push_back(c);
+  }
+  std::sort(made.begin(), made.end(), [](const one& a, const one& b) { return a.process < b.process; });
+  return made;
+}
+
+std::pair<uuid, position_t> assembly::beyond(position_t position) const {
+  std::pair<uuid, position_t> best{uuid{}, position};
+  for (const auto* some : {&all_, &strays_}) {
+    for (const one& c : *some) {
+      const bool founds = is_needed(c) && !is_bereft(*c.said);
+      if (!founds && brings(c) > best.second) best = {c.process, brings(c)};
+    }
+  }
+  return best;
+}
+
+bool assembly::is_of(const one& c, const seat_id& seat) {
+  const auto& seats = c.said->known.seats;
+  return c.process == seat.process || std::any_of(seats.begin(), seats.end(), [&](const seat_id& mine) {
+           return mine.process == seat.process;
+         });
+}
+
+bool assembly::is_needed(const one& c) const {
+  if (std::ranges::find(outsiders_, c.process) != outsiders_.end()) return true;
+  return std::any_of(needed_.begin(), needed_.end(),
+                     [&](const needed& each) { return is_of(c, each.who.seat) || c.process == each.bereft; });
+}
+
+position_t assembly::brings(const one& c) const {
+  return c.said->is_alive || !base_->continues(c.said->recovered) ? 0 : c.said->recovered.position;
+}
+
+const assembly::one* assembly::find(const seat_id& seat) const {
+  const auto at = std::find_if(all_.begin(), all_.end(), [&](const one& c) { return is_of(c, seat); });
+  return at == all_.end() ? nullptr : &*at;
+}
+
+// A process that came back under the name of this member, is in no group and has no state file. Its
+// application has no state of a history that went on elsewhere either.
+const assembly::one* assembly::find_bereft(const member& m, const view& v) const {
+  const auto at = std::find_if(all_.begin(), all_.end(), [&](const one& c) {
+    return c.name == m.name && is_bereft(*c.said) && v.goes_on_from(c.said->recovered.history);
+  });
+  return at == all_.end() ? nullptr : &*at;
+}
+
+const assembly::one* assembly::find_stray(const std::string& name) const {
+  const auto at = std::find_if(strays_.begin(), strays_.end(), [&](const one& c) { return c.name == name; });
+  return at == strays_.end() ? nullptr : &*at;
+}
+
+// A member without weight is not needed. Nothing rests on it, and a newcomer may have died before it had a
+// file. A member that has lost its file knows nothing about the group any more. If the files of the others
+// prove most of the weight dead, they know every view that was ever committed, and no old seat can lead
+// again, even if its process is still alive. Then the member only has to promise, like all others.
+void assembly::need(const view& v) {
+  const bool is_known_to_most = outweighs_dead(v);
+  for (const member& m : v.members) {
+    if (m.weight == 0 && !m.arbitrator) weightless_.push_back(m.name);
+    if (m.weight == 0) continue;
+    const bool is_unheard = is_known_to_most && find(m.seat) == nullptr;
+    const one* bereft = is_unheard ? find_bereft(m, v) : nullptr;
+    if (is_unheard && bereft == nullptr && find_stray(m.name) != nullptr) continue;  // it founds nothing here
+    needed_.push_back({m, bereft == nullptr ? uuid{} : bereft->process});
+  }
+}
+
+// Arbitrators have nothing to go on with, nor has a member that has lost its file. Members that were still to
+// get their weight have. Where none of those with data has its file, all are needed with theirs.
+void assembly::need_data() {
+  const auto has_data = [](const needed& each) { return !each.who.arbitrator && each.bereft.is_nil(); };
+  if (std::ranges::any_of(needed_, has_data)) return;
+  const auto keeps_data = [](const member& m) { return !m.arbitrator && m.weight_wanted > 0; };
+  const auto is_here = [&](const member& m) { return keeps_data(m) && find(m.seat) != nullptr; };
+  if (std::ranges::none_of(base_->members, is_here))
+    std::erase_if(needed_, [](const needed& each) { return !each.who.arbitrator; });
+  // A newcomer may have died before its file named that seat. A database is waited for by name anyway.
+  const bool is_by_name = std::ranges::any_of(all_, [](const one& c) { return c.said->needs_copy; });
+  for (const member& m : base_->members) {
+    const auto is_it = [&](const needed& each) { return each.who.seat == m.seat; };
+    if (is_by_name && m.weight == 0 && find(m.seat) == nullptr) continue;
+    if (keeps_data(m) && std::ranges::none_of(needed_, is_it)) needed_.push_back({m, {}});
+  }
+}
+
+// A committed view can elect by itself. But live members that hold it may not know that it is committed. For
+// them the view before it has a vote as well, and of that one too many may be dead.
+bool assembly::is_unknown_to_the_living(const view& v) const {
+  bool is_barred = false;
+  for (const one& c : all_) {
+    if (!c.said->is_alive || !c.said->known.decided) continue;
+    if (c.said->known.decided->number == v.number) return false;
+    is_barred = is_barred || outweighs_dead(*c.said->known.decided);
+  }
+  return is_barred;
+}
+
+bool assembly::lives(const member& m) const {
+  const one* there = find(m.seat);
+  return there != nullptr && there->process == m.seat.process && there->said->is_alive &&
+         there->said->known.seat() == m.seat;
+}
+
+bool assembly::outweighs_dead(const view& v) const {
+  std::uint32_t dead = 0;
+  for (const member& m : v.members) {
+    const bool is_proven = find(m.seat) != nullptr && !lives(m);
+    if (is_proven) dead += m.weight;
+  }
+  return 2 * dead > v.total_weight();
+}
+
+// A live member that holds a later view votes for no one without a quorum of that view, and there is none if
+// most of its members are dead. So the other live members have to be enough.
+bool assembly::is_barred_by_the_living(const view& v) const {
+  std::uint32_t free = 0;
+  bool is_barred = false;
+  for (const member& m : v.members) {
+    if (!lives(m)) continue;
+    const view_ptr& next = find(m.seat)->said->known.pending;
+    const bool is_stuck = next && next->number > v.number && outweighs_dead(*next);
+    is_barred = is_barred || is_stuck;
+    free += is_stuck ? 0 : m.weight;
+  }
+  return is_barred && 2 * free <= v.total_weight();
+}
+
+namespace {
+
+/// The node that has most, among those with weight, or with `weighted` false among those without.
+struct best {
+  uuid process;
+  const claim* said = nullptr;
+  position_t sure = 0;  ///< whatever comes, it has what was committed up to here
+};
+
+/// The newest epoch in any file, or of any held entry.
+epoch_t newest_epoch(const std::vector<assembly::one>& present) {
+  epoch_t newest = 0;
+  for (const assembly::one& c : present) newest = std::max({newest, c.said->known.epoch, c.said->held_epoch});
+  return newest;
+}
+
+/// There was a later epoch than that of this live member's last entry. Its leader may have committed other
+/// entries at the same positions, also older ones. So only what the member knows to be committed is certain.
+bool is_overtaken(const claim& living, epoch_t newest) { return living.held_epoch < newest; }
+
+/// Up to here this live member certainly holds what was committed anywhere: what live members know to be
+/// committed, and what applications have recovered.
+position_t surely_shared(const std::vector<assembly::one>& present, const view& base, const claim& by) {
+  if (is_overtaken(by, newest_epoch(present))) return by.committed;
+  position_t sure = 0;
+  for (const auto& [process, name, said] : present) {
+    if (said->is_alive) {
+      sure = std::max(sure, std::min(said->committed, by.held));
+    } else if (said->recovered.position <= by.held && base.continues(said->recovered)) {
+      sure = std::max(sure, said->recovered.position);
+    }
+  }
+  return sure;
+}
+
+/// A live member's log is ranked by (epoch of the last held entry, position), as in an election; or by what
+/// the member knows to be committed, if there was a later epoch. What an application recovered is ranked by
+/// its position. It comes first only if the live members cannot be certain to have it, since what was durable
+/// is kept rather than what was only held.
+best most_advanced(const std::vector<assembly::one>& present, const view& base, bool weighted) {
+  const epoch_t newest = newest_epoch(present);
+  const auto rank = [&](const claim& c) {
+    return is_overtaken(c, newest) ? std::tuple(false, c.committed, c.held)
+                                   : std::tuple(true, c.held_epoch, c.held);
+  };
+  best live, cold, any;
+  for (const auto& [process, name, said] : present) {
+    if ((said->weight > 0) != weighted || is_bereft(*said)) continue;  // its successor would prove nothing
+    if (any.said == nullptr) any = {process, said, 0};
+    if (said->is_alive) {
+      if (live.said == nullptr || rank(*said) > rank(*live.said)) live = {process, said, said->committed};
+    } else if (!said->recovered.history.is_nil() && base.continues(said->recovered) &&
+               (cold.said == nullptr || said->recovered.position > cold.sure)) {
+      cold = {process, said, said->recovered.position};
+    }
+  }
+  if (live.said == nullptr) return cold.said == nullptr ? any : cold;
+  const bool is_live = cold.said == nullptr || cold.sure <= surely_shared(present, base, *live.said);
+  return is_live ? live : cold;
+}
+
+}  // namespace
+
+// A live founder continues with all that it holds, unless there was a later epoch. Then it gives up its last
+// entries. Others may have delivered something else at those positions, and must not pass for nodes that have
+// these entries.
+position_t fork_of(const std::vector<assembly::one>& present, const claim& founder) {
+  const bool is_tail_over = is_overtaken(founder, newest_epoch(present));
+  return is_tail_over ? founder.committed : founder.held;
+}
+
+uuid choose_founder(const std::vector<assembly::one>& present, const view& base) {
+  const best first = most_advanced(present, base, true), rather_not = most_advanced(present, base, false);
+  if (first.said == nullptr) return rather_not.process;
+  const position_t has = first.said->is_alive ? surely_shared(present, base, *first.said) : first.sure;
+  return rather_not.said != nullptr && rather_not.sure > has ? rather_not.process : first.process;
+}
+
+reform_plan plan_of(const assembly& those) {
+  reform_plan plan;
+  const auto present = those.present();
+  plan.base = those.base();
+  plan.launches = those.launches();
+  plan.policies = those.candidates();
+  plan.leader = those.founder();
+  plan.is_outsider = those.is_founder_outsider();
+  for (const auto& [process, name, said] : present) {
+    plan.upon.push_back({process, said->version});
+    plan.number = std::max(plan.number, said->number_max);
+    plan.epoch = std::max(plan.epoch, said->epoch_max);
+  }
+  return plan;
+}
+
+}  // namespace hauberk::replica

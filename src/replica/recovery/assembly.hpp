@@ -1,0 +1,117 @@
+// How a group that died goes on, computed from the claims of all nodes (PROTOCOL 7b, 8): which view is
+// continued, which nodes have to be there, which one founds the new history, and from which position. All
+// nodes compute the same.
+#pragma once
+
+#include <list>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "replica/state/known.hpp"
+
+namespace hauberk::replica {
+
+/// The claims that a re-formation may rest on, and what they say together.
+class assembly {
+ public:
+  struct one {
+    uuid process;
+    std::string_view name;
+    const claim* said;
+  };
+
+  /// `mine` is the newest view on file here, null when there is none; `name` is who asks. Claims about
+  /// another group, from a folder that was mixed up, say nothing about this one.
+  assembly(std::vector<one> all, view_ptr mine, std::string_view name);
+
+  /// `mine`, and what was said by all who are linked.
+  static std::vector<one> gather(const one& mine, const std::map<uuid, peer>& peers);
+
+  /// Finds the view to go on from, and who has to be there for it; false while that cannot be known.
+  bool find_base();
+  /// What keeps members of the views that count from being there, for people; empty when all are.
+  [[nodiscard]] std::string missing() const;
+  /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
+  [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
+  /// The former members that this record names, and that do not claim; for people.
+  [[nodiscard]] std::string absent(const record& of) const;
+  /// Nodes of another line of this history could re-form theirs as well, for people; empty if none can.
+  [[nodiscard]] std::string rivalry() const;
+  /// Of the base, as far as they are known.
+  [[nodiscard]] std::vector<launch> launches() const;
+  /// The node that founds, once nothing is missing.
+  [[nodiscard]] const uuid& founder() const { return founder_; }
+  /// It is not needed for the view, and founds because it has the newest data.
+  [[nodiscard]] bool is_founder_outsider() const { return is_founder_outsider_; }
+  /// Whose claim has the base; empty when `mine` is as new.
+  [[nodiscard]] std::string_view told_by() const;
+  /// The claims of those who are needed, sorted by process.
+  [[nodiscard]] std::vector<one> present() const;
+  /// A node that does not found and has more of this history than `position`; nil if there is none.
+  [[nodiscard]] std::pair<uuid, position_t> beyond(position_t position) const;
+  /// No quorum of the views that count can ever come back by itself.
+  [[nodiscard]] bool is_dead() const { return dead_; }
+  [[nodiscard]] const view_ptr& base() const { return base_; }
+  /// The base, and those held beyond it: a policy that one of them activated may be in force somewhere.
+  [[nodiscard]] const std::vector<view_ptr>& candidates() const { return candidates_; }
+  /// What its application recovered, as far as the history that is to go on shares it.
+  [[nodiscard]] position_t brings(const one& c) const;
+
+ private:
+  struct needed {
+    member who;
+    uuid bereft;  ///< the process that came back under its name without a state file, where that will do
+  };
+
+  static bool is_of(const one& c, const seat_id& seat);
+  [[nodiscard]] bool is_needed(const one& c) const;
+  [[nodiscard]] const one* find(const seat_id& seat) const;
+  [[nodiscard]] const one* find_bereft(const member& m, const view& v) const;
+  [[nodiscard]] const one* find_stray(const std::string& name) const;
+  void set_rivals_aside(const view_ptr& group);
+  void void_restored_files();
+  void need(const view& v);
+  void need_data();
+  [[nodiscard]] bool is_unknown_to_the_living(const view& v) const;
+  [[nodiscard]] bool outweighs_dead(const view& v) const;
+  [[nodiscard]] bool is_barred_by_the_living(const view& v) const;
+  [[nodiscard]] bool lives(const member& m) const;
+
+  // newest_data.cpp
+  void find_newest_data();
+  position_t choose_by_data(const std::vector<one>& insiders, position_t from);
+  [[nodiscard]] std::string find_missing_data(const std::vector<one>& insiders, position_t from) const;
+  [[nodiscard]] const one* find_named(std::string_view name) const;
+  [[nodiscard]] position_t has(const one& c) const;
+
+  std::vector<one> all_, strays_;  ///< of this group, and of others
+  std::vector<one> rivals_;        ///< of this group, and of another line of its history
+  std::list<claim> voided_;        ///< claims without their files: `all_` points to these
+  view_ptr mine_, base_;
+  std::vector<view_ptr> candidates_;
+  std::vector<needed> needed_;
+  std::vector<std::string> weightless_;  ///< members with data that the views have beside those
+  std::vector<uuid> outsiders_;          ///< needed although no view gives them weight
+  uuid founder_;
+  bool is_founder_outsider_ = false;
+  std::string missing_data_;
+  bool dead_ = false;
+};
+
+/// It is in no group and has no state file.
+[[nodiscard]] inline bool is_bereft(const claim& c) { return c.known.is_empty() && !c.is_alive; }
+
+/// The plan for the nodes that are present. Each of them computes the same; the founder adds what only it
+/// needs.
+[[nodiscard]] reform_plan plan_of(const assembly& those);
+
+/// Those who count found; others, who are leaving or only look on, when there is nobody else, or when they
+/// have what would be lost.
+[[nodiscard]] uuid choose_founder(const std::vector<assembly::one>& present, const view& base);
+/// Where the new history parts from the old one, when this living member founds it.
+[[nodiscard]] position_t fork_of(const std::vector<assembly::one>& present, const claim& founder);
+
+}  // namespace hauberk::replica

@@ -1,0 +1,127 @@
+// A database acknowledges a commit once its own tables have it, and the tables of the others may lag. So a
+// group of databases (`identity::needs_copy`) is not re-formed while a node is away that may have more than
+// the founder, and whichever node has most founds it, with or without weight (recovery.md).
+#include <algorithm>
+#include <set>
+
+#include "base/limits.hpp"
+#include "replica/recovery/assembly.hpp"
+
+namespace hauberk::replica {
+namespace {
+
+/// It is known which position its data have.
+bool is_placed(const claim& c) { return c.is_alive || !c.recovered.history.is_nil(); }
+
+const assembly::one* find_process(const std::vector<assembly::one>& among, const uuid& process) {
+  const auto at = std::ranges::find(among, process, &assembly::one::process);
+  return at == among.end() ? nullptr : &*at;
+}
+
+}  // namespace
+
+void assembly::find_newest_data() {
+  const std::vector<one> insiders = present();
+  const one* first = find_process(insiders, founder_);
+  if (first == nullptr || std::ranges::none_of(all_, [](const one& c) { return c.said->needs_copy; })) return;
+  position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : has(*first);
+  // An older version would compute another plan, and nobody would ever agree.
+  if (std::ranges::all_of(insiders, [](const one& c) { return c.said->knows_departures; }))
+    from = choose_by_data(insiders, from);
+  missing_data_ = find_missing_data(insiders, from);
+}
+
+// Returns the position that the founder has. An outsider that somebody has promised to follow may have
+// founded the group, so it has to promise in turn.
+position_t assembly::choose_by_data(const std::vector<one>& insiders, position_t from) {
+  const auto is_without = [](const claim& c) { return !c.needs_copy || !is_placed(c); };
+  bool has_none = is_without(*find_process(insiders, founder_)->said);
+  for (const one& c : all_) {
+    if (is_without(*c.said)) continue;
+    const bool is_outsider = find_process(insiders, c.process) == nullptr || is_bereft(*c.said);
+    const bool is_beyond_fork = !c.said->is_alive && has(c) > brings(c);
+    const bool has_more =
+        is_outsider ? has(c) > from : (has_none && !c.said->is_alive) || (is_beyond_fork && has(c) > from);
+    if (!has_more) continue;
+    founder_ = c.process;
+    is_founder_outsider_ = is_outsider;
+    from = has(c);
+    has_none = false;
+  }
+  if (is_founder_outsider_) outsiders_.push_back(founder_);
+  for (const one& c : insiders) {
+    for (const departure& gone : c.said->known.departures) {
+      const one* back = gone.may_have(*base_) == departure::unbounded ? find_named(gone.name) : nullptr;
+      const bool has_room = insiders.size() + outsiders_.size() < base::limits::claims_max;
+      if (back != nullptr && back->said->knows_departures && has_room && !is_needed(*back))
+        outsiders_.push_back(back->process);
+    }
+  }
+  return from;
+}
+
+std::string assembly::find_missing_data(const std::vector<one>& insiders, position_t from) const {
+  const one& first = *find_process(all_, founder_);
+  const bool is_alone = std::ranges::all_of(
+      base_->members, [&](const member& m) { return m.arbitrator || m.name == first.name; });
+  const bool has_position = is_placed(*first.said);
+  if (is_alone && !has_position && (first.said->has_unplaced_state || first.said->known.departures.empty()))
+    return {};
+
+  std::set<std::string_view> seen;
+  std::string text;
+  const auto say = [&](const std::string& words) { (text += text.empty() ? "" : "; ") += words; };
+  const auto await = [&](std::string_view name, const std::string& why) {
+    if (!seen.insert(name).second) return;
+    const one* back = find_named(name);
+    if (back == nullptr && find_stray(std::string(name)) == nullptr) {
+      say(std::string(name) + " is not back yet, and " + why);
+    } else if (back != nullptr && back->said->has_unplaced_state) {
+      say(std::string(name) +
+          " may have the newest data, and does not know their position: start it with the "
+          "position that its data have (MariaDB: --wsrep-recover, --wsrep-start-position)");
+    }
+  };
+  const std::string here = ", while the newest data here end at position " + std::to_string(from);
+  for (const one& c : insiders) {
+    if (c.said->has_unplaced_state) await(c.name, {});
+  }
+  for (const std::string& name : weightless_)
+    await(name, "may have newer data: it was a member without weight" + here);
+  for (const one& c : insiders) {
+    for (const departure& gone : c.said->known.departures) {
+      const position_t most = gone.may_have(*base_);
+      if (most == departure::unbounded) {
+        await(gone.name, "was to found the group with its newer data");
+      } else if (most > from) {
+        await(gone.name, "may have had position " + std::to_string(most) + " when it went" + here);
+      }
+    }
+  }
+  if (text.empty() && !has_position) say("no node that is here has data with a known position");
+  return text;
+}
+
+std::string assembly::absent(const record& of) const {
+  std::string names;
+  for (const departure& gone : of.departures)
+    if (find_named(gone.name) == nullptr) names += (names.empty() ? "" : ", ") + gone.name;
+  return names;
+}
+
+// With or without its file. But not with the state of a history that went on elsewhere.
+const assembly::one* assembly::find_named(std::string_view name) const {
+  const auto at = std::ranges::find_if(all_, [&](const one& c) {
+    return c.name == name && (!is_bereft(*c.said) || base_->goes_on_from(c.said->recovered.history));
+  });
+  return at == all_.end() ? nullptr : &*at;
+}
+
+// What it could found the group with, whatever the others hold. Data beyond a fork have all before that.
+position_t assembly::has(const one& c) const {
+  const view_ptr& last = c.said->known.newest();
+  if (!c.said->is_alive) return std::max(brings(c), base_->shares(c.said->recovered));
+  return last && base_->continues({last->history, c.said->committed}) ? c.said->committed : 0;
+}
+
+}  // namespace hauberk::replica

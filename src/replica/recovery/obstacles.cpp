@@ -1,0 +1,52 @@
+#include "replica/recovery/obstacles.hpp"
+
+#include <cstdint>
+
+namespace hauberk::replica {
+
+std::string obstacle_to_force(const member_state& my) {
+  const member* me = my.views.newest ? my.views.newest->find(my.self) : nullptr;
+  if (my.role == role::joiner || my.role == role::idle || !my.seat.is_admitted || me == nullptr)
+    return "this node is in no group yet; to begin a group with its own state, start it with "
+           "pc.bootstrap=force";
+  if (my.identity.arbitrator) return std::string(keeps_nothing);
+  if (my.is_primary)
+    return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +
+           std::to_string(my.views.newest->members.size()) +
+           " members; it is for a part that lost the quorum";
+  if (me->catching_up) return "this member has not caught up with its group: choose one that has";
+  for (const member& m : my.views.newest->members) {
+    const auto h = my.holdings.find(m.seat);
+    if (m.seat == my.self || my.is_suspected(m.seat)) continue;
+    const position_t there = h == my.holdings.end() ? 0 : h->second.committed;
+    if (there > my.committed())
+      return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
+             std::to_string(my.committed()) + ": do it there, this one follows";
+  }
+  return {};
+}
+
+// Force itself is refused if a member in reach has more. Among equals the first in the view goes ahead.
+std::string obstacle_to_half(const member_state& my) {
+  if (!my.seat.is_admitted || !my.views.newest) return "this node is in no group";
+  std::uint32_t in_reach = 0;
+  std::string ahead;
+  bool is_before = true;
+  for (const member& one : my.views.newest->members) {
+    if (one.seat == my.self) is_before = false;
+    if (one.seat != my.self && my.is_suspected(one.seat)) continue;
+    in_reach += one.weight;
+    const auto holding = my.holdings.find(one.seat);
+    const bool has_as_much = holding != my.holdings.end() && holding->second.committed >= my.committed();
+    if (is_before && one.is_weighted_data() && has_as_much && ahead.empty()) ahead = one.name;
+  }
+  const std::uint32_t total = my.views.newest->total_weight();
+  if (2 * in_reach != total)
+    return "the members in reach have a weight of " + std::to_string(in_reach) + " of " +
+           std::to_string(total) + ", which is not half";
+  const member* const me = my.views.newest->find(my.self);
+  if (me == nullptr || !me->is_weighted_data()) return "this member has no weight, or no data";
+  return ahead.empty() ? ahead : ahead + " is in reach, and this member follows it";
+}
+
+}  // namespace hauberk::replica

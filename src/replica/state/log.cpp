@@ -1,0 +1,96 @@
+#include "replica/state/log.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.hpp"
+
+namespace hauberk::replica {
+
+void log::reset(position_t start, epoch_t base_epoch) {
+  *this = log(large_bytes_);
+  start_ = start;
+  base_epoch_ = base_epoch;
+}
+
+void log::know_base(epoch_t epoch) {
+  if (entries_.empty() && base_epoch_ == 0) base_epoch_ = epoch;
+}
+
+epoch_t log::epoch_at(position_t at) const {
+  HAUBERK_ASSERT(at + 1 >= start_ && at <= end(), "the epoch of a position in the window");
+  return at + 1 == start_ ? base_epoch_ : entries_[at - start_].epoch;
+}
+
+void log::note_epoch(epoch_t epoch) { boundaries_.push_back({epoch, end() + 1}); }
+
+void log::note_large(position_t at, std::uint64_t bytes) { large_.emplace(at, bytes); }
+
+std::uint64_t log::large_from(position_t first) const {
+  std::uint64_t most = 0;
+  for (auto each = large_.lower_bound(first); each != large_.end(); ++each)
+    most = std::max(most, each->second);
+  return most;
+}
+
+void log::append_view(epoch_t epoch, view_ptr what) {
+  entry made;
+  made.epoch = epoch;
+  made.what = kind::view;
+  append(std::move(made));
+  views_.emplace(end(), std::move(what));
+}
+
+void log::append_noop(epoch_t epoch, std::vector<seat_id> dead) {
+  entry made;
+  made.epoch = epoch;
+  made.what = kind::noop;
+  append(std::move(made));
+  noops_.emplace(end(), std::move(dead));
+}
+
+entry log::pop_back() {
+  const position_t at = end();
+  entry out = entries_.pop_back();
+  bytes_ -= entry_bytes + out.payload.size();
+  if (!boundaries_.empty() && boundaries_.back().first == at) boundaries_.pop_back();
+  views_.erase(at);
+  noops_.erase(at);
+  large_.erase(at);
+  return out;
+}
+
+void log::forget_notes_of_first() {
+  views_.erase(start_);
+  noops_.erase(start_);
+  large_.erase(start_);
+  if (!boundaries_.empty() && boundaries_.front().first == start_) boundaries_.pop_front();
+}
+
+position_t log::message_before(position_t at) const {
+  do {
+    --at;
+  } while (holds(at) && this->at(at).what != kind::message);
+  return holds(at) ? at : 0;
+}
+
+view_ptr log::view_at(position_t at) const {
+  const auto found = views_.find(at);
+  HAUBERK_ASSERT(found != views_.end(), "a view entry has its view");
+  return found->second;
+}
+
+const std::vector<seat_id>& log::dead_at(position_t at) const {
+  const auto found = noops_.find(at);
+  HAUBERK_ASSERT(found != noops_.end(), "a no-op entry has its list");
+  return found->second;
+}
+
+std::vector<boundary> log::boundaries() const {
+  std::vector<boundary> all;
+  if (start_ > 1) all.push_back({base_epoch_, start_ - 1});
+  all.insert(all.end(), boundaries_.begin(), boundaries_.end());
+  return all;
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,180 @@
+// Questions about what a member knows.
+#include "replica/state/member_state.hpp"
+
+#include <algorithm>
+
+namespace hauberk::replica {
+
+bool member_state::is_in_newest(const seat_id& whose) const {
+  return views.newest && views.newest->find(whose) != nullptr;
+}
+
+bool member_state::is_in_current_views(const seat_id& whose) const {
+  return is_in_newest(whose) || (views.committed && views.committed->find(whose) != nullptr);
+}
+
+bool member_state::is_parting(const view& v, const seat_id& whose) {
+  const auto is_it = [&](const member& m) { return m.seat == whose; };
+  return std::any_of(v.left.begin(), v.left.end(), is_it) ||
+         std::any_of(v.evicted.begin(), v.evicted.end(), is_it);
+}
+
+// The newest view up to what is known to be committed, also when that was not acted on yet.
+view_ptr member_state::committed_view() const {
+  const auto next = log.views().upper_bound(committed());
+  if (next == log.views().begin() || std::prev(next)->first <= views.committed_at) return views.committed;
+  return std::prev(next)->second;
+}
+
+view_ptr member_state::pending_view() const {
+  const auto at = log.views().upper_bound(committed());
+  return at == log.views().end() || at->first > progress.held ? nullptr : at->second;
+}
+
+bool member_state::wins(const std::vector<seat_id>& who, const std::vector<seat_id>& proven_dead) const {
+  const view_ptr in_force = committed_view(), pending = pending_view();
+  if (!in_force || !is_quorum(*in_force, who, proven_dead)) return false;
+  return !pending || is_quorum(*pending, who, proven_dead);
+}
+
+// Its own working links, as its beats tell, make a quorum.
+bool member_state::is_linked_with_quorum(const member& m) const {
+  std::vector<seat_id> near{m.seat};
+  const auto at = peers.find(m.seat.process);
+  for (const view_ptr& v : {views.committed, views.newest}) {
+    for (const member& other : v->members) {
+      const auto to = peers.find(other.seat.process);
+      const bool is_near =
+          m.seat == self ? to != peers.end() && is_direct(to->second)
+                         : at != peers.end() && std::ranges::find(at->second.links, other.seat.process) !=
+                                                    at->second.links.end();
+      if (is_near && std::ranges::find(near, other.seat) == near.end()) near.push_back(other.seat);
+    }
+  }
+  return wins(near, epoch_dead);
+}
+
+peer* member_state::find_peer(const uuid& process) {
+  const auto at = peers.find(process);
+  return at == peers.end() ? nullptr : &at->second;
+}
+
+const std::string& member_state::name_of(const seat_id& whose) const {
+  static const std::string stranger = "a stranger";
+  if (views.newest) {
+    if (const member* m = views.newest->find(whose)) return m->name;
+  }
+  const auto at = peers.find(whose.process);
+  return at == peers.end() ? stranger : at->second.name;
+}
+
+bool member_state::is_suspected(const seat_id& whose) const {
+  if (whose == self) return false;
+  const auto at = peers.find(whose.process);
+  if (at == peers.end() || at->second.seat != whose.number) return true;
+  const peer& p = at->second;
+  if (is_silent(p, settings.suspect_timeout) || (p.is_refused && !p.is_up)) return true;
+  return std::find(dead.begin(), dead.end(), whose) != dead.end();
+}
+
+bool member_state::is_silent(const seat_id& whose, duration span) const {
+  if (whose == self) return false;
+  const auto at = peers.find(whose.process);
+  return at == peers.end() || at->second.seat != whose.number || is_silent(at->second, span);
+}
+
+bool member_state::is_silent(const peer& p, duration span) const { return now - p.alive_at >= span; }
+
+bool member_state::is_proven_dead(const seat_id& whose) const {
+  return std::find(dead.begin(), dead.end(), whose) != dead.end() ||
+         std::find(epoch_dead.begin(), epoch_dead.end(), whose) != epoch_dead.end();
+}
+
+std::vector<seat_id> member_state::live_seats() const {
+  std::vector<seat_id> seats;
+  for (const view_ptr& v : {views.committed, views.newest}) {
+    if (!v) continue;
+    for (const member& m : v->members) {
+      if (!is_suspected(m.seat) && std::find(seats.begin(), seats.end(), m.seat) == seats.end()) {
+        seats.push_back(m.seat);
+      }
+    }
+  }
+  return seats;
+}
+
+// A leader that has entered a later epoch no longer leads this one.
+bool member_state::is_led_by_live() const {
+  const member* led_by = views.newest && !leader.is_nil() ? views.newest->find_process(leader) : nullptr;
+  if (led_by == nullptr || is_suspected(led_by->seat)) return false;
+  const auto at = peers.find(leader);
+  return at == peers.end() || at->second.echo_epoch <= epoch;
+}
+
+time_point member_state::removal_gate(const seat_id& whose) const {
+  if (is_proven_dead(whose)) return time_point{};
+  const auto p = peers.find(whose.process);
+  if (p == peers.end() || p->second.seat != whose.number || p->second.last_counted_beat_at == time_point{})
+    return time_point{};
+  return p->second.last_counted_beat_at + settings.lease_max();
+}
+
+// A link whose beats do not come back for this long is replaced by a way over a third member. It is tried
+// again with every beat. Beats and echoes wait for the next turn at each end, hence several periods.
+duration member_state::stale_after() const {
+  return std::min(4 * settings.keepalive_period, settings.suspect_timeout * 3 / 5);
+}
+
+// Members that I know of, and those that were just removed and must learn that.
+std::vector<uuid> member_state::relayable() const {
+  std::vector<uuid> who;
+  for (const view_ptr& v : {views.newest, views.committed}) {
+    if (!v) continue;
+    for (const auto* some : {&v->members, &v->left, &v->evicted}) {
+      for (const member& m : *some) {
+        if (m.seat.process != identity.process && std::ranges::find(who, m.seat.process) == who.end())
+          who.push_back(m.seat.process);
+      }
+    }
+  }
+  return who;
+}
+
+bool member_state::takes_data(const peer& p) const {
+  return p.is_up && p.next_data != 0 && p.history == history && is_in_newest({p.process, p.seat});
+}
+
+bool member_state::has_credit(const peer& p) const {
+  return p.credit_used - p.lent_used < settings.credit_bytes;
+}
+
+bool member_state::may_lend(const peer& p) const { return p.lent_used < settings.credit_bytes / 2; }
+
+// If it held this in another epoch than mine, it may have had to cut what was not committed.
+position_t member_state::surely_held(const holding& h) const {
+  return h.epoch == matched ? h.upto : std::min(h.upto, h.committed);
+}
+
+// What a member says that it holds in my epoch.
+position_t member_state::held_here(const seat_id& whose) const {
+  const auto h = holdings.find(whose);
+  return h != holdings.end() && h->second.epoch == epoch ? h->second.upto : 0;
+}
+
+// A payload larger than a window would push itself out, and others who wait for nobody: what is counted is
+// what stands beside it.
+std::uint64_t member_state::large_pinned() const { return log.large_from(progress.retired + 1); }
+
+std::uint64_t member_state::pooled_bytes() const {
+  std::uint64_t bytes = 0;
+  for (const sender& s : senders) bytes += s.received.footprint();
+  return bytes;
+}
+
+void member_state::forget_senders() {
+  senders.forget([&](const sender& s) {
+    return s.seat != self && !is_in_current_views(s.seat) && s.ordered_at < log.start();
+  });
+}
+
+}  // namespace hauberk::replica
