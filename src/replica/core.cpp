@@ -1,4 +1,4 @@
-// Commands, dispatch and time.
+// The wiring, commands, links, and the order in which the parts do their work.
 #include "replica/core.hpp"
 
 #include <algorithm>
@@ -11,99 +11,82 @@
 namespace hauberk::replica {
 
 namespace {
-constexpr epoch_t epoch_leap_max = 64 * forced_step;
+
 constexpr position_t empty_entries_max = 65536;  ///< that a founder makes up for
 
-template <typename... Each>
-struct by_kind : Each... {
-  using Each::operator()...;
-};
-template <typename... Each>
-by_kind(Each...) -> by_kind<Each...>;
 }  // namespace
 
 core::core(const settings& how, identity who, std::uint64_t seed, base::logger log)
     : my_(how, std::move(who)),
       out_(my_, std::move(log)),
+      log_(my_, my_, my_.senders),
+      recorder_(my_, out_, my_.disk, my_.identity.past),
       tickets_(my_, out_),
-      recorder_(my_, out_, my_.identity.past),
-      joining_(my_, out_, my_.identity.past.seats, seats_, catch_up_, recorder_),
-      heartbeats_(my_, out_, primacy_, election_, seats_, flow_, fences_, pledges_),
-      primacy_(my_, out_, election_),
-      pledges_(my_, election_, heartbeats_),
-      fences_(my_, out_, heartbeats_),
-      relaying_(my_, out_, heartbeats_, matching_, commits_, spread_, fetching_, reforming_),
-      election_(my_, out_, seed, matching_, recorder_, spread_, fetching_, leaving_, changes_, rollout_,
-                fences_, pledges_),
-      matching_(my_, out_, election_, commits_, recorder_, spread_, fetching_, membership_, joining_, seats_,
-                catch_up_, reforming_, heartbeats_, flow_),
-      spread_(my_, out_, election_, matching_, commits_, relaying_, flow_),
-      ordering_(my_, out_, matching_, commits_, trimming_, spread_, leaving_, reforming_),
-      batching_(my_),
-      commits_(my_, out_, recorder_, membership_, matching_, flow_),
-      trimming_(my_, commits_, history_feed_),
-      fetching_(my_, out_, catch_up_, flow_),
-      delivery_(my_, out_, tickets_, reforming_, flow_, batching_),
-      history_feed_(my_, ordering_),
-      catch_up_(my_, out_, joining_, seats_, ordering_, flow_, recorder_),
-      flow_(my_, out_, heartbeats_),
-      membership_(my_, out_, admission_, leaving_, changes_, rollout_, placement_, flow_, trimming_,
-                  ordering_, recorder_, matching_, heartbeats_, primacy_, reforming_),
-      admission_(my_, out_, heartbeats_, primacy_, election_, matching_, reforming_),
-      changes_(my_, out_, evictions_, rollout_, flow_),
-      evictions_(my_, out_, changes_, membership_, primacy_, seats_, tickets_),
-      rollout_(my_, out_, changes_),
-      placement_(my_, out_, evictions_, flow_),
-      leaving_(my_, out_, seats_, tickets_, primacy_, evictions_, placement_, reforming_),
-      seats_(my_, out_, tickets_, joining_, admission_, leaving_, election_, matching_, heartbeats_, primacy_,
-             spread_, reforming_, flow_),
-      reforming_(my_, out_, recorder_, joining_, catch_up_, election_, matching_, ordering_, commits_,
-                 fetching_, rollout_, heartbeats_, seats_) {}
+      deaths_(my_, my_.dead),
+      primacy_(my_, out_, my_.primary),
+      pledges_(my_),
+      flow_(my_),
+      heartbeats_(my_, out_, my_.peers, flow_, pledges_),
+      roll_call_(my_, heartbeats_),
+      relaying_(my_, out_, my_.peers, outbox_),
+      fences_(my_, out_, heartbeats_, pledges_),
+      election_(my_, out_, recorder_, pledges_, seed),
+      matching_(my_, out_, log_),
+      followers_(my_, out_),
+      batching_(my_, followers_),
+      spread_(my_, out_, my_.senders, outbox_, batching_),
+      ordering_(my_, out_, log_, deaths_, followers_, spread_, batching_),
+      commits_(my_, out_, my_.history, log_, recorder_, outbox_),
+      fetching_(my_, out_, log_, my_.senders),
+      serving_(my_, out_),
+      history_feed_(my_),
+      trimming_(my_, log_, history_feed_),
+      seats_(my_, out_, my_.seat, my_.self),
+      joining_(my_, out_, recorder_, fetching_),
+      catch_up_(my_, out_, log_, commits_, recorder_, joining_),
+      claims_(my_, out_, recorder_, joining_, catch_up_),
+      reforming_(my_, out_, recorder_, catch_up_, joining_, claims_),
+      founding_(my_, out_, recorder_, joining_, claims_),
+      delivery_(my_, out_, log_, tickets_, primacy_, batching_, founding_),
+      requests_(my_, out_),
+      leaving_(my_, out_, primacy_, tickets_, outbox_, founding_),
+      outsiders_(my_, out_, leaving_),
+      placement_(my_, out_, pledges_, flow_, leaving_, requests_),
+      admission_(my_, out_, founding_, heartbeats_, requests_),
+      evictions_(my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_),
+      changes_(my_, requests_, evictions_, leaving_),
+      rollout_(my_, out_, requests_),
+      membership_(my_, heartbeats_, roll_call_, flow_, admission_, changes_, rollout_, requests_, leaving_,
+                  placement_, primacy_, trimming_) {}
 
-// Continues the history in the state file if `from` lies on it: the same one if it is named, else a new one
-// that follows it.
 result<void> core::force_half() {
   if (const std::string why = obstacle_to_half(my_); !why.empty()) return hauberk::error(errc::refused, why);
-  return reforming_.force(base::level::info);  // no operator is behind it: the program says what it does
+  return force(base::level::info);  // no operator is behind it: the program says what it does
 }
 
 void core::bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message) {
-  HAUBERK_ASSERT(my_.role == role::idle, "a replica starts once");
-  // Members that left earlier lack only views: no-ops in their place let them join without a copy.
-  const position_t most = std::min(from.position, empty_entries_max);
-  my_.log.reset(std::clamp(last_message, from.position - most, from.position) + 1, 0);
-  while (my_.log.end() < from.position) my_.log.append_noop(recorder_.known().epoch + 1, {});
-  my_.progress = progress(from.position);
-  view first;
+  HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
   HAUBERK_ASSERT(!my_.identity.arbitrator, "an arbitrator cannot begin a history: it would not keep it");
-  first.history = from.history;
-  first.joined = {my_.self};
-  const record& past = recorder_.known();
-  const view* last = past.newest().get();
-  if (last != nullptr && last->continues(from)) {
-    first.history = last->history;
-    first.root = last->root;
-    first.forks = last->forks;
-    first.bans = last->bans;
-  }
-  first.number = (last == nullptr ? 0 : last->number) + 1 + (is_forced ? forced_step : 0);
-  first.policy = rollout_.founding_policy({past.decided, past.pending});
-  if (first.history != history) first.fork(history, from.position);
-  first.launches = past.line.launches;
-  if (past.given_up && from.position > *past.given_up)
-    first.launches.clear();  // its state is of another line
-  first.add_launch({my_.identity.process, from.position});
-  reforming_.found(std::move(first), past.epoch + 1);
+  const epoch_t epoch = recorder_.known().epoch + 1;
+  // Members that left earlier lack only views: no-ops in their place let them join without a copy.
+  const position_t since = from.position - std::min(last_message, from.position);
+  log_.restart_with_noops(from.position, std::min(since, empty_entries_max), epoch);
+  found(founding_.by_bootstrap(history, from, is_forced), epoch);
 }
 
 void core::join_group(recovered_position from) {
-  HAUBERK_ASSERT(my_.role == role::idle, "a replica starts once");
+  HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
   if (my_.identity.arbitrator) from = {};  // it needs no state, and begins with the view that admits it
-  my_.role = role::joiner;
-  my_.log.reset(from.position + 1, 0);
-  my_.progress = progress(from.position);
+  my_.become_joiner();
+  log_.restart(from.position);
   joining_.begin(from);
   heartbeats_.have_turn_within({});
+}
+
+void core::leave_group() {
+  if (my_.is_leaving || my_.is_gone()) return;
+  my_.is_leaving = true;
+  if (my_.is_joiner() || my_.is_idle()) farewell(errc::ok, "left before being admitted");
 }
 
 result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
@@ -113,7 +96,7 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
     return hauberk::error(errc::refused,
                           "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing");
   }
-  if (!my_.is_primary || !my_.told_primary || !my_.is_member()) {
+  if (!my_.primary.is_held || !my_.primary.is_told || !my_.is_member()) {
     return hauberk::error(errc::not_primary, "no quorum of the group is in reach of this member");
   }
   std::uint64_t bytes = 0;
@@ -126,20 +109,13 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
     bytes += payload.size();
   }
   const std::uint64_t window = my_.settings.send_window_bytes;
-  if ((my_.seat.in_flight_bytes > 0 && my_.seat.in_flight_bytes + bytes > 2 * window) ||
-      my_.seat.in_flight() >= 2 * base::limits::broadcasts_in(window)) {
+  if ((outbox_.in_flight_bytes() > 0 && outbox_.in_flight_bytes() + bytes > 2 * window) ||
+      outbox_.in_flight() >= 2 * base::limits::broadcasts_in(window)) {
     return hauberk::error(errc::window_full, "evs.send_window is full of uncommitted broadcasts");
   }
   batching_.note_active();
-  auto [ticket, sequence] = tickets_.take(payloads.size());
-  pool& own = my_.senders.of(my_.self).received;
-  base::sharer shares;
-  for (base::buffer& payload : payloads) {
-    my_.seat.sent_bytes += payload.size();
-    my_.seat.sent.push_back(shares.copy(payload));
-    own.put(sequence++, std::move(payload));
-  }
-  my_.seat.in_flight_bytes += bytes;
+  const std::uint64_t ticket = tickets_.take(payloads.size());
+  spread_.take(std::move(payloads));
   return ticket;
 }
 
@@ -151,84 +127,56 @@ void core::tune(const settings& how) {
                      how.recovers == my_.settings.recovers,
                  "what a stay rests on does not change in it");
   my_.settings = how;
-  if (my_.is_gone() || my_.role == role::idle) return;
+  if (my_.is_gone() || my_.is_idle()) return;
   heartbeats_.have_turn_within(my_.settings.keepalive_period);
-  primacy_.judge();
+  judge_primacy();
 }
 
 void core::handle_link_up(uuid process, std::string name) {
   handle_link_down(process);
-  peer& p = my_.peers[process];
-  p = peer(known_process(std::move(p)));
-  p.process = process;
-  p.name = std::move(name);
-  p.is_up = true;
-  p.direct_at = p.alive_at = p.last_beat_at = p.last_frame_at = my_.now;
-  p.way = process;
-  my_.is_route_due = true;
+  peer& p = my_.peers.link_up(process, std::move(name), my_.now);
+  heartbeats_.note_link_up(p);
+  relaying_.note_link_up(p);
+  relaying_.note_links_changed();
   spread_.send_resume(p, asks::payloads);
-  if (my_.in_history() && my_.role != role::joiner) out_.send_to(process, commits_.holding_now());
+  if (my_.in_history() && !my_.is_joiner()) out_.send_to(process, commits_.holding_now());
   heartbeats_.beat_all();  // the others learn of the new link at once: a joiner waits for that
-  if (my_.role == role::joiner) joining_.ask_now();
+  if (my_.is_joiner() && !catch_up_.is_under_way()) joining_.ask_now();
 }
 
 void core::handle_link_down(uuid process) {
-  peer* p = my_.find_peer(process);
+  peer* p = my_.peers.edit(process);
   if (p == nullptr || !p->is_up) return;
-  p->is_up = false;
+  peer_table::link_down(*p);
+  out_.return_credit(*p, out_.credit_used(*p));
   batching_.note_active();  // this member may be the next to stop
-  my_.is_route_due = true;
-  p->next_data = 0;
-  p->next_order = 0;
-  p->is_started = false;
-  p->serves.next = 0;
-  p->credit_used = p->lent_used = p->serves.queued = 0;
-  if (p->seat != 0 && !my_.is_in_newest({process, p->seat})) {  // a member goes on where it was
-    if (sender* known = my_.senders.find({process, p->seat})) known->received.drop_partial();
-    my_.forget_senders();
-  }
+  relaying_.note_links_changed();
+  spread_.note_link_down(*p);
+  followers_.restart(*p);
+  serving_.note_link_down(*p);
+  if (p->seat != 0 && !my_.is_in_newest({process, p->seat})) log_.forget_senders();
   fetching_.forget_donor(process);
   admission_.forget(process);
-  p->said.reset();
-  p->promised.clear();
+  claims_.note_link_down(*p);
+  reforming_.note_link_down(*p);
   // Nothing is stored about processes that are no members, since there may be any number of them.
   const bool is_kept = (my_.views.newest && my_.views.newest->find_process(process) != nullptr) ||
                        (my_.views.committed && my_.views.committed->find_process(process) != nullptr);
   if (!is_kept) {
-    my_.holdings.erase({process, p->seat});
-    my_.peers.erase(process);
+    commits_.forget({process, p->seat});
+    my_.peers.erase(*p);
   }
   heartbeats_.beat_all();
 }
 
 void core::handle_refused(uuid process) {
-  peer* p = my_.find_peer(process);
-  if (p == nullptr || p->is_up || p->is_refused) return;
-  if (my_.now - p->relayed_at < my_.stale_after()) return;  // its address refuses us, but it lives
-  p->is_refused = true;
-  p->refused_at = my_.now;
-  if (process == my_.leader && my_.role == role::follower)
-    election_.schedule(my_.settings.keepalive_period / 4);
-}
-
-void core::handle_message(uuid from, const envelope& message) {
-  peer* p = my_.find_peer(from);
-  if (p == nullptr || !p->is_up || my_.is_gone()) return;
-  if (!message.by.is_set()) return take_message(*p, message);
-  peer* origin = relaying_.take(*p, message);
-  if (origin == nullptr) return;
-  my_.is_relayed = true;
-  take_message(*origin, message);
-  my_.is_relayed = false;
+  peer* p = my_.peers.edit(process);
+  if (p == nullptr || !heartbeats_.note_refused(*p)) return;
+  if (process == my_.leader() && my_.is_follower()) election_.schedule(my_.settings.keepalive_period / 4);
 }
 
 void core::handle_written(uuid process, std::uint64_t bytes) {
-  peer* p = my_.find_peer(process);
-  if (p == nullptr || p->credit_used == 0) return;
-  bytes = std::min(bytes, p->credit_used);
-  p->lent_used -= p->lent_used * bytes / p->credit_used;  // whose it was is not told: of both in proportion
-  p->credit_used -= bytes;
-  p->serves.queued -= std::min(bytes, p->serves.queued);
+  if (const peer* p = my_.find_peer(process)) serving_.note_written(*p, out_.return_credit(*p, bytes));
 }
 
 void core::advance(time_point now) {
@@ -236,11 +184,15 @@ void core::advance(time_point now) {
   my_.now = now;
   pledges_.date();
   flow_.begin_moment();
-  if (my_.is_gone() || my_.role == role::idle) return;
-  primacy_.judge();
-  joining_.handle_time();
-  pledges_.answer_late_votes();
-  election_.consider();
+  if (my_.is_gone() || my_.is_idle()) return;
+  judge_primacy();
+  carry_out(joining_.handle_time());
+  for (const auto& [seat, asked] : election_.take_late_requests()) {
+    const peer* p = my_.find_peer(seat.process);
+    if (p != nullptr && p->seat == seat.number && my_.is_reachable(*p)) take(*p, asked);
+  }
+  if (election_.yields_for_disk()) step_down("its disk is slow, and others wait for its state file");
+  carry_out(election_.consider());
 }
 
 void core::flush() {
@@ -248,52 +200,86 @@ void core::flush() {
   if (my_.is_gone()) return;
   if (my_.now >= heartbeats_.next_turn()) take_turn();
   if (my_.is_gone()) return;
-  if (my_.is_route_due) relaying_.choose_routes();
-  reforming_.consider();
-  if (my_.is_frozen) return;
-  if (my_.lead && !std::exchange(my_.lead->roll.is_wanted, false) && !my_.lead->is_paused)
-    my_.lead->roll = {};  // an old answer says little
+  if (relaying_.are_routes_due()) choose_routes();
+  consider_reforming();
+  if (my_.is_frozen()) return;
+  if (my_.is_leader()) roll_call_.age(membership_.is_draining());
   std::pair<position_t, position_t> views;
   do {  // what waits for a view goes on at once: no message may come that would wake it
     views = {my_.views.newest_at, my_.views.committed_at};
-    changes_.consider();
-    membership_.consider();
-    ordering_.order_all();
+    consider_changes();
+    consider_view();
+    order_broadcasts();
     commits_.advance_held();
-    commits_.advance_commit();
-    membership_.consider();
+    commit();
+    consider_view();
   } while (views != std::pair(my_.views.newest_at, my_.views.committed_at));
-  batching_.choose();
-  spread_.pump();
-  if (my_.role == role::leader &&
-      !my_.senders.of(my_.self).received.empty()) {  // a large one may have travelled by now
-    ordering_.order_all();
-    commits_.advance_commit();
+  batching_.choose(membership_.is_draining() || placement_.has_heir());
+  spread_.pump(membership_.is_draining());
+  if (my_.is_leader() && !my_.senders.of(my_.self).received.empty()) {
+    order_broadcasts();  // a large one may have travelled by now
+    commit();
   }
   relaying_.pump();
-  if (my_.role == role::leader) relaying_.send_receipts();
+  if (my_.is_leader()) spread_.send_receipts();
   ordering_.pump();
-  fetching_.consider();
-  fetching_.pump();
+  carry_out(fetching_.consider());
+  serving_.pump();
   commits_.announce_held();
-  flow_.measure();
-  fences_.consider();
+  if (flow_.measure()) heartbeats_.beat_soon();
+  fences_.ask_leader();
+  heartbeats_.beat_what_is_due();
+  fences_.answer_rounds();
   placement_.ask_heir();
-  leaving_.consider();
+  carry_out(leaving_.consider());
+  placement_.ask_heir_to_leave();
   spread_.ask_again();
   trimming_.trim();
 }
 
+void core::consider_changes() {
+  if (my_.is_gone() || my_.is_joiner() || !my_.in_history()) return;
+  requests_.send_due();
+  if (my_.is_leader()) {
+    evictions_.evict_laggards();
+    changes_.conclude_settled();
+    evictions_.consider();
+  }
+  rollout_.consider();
+}
+
+void core::order_broadcasts() {
+  if (!my_.is_leader() || membership_.is_draining() || placement_.is_handing_over()) return;
+  if (my_.pinned_bytes() > trimming_.unstable_max() || founding_.is_holding_back()) return;
+  ordering_.order_all();
+}
+
+// A view that commits brings other quorums, by which more may be committed.
+void core::commit() {
+  if (!my_.in_history() || my_.is_joiner()) return;
+  apply_committed();
+  while (my_.progress.held() > my_.progress.commit_known()) {  // else nothing here could be news
+    const position_t before = my_.progress.applied();
+    commits_.count();
+    apply_committed();
+    if (my_.progress.applied() == before) return;
+  }
+}
+
+void core::apply_committed() {
+  while (const std::optional<position_t> view_at = commits_.apply_until_view()) put_in_force(*view_at);
+}
+
 time_point core::next_deadline() const {
-  if (my_.is_gone() || my_.role == role::idle) return base::never;
+  if (my_.is_gone() || my_.is_idle()) return base::never;
   time_point next = std::min({heartbeats_.next_turn(), joining_.next_deadline(), election_.next_deadline(),
-                              primacy_.next_deadline(), pledges_.next_deadline(), batching_.next_deadline()});
-  if (my_.progress.held < my_.log.end()) {
+                              primacy_.next_deadline(), batching_.next_deadline()});
+  if (my_.progress.held() < my_.log.end()) {
     next = std::min(next, fetching_.next_deadline());
-    const time_point gate = commits_.hold_gate(my_.progress.held + 1);
+    const time_point gate = commits_.hold_gate(my_.progress.held() + 1);
     if (gate > my_.now) next = std::min(next, gate);
   }
-  if (my_.role == role::leader &&
+  if (my_.is_leader() &&
       my_.pinned_bytes() > my_.settings.window_bytes / 2)  // who is in the way may fall silent
     next = std::min(next, my_.now + my_.settings.keepalive_period / 8);
   return next;
@@ -301,36 +287,36 @@ time_point core::next_deadline() const {
 
 status core::current() const {
   status s;
-  s.as = my_.role;
+  s.as = my_.role();
   s.self = my_.self;
-  s.history = my_.history;
-  s.primary = my_.is_primary && my_.told_primary;
-  s.epoch = my_.epoch;
-  s.leader = my_.role == role::leader ? my_.self.process : my_.leader;
+  s.history = my_.history.id;
+  s.primary = my_.primary.is_held && my_.primary.is_told;
+  s.epoch = my_.epoch();
+  s.leader = my_.is_leader() ? my_.self.process : my_.leader();
   s.view_number = my_.views.committed ? my_.views.shown : 0;
   s.log_start = my_.log.start();
   s.log_end = my_.log.end();
-  s.held = my_.progress.held;
+  s.held = my_.progress.held();
   s.committed = my_.committed();
-  s.delivered = my_.progress.delivered;
-  s.stable = my_.progress.stable;
+  s.delivered = my_.progress.delivered();
+  s.stable = my_.progress.stable();
   s.pool_bytes = my_.pooled_bytes();
   s.window_bytes = my_.log.bytes() + s.pool_bytes;
-  s.in_flight = my_.seat.in_flight();
-  s.in_flight_bytes = my_.seat.in_flight_bytes;
+  s.in_flight = outbox_.in_flight();
+  s.in_flight_bytes = outbox_.in_flight_bytes();
   const member* awaited = flow_.awaited_application();
   s.waits_for = awaited == nullptr ? uuid{} : awaited->seat.process;
   s.is_throttled = awaited != nullptr || my_.pinned_bytes() > trimming_.unstable_max() / 8 * 7;
-  s.backlog_bytes = flow_.bytes();
+  s.backlog_bytes = my_.progress.backlog_bytes();
   s.is_batching = batching_.next_deadline() != base::never;
-  s.elections = election_.won();
+  s.elections = elections_won_;
   s.refused_messages = out_.refused();
   s.fetches = fetching_.asked();
   s.peers = my_.peers.size();
   s.senders = my_.senders.count();
-  s.holdings = my_.holdings.size();
+  s.holdings = my_.history.holdings.size();
   s.joiners = admission_.waiting();
-  if (my_.role == role::leader) s.mesh_incomplete = admission_.kept_out();
+  if (my_.is_leader()) s.mesh_incomplete = admission_.kept_out();
   s.events = out_.events();
   return s;
 }
@@ -340,103 +326,61 @@ std::vector<member_status> core::member_statuses() const {
   if (!my_.views.committed) return made;
   for (const member& m : my_.views.committed->members) {
     if (m.seat == my_.self) {
-      made.push_back({m.seat, my_.progress.held, false, flow_.is_behind(), flow_.backlog()});
+      made.push_back({m.seat, my_.progress.held(), false, flow_.is_behind(), flow_.backlog()});
       continue;
     }
-    const auto said = my_.holdings.find(m.seat);
+    const auto said = my_.history.holdings.find(m.seat);
     const auto peer = my_.peers.find(m.seat.process);
-    made.push_back({m.seat, said == my_.holdings.end() ? 0 : my_.surely_held(said->second),
+    made.push_back({m.seat, said == my_.history.holdings.end() ? 0 : my_.surely_held(said->second),
                     my_.is_suspected(m.seat), flow_.is_behind(m.seat),
-                    peer == my_.peers.end() ? 0 : peer->second.backlog});
+                    peer == my_.peers.end() ? 0 : flow_.backlog(peer->second)});
   }
   return made;
 }
 
 void core::check() const {
-  HAUBERK_ASSERT(my_.progress.delivered <= my_.progress.applied && my_.progress.applied <= my_.committed(),
-                 "what is delivered is committed");
-  HAUBERK_ASSERT(my_.progress.held <= my_.log.end() && my_.progress.held + 1 >= my_.log.start(),
+  HAUBERK_ASSERT(my_.progress.held() <= my_.log.end() && my_.progress.held() + 1 >= my_.log.start(),
                  "what is held lies in the log");
-  HAUBERK_ASSERT(my_.log.start() <= my_.progress.delivered + 1, "nothing is trimmed before it is delivered");
-  HAUBERK_ASSERT(my_.matched <= my_.epoch, "no one matches an epoch that it has not joined");
-  HAUBERK_ASSERT(my_.role != role::leader || my_.progress.held == my_.log.end(),
-                 "a leader holds its whole log");
-  HAUBERK_ASSERT(my_.role != role::leader || my_.matched == my_.epoch, "a leader leads its own epoch");
-}
+  HAUBERK_ASSERT(my_.log.start() <= my_.progress.delivered() + 1,
+                 "nothing is trimmed before it is delivered");
 
-void core::take_message(peer& from, const envelope& message) {
-  if (message.seat < from.seat) return;  // said in an earlier stay: void
-  from.last_frame_at = my_.now;
-  if (message.seat > from.seat) {
-    from.seat = message.seat;
-    from.brought.reset();
-    from.pledged = 0;
-    from.next_data = from.next_order = 0;
-    from.next_offset = 0;
-    from.is_started = false;
-  }
-  // What follows is about one history: a peer in another one, or in none, can only greet or ask to join.
-  const body& what = message.what;
-  const bool is_open = std::holds_alternative<beat>(what) || std::holds_alternative<resume>(what) ||
-                       std::holds_alternative<join>(what) || std::holds_alternative<join_refused>(what) ||
-                       std::holds_alternative<removed>(what) || std::holds_alternative<epoch_start>(what) ||
-                       std::holds_alternative<claim>(what) || std::holds_alternative<promise>(what);
-  if (my_.is_frozen && (!is_open || std::holds_alternative<epoch_start>(what))) return;
-  if (!is_open && (!my_.in_history() || from.history != my_.history)) return;
-  // Epochs rise by one with an election, and by `forced_step` with force. A larger step is refused: it could
-  // soon leave no epoch, and would stop the group for good.
-  const auto leaps = [&]([[maybe_unused]] const auto& m) {
-    if constexpr (requires { m.epoch; }) {
-      if constexpr (requires { m.history; })
-        return m.history == my_.history && m.epoch > my_.epoch + epoch_leap_max;
-      return m.epoch > my_.epoch + epoch_leap_max;
-    }
-    return false;
-  };
-  if (my_.in_history() && my_.role != role::joiner && std::visit(leaps, what))
-    return out_.refuse(from.process,
-                       "an epoch that no election can have led to; here it is " + std::to_string(my_.epoch));
-  std::visit(by_kind{
-                 [&](const beat& m) { heartbeats_.handle(from, m); },
-                 [&](const data& m) { spread_.handle(from, m); },
-                 [&](const resume& m) { spread_.handle(from, m); },
-                 [&](const order& m) { ordering_.handle(from, m); },
-                 [&](const held& m) { commits_.handle(from, m); },
-                 [&](const fetch& m) { fetching_.handle(from, m); },
-                 [&](const fetched& m) { fetching_.handle(from, m); },
-                 [&](const vote_request& m) { election_.handle(from, m); },
-                 [&](const vote& m) { election_.handle(from, m); },
-                 [&](const handover& m) { election_.handle(from, m); },
-                 [&](const epoch_start& m) { matching_.handle(from, m); },
-                 [&](const join& m) {
-                   admission_.handle(from, m);
-                   if (m.needs_copy) seats_.consider_ending_group();
-                 },
-                 [&](const join_refused& m) { joining_.handle(from, m); },
-                 [&](const leave& m) { leaving_.handle(from, m); },
-                 [&](const removed& m) { seats_.handle(from, m); },
-                 [&](const fence_request& m) { fences_.handle(from, m); },
-                 [&](const fence_answer& m) { fences_.handle(from, m); },
-                 [&](const claim& m) { reforming_.handle(from, m); },
-                 [&](const promise& m) { reforming_.handle(from, m); },
-                 [&](const change_request& m) { changes_.handle(from, m); },
-                 [&](const change_answer& m) { changes_.handle(from, m); },
-                 [&](const evict_notice& m) { evictions_.handle(from, m); },
-                 [&](const evict_consent& m) { evictions_.handle(from, m); },
-                 [&](const policy_proof& m) { rollout_.handle(from, m); },
-             },
-             what);
+  HAUBERK_ASSERT(!my_.is_leader() || my_.progress.held() == my_.log.end(), "a leader holds its whole log");
 }
 
 // Once in a keepalive period.
 void core::take_turn() {
   heartbeats_.begin_turn();
-  relaying_.choose_routes();
+  choose_routes();
   heartbeats_.beat_all();
   commits_.announce_in_turn();
-  relaying_.repeat_relayed();
-  seats_.consider_starting_over();
+  relaying_.begin_turn();
+  for (const auto& [process, p] : my_.peers) {
+    if (!p.via.is_nil()) repeat_to(p);
+  }
+  ordering_.notice_missed_order();
+  carry_out(seats_.consider_starting_over());
   placement_.consider();
+}
+
+void core::choose_routes() {
+  const relaying::new_routes routes = relaying_.choose_routes();
+  for (peer* p : routes.new_middle) {
+    fetching_.forget_donor(p->process);  // bulk needs a link of its own
+    heartbeats_.beat_to(*p);
+  }
+  for (const peer* p : routes.new_way) repeat_to(*p);
+}
+
+// No relayed frame is certain to arrive. So what the other must know is repeated with every beat.
+void core::repeat_to(const peer& p) {
+  if (p.history != my_.history.id || !my_.in_history()) return;
+  spread_.send_resume(p, asks::nothing);
+  if (my_.matched() != 0) out_.send_to(p.process, commits_.holding_now());
+  claims_.repeat_to(p);
+  reforming_.repeat_to(p);
+  if (!my_.is_leader()) return;
+  const auto h = my_.history.holdings.find({p.process, p.seat});
+  if (h == my_.history.holdings.end() || h->second.epoch != my_.epoch()) followers_.send_epoch_start(p);
 }
 
 }  // namespace hauberk::replica

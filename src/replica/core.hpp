@@ -1,5 +1,9 @@
-// The inside of `replica`: the parts of one member, wired together; commands and messages on their way to
-// them, and the order in which they do their work. Nothing outside this folder includes this header.
+// The inside of `replica`: the parts of one member, and all that concerns several of them. Parts return what
+// they have found out, and `core` calls the next one. Nothing outside this folder includes this header.
+//
+//   core.cpp         the wiring, commands, links, and the order of work (`flush`)
+//   dispatch.cpp     which parts get a message
+//   transitions.cpp  every change of role, epoch, seat, view and history
 #pragma once
 
 #include <cstdint>
@@ -13,30 +17,41 @@
 #include "replica/delivery/tickets.hpp"
 #include "replica/leadership/election.hpp"
 #include "replica/leadership/fences.hpp"
+#include "replica/leadership/followers.hpp"
 #include "replica/leadership/matching.hpp"
 #include "replica/leadership/placement.hpp"
 #include "replica/leadership/pledges.hpp"
+#include "replica/liveness/deaths.hpp"
 #include "replica/liveness/heartbeats.hpp"
 #include "replica/liveness/primacy.hpp"
 #include "replica/liveness/relaying.hpp"
+#include "replica/liveness/roll_call.hpp"
 #include "replica/membership/admission.hpp"
 #include "replica/membership/changes.hpp"
 #include "replica/membership/evictions.hpp"
 #include "replica/membership/joining.hpp"
 #include "replica/membership/leaving.hpp"
 #include "replica/membership/membership.hpp"
+#include "replica/membership/outsiders.hpp"
+#include "replica/membership/requests.hpp"
 #include "replica/membership/rollout.hpp"
 #include "replica/membership/seats.hpp"
+#include "replica/next_step.hpp"
 #include "replica/ordering/batching.hpp"
 #include "replica/ordering/commits.hpp"
 #include "replica/ordering/fetching.hpp"
 #include "replica/ordering/ordering.hpp"
+#include "replica/ordering/outbox.hpp"
+#include "replica/ordering/serving.hpp"
 #include "replica/ordering/spread.hpp"
 #include "replica/ordering/trimming.hpp"
 #include "replica/output.hpp"
 #include "replica/recovery/catch_up.hpp"
+#include "replica/recovery/claims.hpp"
+#include "replica/recovery/founding.hpp"
 #include "replica/recovery/recorder.hpp"
 #include "replica/recovery/reforming.hpp"
+#include "replica/state/log_writer.hpp"
 #include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
@@ -50,16 +65,16 @@ class core {
   void join_group(recovered_position from);
   result<std::uint64_t> broadcast(std::vector<base::buffer> payloads);
   void tune(const settings& how);
-  void leave_group() { leaving_.begin(); }
-  void farewell(errc reason, std::string text) { seats_.farewell(reason, std::move(text)); }
-  result<void> force_primary() { return reforming_.force(); }
+  void leave_group();
+  void farewell(errc reason, std::string text);
+  result<void> force_primary() { return force(base::level::warning); }
   result<void> force_half();
   void fence(std::uint64_t id) {
     batching_.note_active();
     fences_.ask(id);
   }
   void renew_fence_lease() { fences_.renew_lease(); }
-  void ask(std::uint64_t id, change what) { changes_.ask(id, std::move(what)); }
+  void ask(std::uint64_t id, change what) { requests_.ask(id, std::move(what)); }
 
   void handle_link_up(uuid process, std::string name);
   void handle_link_down(uuid process);
@@ -68,14 +83,14 @@ class core {
   void handle_written(uuid process, std::uint64_t bytes);
   void handle_recorded(std::uint64_t number) {
     recorder_.handle_recorded(number);
-    matching_.send_due_starts();
+    followers_.send_due_starts();
   }
   void handle_policy_proof(std::uint64_t prepared_in, proof state, std::string text) {
     rollout_.note_own(prepared_in, state, std::move(text));
   }
   [[nodiscard]] bool handle_past(const past& what) { return catch_up_.take(what); }
   [[nodiscard]] bool has_room_for_past() const { return !catch_up_.is_under_way() || catch_up_.has_room(); }
-  void handle_past_end(const uuid& history) { catch_up_.end(history); }
+  void handle_past_end(const uuid& history);
   void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
   void advance(time_point now);  ///< every input begins with it
 
@@ -91,53 +106,112 @@ class core {
 
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;
-  [[nodiscard]] const std::optional<farewell_event>& end() const { return seats_.end(); }
-  [[nodiscard]] fence_lease lease_on_fences() const { return fences_.lease(); }
+  [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
+  [[nodiscard]] fence_lease lease_on_fences() const { return pledges_.lease(); }
   [[nodiscard]] view_ptr current_view() const { return my_.views.committed; }
   [[nodiscard]] view_ptr newest_view() const { return my_.views.newest; }
   void check() const;
 
  private:
-  void take_message(peer& from, const envelope& message);
+  // core.cpp
   void take_turn();
+  void choose_routes();
+  void repeat_to(const peer& p);
+  void consider_changes();
+  void order_broadcasts();
+  void commit();
+  void apply_committed();
+
+  // dispatch.cpp
+  void take_message(peer& from, const envelope& message, bool is_relayed);
+  void take(peer& from, const beat& m, bool is_relayed);
+  void take(peer& from, const resume& m, bool is_relayed);
+  void take(const peer& from, const held& m);
+  void take(const peer& from, const vote_request& m);
+  void take(peer& from, const epoch_start& m);
+  void take(const peer& from, const join& m);
+
+  // transitions.cpp
+  void carry_out(next_step what);
+  void judge_primacy();
+  void note_dead(const seat_id& seat);
+  void cut(position_t upto);
+  // Of epochs.
+  void forget_epoch();
+  void enter_epoch(epoch_t epoch);
+  void step_down(const char* why);
+  bool yields_to(const peer& from, epoch_t epoch);
+  void stand(bool is_handover);
+  void win();
+  void lead();
+  void follow(peer& from, const epoch_start& m, position_t prefix);
+  // Of views.
+  void consider_view();
+  void put_in_force(position_t at);
+  void forget_member(const seat_id& seat);
+  // Of seats.
+  void end_seat(const step::end_seat& how);
+  void take_new_seat();
+  void begin_catch_up(std::string text);
+  // Of histories.
+  void consider_reforming();
+  void reform(const reform_plan& plan);
+  result<void> force(base::level told);
+  void found(view first, epoch_t epoch);
 
   member_state my_;
+  std::optional<farewell_event> end_;
+  std::uint64_t elections_won_ = 0;
+
+  // A part knows only parts that stand above it.
   output out_;
-  tickets tickets_;
+  log_writer log_;
   recorder recorder_;
-  joining joining_;
+  outbox outbox_;
+  tickets tickets_;
 
   // Who is there.
-  heartbeats heartbeats_;
+  deaths deaths_;
   primacy primacy_;
   pledges pledges_;
-  fences fences_;
+  flow flow_;
+  heartbeats heartbeats_;
+  roll_call roll_call_;
   relaying relaying_;
+  fences fences_;
 
-  // The log.
+  // Epochs and the log.
   election election_;
   matching matching_;
+  followers followers_;
+  batching batching_;
   spread spread_;
   ordering ordering_;
-  batching batching_;
   commits commits_;
-  trimming trimming_;
   fetching fetching_;
-  delivery delivery_;
+  serving serving_;
   history_feed history_feed_;
+  trimming trimming_;
+
+  // Into a group.
+  seats seats_;
+  joining joining_;
   catch_up catch_up_;
-  flow flow_;
+  claims claims_;
+  reforming reforming_;
+  founding founding_;
+  delivery delivery_;
 
   // Views.
-  membership membership_;
-  admission admission_;
-  changes changes_;
-  evictions evictions_;
-  rollout rollout_;
-  placement placement_;
+  requests requests_;
   leaving leaving_;
-  seats seats_;
-  reforming reforming_;
+  outsiders outsiders_;
+  placement placement_;
+  admission admission_;
+  evictions evictions_;
+  changes changes_;
+  rollout rollout_;
+  membership membership_;
 };
 
 }  // namespace hauberk::replica

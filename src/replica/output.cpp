@@ -16,7 +16,7 @@ void output::send_to(const uuid& process, body what) { send_many({process}, std:
 void output::send_to_all(const body& what) {
   std::vector<uuid> to;
   for (const auto& [process, p] : my_.peers) {
-    if (my_.is_reachable(p) && p.history == my_.history) to.push_back(process);
+    if (my_.is_reachable(p) && p.history == my_.history.id) to.push_back(process);
   }
   if (!to.empty()) send_many(std::move(to), what, 0);
 }
@@ -24,7 +24,7 @@ void output::send_to_all(const body& what) {
 void output::send_many(std::vector<uuid> to, body what, std::uint64_t credit) {
   if (credit == 0) {  // bulk goes over its own link, or is relayed as such
     std::erase_if(to, [&](const uuid& process) {
-      peer* p = my_.find_peer(process);
+      const peer* p = my_.find_peer(process);
       if (p == nullptr || p->via.is_nil()) return false;
       send_relayed(*p, what, 0);
       return true;
@@ -39,13 +39,34 @@ void output::send_direct(const uuid& process, body what) {
   emit(send{{process}, std::make_shared<const envelope>(envelope{my_.self.number, std::move(what)}), 0});
 }
 
-void output::send_relayed(peer& to, body what, std::uint64_t credit) {
+void output::send_relayed(const peer& to, body what, std::uint64_t credit) {
   if (!is_relayed_kind(what)) return;
-  peer* middle = my_.find_peer(to.via);
+  const peer* middle = my_.find_peer(to.via);
   if (middle == nullptr) return;
-  middle->credit_used += credit;
+  use_credit(*middle, credit);
   envelope made{my_.self.number, std::move(what), {my_.identity.process, to.process}};
   emit(send{{to.via}, std::make_shared<const envelope>(std::move(made)), credit});
+}
+
+bool output::has_credit(const peer& p) const {
+  return credit_[p].used - credit_[p].lent < my_.settings.credit_bytes;
+}
+
+bool output::may_lend(const peer& p) const { return credit_[p].lent < my_.settings.credit_bytes / 2; }
+
+void output::lend_credit(const peer& p, std::uint64_t bytes) {
+  credit_[p].used += bytes;
+  credit_[p].lent += bytes;
+}
+
+std::uint64_t output::return_credit(const peer& p, std::uint64_t bytes) {
+  link_credit& its = credit_[p];
+  if (its.used == 0) return 0;
+  bytes = std::min(bytes, its.used);
+  // Whose it was is not told: of both in proportion.
+  its.lent = bytes == its.used ? 0 : its.lent - its.lent * bytes / its.used;
+  its.used -= bytes;
+  return bytes;
 }
 
 void output::refuse(const uuid& from, const std::string& why) {

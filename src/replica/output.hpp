@@ -11,12 +11,13 @@
 
 #include "base/log.hpp"
 #include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
 class output {
  public:
-  output(member_state& my, base::logger log) : my_(my), log_(std::move(log)) {}
+  output(const member_state& my, base::logger log) : my_(my), log_(std::move(log)) {}
 
   // To other members. Control frames go over a third member if the own link does not work.
   void send_to(const uuid& process, body what);
@@ -24,9 +25,19 @@ class output {
   /// Bulk takes `credit`, and goes over links of its own only.
   void send_many(std::vector<uuid> to, body what, std::uint64_t credit);
   void send_direct(const uuid& process, body what);
-  void send_relayed(peer& to, body what, std::uint64_t credit);
+  void send_relayed(const peer& to, body what, std::uint64_t credit);
   /// `from` broke the protocol: says why, and closes the link.
   void refuse(const uuid& from, const std::string& why);
+
+  // Credit: bulk that was given to a link and is not written yet.
+  [[nodiscard]] std::uint64_t credit_used(const peer& p) const { return credit_[p].used; }
+  /// For my own bulk. What serves others has a share of its own, so neither can starve the other.
+  [[nodiscard]] bool has_credit(const peer& p) const;
+  [[nodiscard]] bool may_lend(const peer& p) const;
+  void use_credit(const peer& p, std::uint64_t bytes) { credit_[p].used += bytes; }
+  void lend_credit(const peer& p, std::uint64_t bytes);
+  /// Returns how many of the bytes had been used.
+  std::uint64_t return_credit(const peer& p, std::uint64_t bytes);
 
   void emit(effect one) { effects_.push_back(std::move(one)); }  ///< to the owner
   void tell(event one) { events_.push_back(std::move(one)); }    ///< to the application
@@ -46,7 +57,13 @@ class output {
   [[nodiscard]] std::uint64_t refused() const { return refused_; }
 
  private:
-  member_state& my_;
+  struct link_credit {
+    std::uint64_t used = 0;
+    std::uint64_t lent = 0;  ///< of it, what serves others: answers to fetches, and what I relay
+  };
+
+  const member_state& my_;
+  per_link<link_credit> credit_;
   base::logger log_;
   std::deque<effect> effects_;
   std::deque<event> events_;

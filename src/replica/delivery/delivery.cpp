@@ -4,24 +4,19 @@
 
 #include <algorithm>
 
-#include "replica/delivery/flow.hpp"
-#include "replica/delivery/tickets.hpp"
-#include "replica/ordering/batching.hpp"
-#include "replica/recovery/reforming.hpp"
-
 namespace hauberk::replica {
 
 std::optional<event> delivery::next() {
   if (auto told = out_.next_event()) return told;
   if (!has_entry()) return std::nullopt;
-  return deliver(++my_.progress.delivered);
+  return deliver(my_.progress.delivered() + 1);
 }
 
 void delivery::next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into) {
   into.messages.clear();
   if (out_.events() != 0 || my_.identity.arbitrator || !has_entry()) return;
-  into.first = my_.progress.delivered + 1;
-  const position_t last = std::min<position_t>(batching_.deliverable(), my_.progress.delivered + count_max);
+  into.first = my_.progress.delivered() + 1;
+  const position_t last = std::min<position_t>(batching_.deliverable(), my_.progress.delivered() + count_max);
   const std::uint32_t sender = my_.log.at(into.first).sender;
   std::uint64_t bytes = 0;
   for (position_t at = into.first; at <= last && bytes < bytes_max; ++at) {
@@ -32,8 +27,7 @@ void delivery::next_messages(std::size_t count_max, std::uint64_t bytes_max, mes
   }
   if (into.messages.empty()) return;
   into.sender = my_.senders[sender].seat;
-  my_.progress.delivered += into.messages.size();
-  flow_.note_delivered(bytes + into.messages.size() * log::entry_bytes);
+  log_.deliver_upto(into.first + into.messages.size() - 1, bytes + into.messages.size() * log::entry_bytes);
 }
 
 std::uint64_t delivery::ticket_of(const entry& message) {
@@ -43,16 +37,16 @@ std::uint64_t delivery::ticket_of(const entry& message) {
 
 bool delivery::has_entry() const {
   // Until its own view is committed here, a joiner catches up on what was committed before.
-  const bool is_going =
-      my_.seat.has_left || (my_.seat.has_consented && (my_.is_leaving || !my_.seat.consented_without_quorum));
-  const bool is_open = my_.is_primary || !my_.seat.is_admitted || is_going;
-  if (my_.is_gone() || !is_open || my_.progress.delivered >= batching_.deliverable()) return false;
-  return !reforming_.is_holding_back();
+  const bool is_going = my_.seat.has_left() || (my_.primary.is_given_up() &&
+                                                (my_.is_leaving || !my_.primary.consent.is_without_quorum));
+  const bool is_open = my_.primary.is_held || !my_.seat.is_admitted || is_going;
+  if (my_.is_gone() || !is_open || my_.progress.delivered() >= batching_.deliverable()) return false;
+  return !founding_.is_holding_back();
 }
 
 event delivery::deliver(position_t at) {
   const entry& e = my_.log.at(at);
-  flow_.note_delivered(my_.log.bytes_at(at));
+  log_.deliver_upto(at, my_.log.bytes_at(at));
   if (e.what == kind::message && my_.identity.arbitrator) return filler_event{at};
   if (e.what == kind::message) return message_event{at, my_.senders[e.sender].seat, ticket_of(e), e.payload};
   if (e.what == kind::view) {
@@ -60,10 +54,8 @@ event delivery::deliver(position_t at) {
     if (v->find(my_.self) != nullptr) {
       // The first view is always delivered as one, to show the members, even if it also takes a step of the
       // policy.
-      if (v->policy.step != policy_step::none && my_.views.delivered) return policy_event{v, e.epoch, at};
-      my_.views.delivered = v;
-      my_.views.delivered_at = at;
-      my_.told_primary = true;
+      if (v->policy.step != policy_step::none && my_.primary.told_view) return policy_event{v, e.epoch, at};
+      primacy_.note_told(v, at);
       tickets_.end_former_stays();
       return view_event{v, e.epoch, at, true, false};
     }

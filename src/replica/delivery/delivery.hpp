@@ -1,22 +1,31 @@
 // The events for the application.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <optional>
 
+#include "replica/delivery/tickets.hpp"
+#include "replica/liveness/primacy.hpp"
+#include "replica/ordering/batching.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/founding.hpp"
+#include "replica/state/log_writer.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class batching;
-class flow;
-class reforming;
-class tickets;
-
 class delivery {
  public:
-  delivery(member_state& my, output& out, tickets& tickets, reforming& reforming, flow& flow,
-           const batching& batching)
-      : my_(my), out_(out), tickets_(tickets), reforming_(reforming), flow_(flow), batching_(batching) {}
+  delivery(const member_state& my, output& out, log_writer& log, tickets& tickets, primacy& primacy,
+           const batching& batching, const founding& founding)
+      : my_(my),
+        out_(out),
+        log_(log),
+        tickets_(tickets),
+        primacy_(primacy),
+        batching_(batching),
+        founding_(founding) {}
 
   std::optional<event> next();
   void next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into);
@@ -26,12 +35,13 @@ class delivery {
   [[nodiscard]] std::uint64_t ticket_of(const entry& message);
   [[nodiscard]] event deliver(position_t at);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
+  log_writer& log_;
   tickets& tickets_;
-  reforming& reforming_;
-  flow& flow_;
+  primacy& primacy_;
   const batching& batching_;
+  const founding& founding_;
 };
 
 }  // namespace hauberk::replica

@@ -3,51 +3,57 @@
 
 #include <cstdint>
 
-#include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class heartbeats;
-
 class flow {
  public:
-  flow(member_state& my, output& out, heartbeats& heartbeats) : my_(my), out_(out), heartbeats_(heartbeats) {}
+  explicit flow(const member_state& my) : my_(my) {}
 
   // My application.
-  void note_committed(std::uint64_t bytes);
-  void note_delivered(std::uint64_t bytes) { bytes_ -= bytes; }
   void note_spooled(std::uint64_t bytes) { spooled_bytes_ = bytes; }
-  void forget() { bytes_ = fresh_bytes_ = 0; }
   /// The clock has moved: what was committed before counts from now on.
-  void begin_moment() { fresh_bytes_ = 0; }
-  void measure();
-  /// Committed here, and not yet taken.
-  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
-  /// The same without what it could not take yet, and with what waits in a spool.
+  void begin_moment() { counted_bytes_ = my_.progress.applied_bytes(); }
+  /// True if `is_behind` has changed, which the others have to hear.
+  [[nodiscard]] bool measure();
+  /// Committed here and not yet taken, without what it could not take yet, and with what waits in a spool.
   [[nodiscard]] std::uint64_t backlog() const { return backlog_in_log() + spooled_bytes_; }
   [[nodiscard]] bool is_behind() const { return is_behind_; }
 
   // All applications.
-  void note_behind(peer& p, bool is_behind);
+  void handle(const peer& from, const beat& m);
+  /// Before that view is in force.
+  void note_committed(const view& v);
+  [[nodiscard]] std::uint64_t backlog(const peer& p) const { return others_[p].backlog; }
   [[nodiscard]] bool is_behind(const seat_id& seat) const;
+  /// Since when it has been behind, or has not.
+  [[nodiscard]] time_point changed_at(const peer& p) const { return others_[p].changed_at; }
   [[nodiscard]] bool keeps_up(const seat_id& seat) const;
   [[nodiscard]] bool is_demoted_for_backlog(const view& in, const member& m) const;
   [[nodiscard]] bool is_spared_by(const view& of, const member& m) const;
-  [[nodiscard]] bool applies_first(const member& m, peer& p) const;
-  void evict_laggards();
+  [[nodiscard]] bool applies_first(const member& m, const peer& p);
   /// The member for whose application all wait; null if there is none.
   [[nodiscard]] const member* awaited_application() const;
 
  private:
+  struct application {
+    std::uint64_t backlog = 0;  ///< bytes that it has not taken yet, by the newest beat
+    bool is_behind = false;     ///< above the limit
+    time_point changed_at{};
+    std::uint64_t gauged = 0;  ///< as leader, while it waits for its weight: bytes to apply then
+    time_point gauged_at{};
+    bool is_gaining = false;  ///< and they were getting fewer
+  };
+
   [[nodiscard]] std::uint64_t backlog_in_log() const;
   [[nodiscard]] bool spools_without_weight() const;
 
-  member_state& my_;
-  output& out_;
-  heartbeats& heartbeats_;
+  const member_state& my_;
 
-  std::uint64_t bytes_ = 0;
-  std::uint64_t fresh_bytes_ = 0;  ///< of those, committed at this very moment
+  per_link<application> others_;
+  std::uint64_t counted_bytes_ = 0;  ///< `progress::applied_bytes` before this very moment
   std::uint64_t spooled_bytes_ = 0;
   position_t offered_ = 0;  ///< committed when it was measured last
   bool is_behind_ = false;  ///< further than it may be

@@ -1,16 +1,15 @@
 #include "replica/delivery/history_feed.hpp"
 
 #include <algorithm>
-
-#include "replica/ordering/ordering.hpp"
+#include "replica/ordering/announcement.hpp"
 
 namespace hauberk::replica {
 
 std::optional<past> history_feed::next(position_t after) {
   taken_ = after;
   const position_t first = std::max(after + 1, my_.log.start());
-  if (first > my_.progress.applied || my_.identity.arbitrator) return std::nullopt;
-  past made{ordering_.make_order(first, std::min(my_.progress.applied, first + record_entries_max - 1)), {}};
+  if (first > my_.progress.applied() || my_.identity.arbitrator) return std::nullopt;
+  past made{make_order(my_, first, std::min(my_.progress.applied(), first + record_entries_max - 1)), {}};
   made.what.epoch = 0;
   std::size_t bytes = 0;
   const position_t last = made.last();

@@ -8,11 +8,9 @@
 
 namespace hauberk::replica {
 
-class ordering;
-
 class history_feed {
  public:
-  history_feed(member_state& my, ordering& ordering) : my_(my), ordering_(ordering) {}
+  explicit history_feed(const member_state& my) : my_(my) {}
 
   /// The next record behind `after`; nothing = no more is committed. What has left the log is passed over.
   [[nodiscard]] std::optional<past> next(position_t after);
@@ -20,8 +18,8 @@ class history_feed {
   [[nodiscard]] std::optional<position_t> taken() const { return taken_; }
 
  private:
-  member_state& my_;
-  ordering& ordering_;
+  const member_state& my_;
+
   std::optional<position_t> taken_;
 };
 

@@ -5,9 +5,9 @@
 
 namespace hauberk::replica {
 
-tickets::run tickets::take(std::uint64_t count) {
+std::uint64_t tickets::take(std::uint64_t count) {
   stay& mine = stays_.back();
-  const run first{mine.ticket_base + mine.sent + 1, mine.sent + 1};
+  const std::uint64_t first = mine.ticket_base + mine.sent + 1;
   mine.sent += count;
   taken_ += count;
   return first;
@@ -41,17 +41,16 @@ void tickets::end_former_stays() {
   for (stay& s : stays_) {
     if (s.seat == my_.self) continue;
     const outcome rest =
-        my_.views.delivered->find_removal(s.seat) == nullptr ? outcome::unknown : outcome::never;
+        my_.primary.told_view->find_removal(s.seat) == nullptr ? outcome::unknown : outcome::never;
     while (s.resolved < s.sent) out_.tell(outcome_event{s.ticket_base + ++s.resolved, rest, 0});
   }
 }
 
-void tickets::end_all() {
+void tickets::end_all(position_t most) {
   for (stay& s : stays_) {
     while (s.resolved < s.sent) {
       ++s.resolved;
       const std::uint64_t ticket = s.ticket_base + s.resolved;
-      const position_t most = std::max(my_.heard_committed, my_.progress.commit_known);
       out_.tell(s.is_over ? outcome_event{ticket, outcome::committed, most}
                           : outcome_event{ticket, outcome::unknown, 0});
     }

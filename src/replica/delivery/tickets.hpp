@@ -12,14 +12,10 @@ namespace hauberk::replica {
 
 class tickets {
  public:
-  tickets(member_state& my, output& out) : my_(my), out_(out) { stays_.push_back({my.self}); }
+  tickets(const member_state& my, output& out) : my_(my), out_(out) { stays_.push_back({my.self}); }
 
-  struct run {
-    std::uint64_t ticket;  ///< of the first
-    sequence_t sequence;
-  };
-  /// For `count` broadcasts more.
-  run take(std::uint64_t count);
+  /// For `count` broadcasts more. Returns the ticket of the first.
+  std::uint64_t take(std::uint64_t count);
   [[nodiscard]] sequence_t newest() const { return stays_.back().sent; }
 
   /// The application is about to get this broadcast: its ticket, or 0 when it was told *never*.
@@ -31,8 +27,9 @@ class tickets {
   void begin_stay();
   /// A view with me was delivered: all that was ordered of former stays has come back.
   void end_former_stays();
-  /// This process hears nothing more: ends all open tickets.
-  void end_all();
+  /// This process hears nothing more: ends all open tickets. Nothing that it has heard of is committed behind
+  /// `most`.
+  void end_all(position_t most);
 
  private:
   struct stay {
@@ -43,7 +40,7 @@ class tickets {
     bool is_over = false;  ///< a committed view removed it: the rest of `sent` stands before that view
   };
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
 
   std::deque<stay> stays_;  ///< the newest last

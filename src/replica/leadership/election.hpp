@@ -1,100 +1,88 @@
-// Epochs, and how their leaders are elected.
+// How the leader of an epoch is elected.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
 #include "base/random.hpp"
+#include "replica/leadership/pledges.hpp"
+#include "replica/next_step.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/recorder.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class changes;
-class fences;
-class fetching;
-class leaving;
-class matching;
-class pledges;
-class recorder;
-class rollout;
-class spread;
-
 class election {
  public:
-  election(member_state& my, output& out, std::uint64_t seed, matching& matching, recorder& recorder,
-           spread& spread, fetching& fetching, leaving& leaving, changes& changes, rollout& rollout,
-           fences& fences, pledges& pledges)
-      : my_(my),
-        out_(out),
-        random_(seed),
-        matching_(matching),
-        recorder_(recorder),
-        spread_(spread),
-        fetching_(fetching),
-        leaving_(leaving),
-        changes_(changes),
-        rollout_(rollout),
-        fences_(fences),
-        pledges_(pledges) {}
+  election(const member_state& my, output& out, const recorder& recorder, const pledges& pledges,
+           std::uint64_t seed)
+      : my_(my), out_(out), recorder_(recorder), pledges_(pledges), random_(seed) {}
 
-  void handle(peer& from, const vote_request& m);
-  void handle(peer& from, const vote& m);
-  void handle(peer& from, const handover& m);
+  // As a voter.
+  /// Answers a pre-vote, and puts off or ignores what gets no answer now. True if it is a vote to decide on.
+  [[nodiscard]] bool screen(const peer& from, const vote_request& m);
+  /// Once this member is in that epoch, or in a later one.
+  [[nodiscard]] vote decide(const peer& from, const vote_request& m);
+  /// Entries that I have not vouched for did not count for anybody, and must not count after my vote.
+  [[nodiscard]] position_t counted() const { return std::max(my_.vouched(), my_.committed()); }
+  /// The requests that came during a pledge, once that has run out.
+  [[nodiscard]] std::map<seat_id, vote_request> take_late_requests();
 
-  /// Stands for election if there is no live leader, and it is time.
-  void consider();
-  /// Stands at a random moment within `span`, or earlier if that was planned.
-  void schedule(duration span);
-  void step_down(const char* why);
-  void enter_epoch(epoch_t epoch);
-  /// Leads the epoch that it is in.
-  void lead();
+  // As one who would lead.
+  [[nodiscard]] next_step handle(const peer& from, const vote& m);
+  [[nodiscard]] next_step handle(const peer& from, const handover& m) const;
+  /// Asks for pre-votes if there is no live leader, and it is time.
+  [[nodiscard]] next_step consider();
+  /// Does that at a random moment `within` that time, or earlier if that was planned.
+  void schedule(duration within);
+  /// As a new candidate. True if it needs no vote but its own.
+  [[nodiscard]] bool ask_for_votes(bool is_handover);
   /// There is a leader, or this member has no vote any more: it does not stand.
   void stop_standing();
-  /// The same, and its vote in this epoch is void.
-  void forget_votes();
+  /// What this member knew to be proven dead when it stood.
+  [[nodiscard]] const std::vector<seat_id>& dead() const { return ballot_.dead; }
 
-  [[nodiscard]] time_point next_deadline() const { return stands_at_; }
-  [[nodiscard]] std::uint64_t won() const { return won_; }
+  /// As leader: true if it has to step down, since its disk is slow.
+  [[nodiscard]] bool yields_for_disk();
+
+  void forget_epoch();
+  [[nodiscard]] time_point next_deadline() const;
 
  private:
-  void yield_for_disk();
   [[nodiscard]] duration disk_patience() const;
-  void stand(bool pre, bool is_handover);
-  void count_votes(bool pre);
+  [[nodiscard]] bool is_complete(const vote_request& m) const;
+  [[nodiscard]] next_step ask_for_pre_votes();
+  void send_request(bool pre, bool is_handover);
+  [[nodiscard]] next_step count_pre_votes() const;
+  [[nodiscard]] bool has_won() const { return my_.wins(ballot_.votes, ballot_.dead); }
   void give_way(const peer& to, const vote_request& m);
-  void win();
   [[nodiscard]] bool may_stand() const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  base::random random_;
-  matching& matching_;
-  recorder& recorder_;
-  spread& spread_;
-  fetching& fetching_;
-  leaving& leaving_;
-  changes& changes_;
-  rollout& rollout_;
-  fences& fences_;
-  pledges& pledges_;
+  const recorder& recorder_;
+  const pledges& pledges_;
 
-  /// For as long as an epoch that nobody has won here yet.
+  base::random random_;
+  /// For as long as an epoch.
   struct ballot {
     uuid voted_for;
     std::vector<seat_id> votes;  ///< for me
-    std::vector<seat_id> dead;   ///< what I knew when I stood
+    std::vector<seat_id> dead;
   } ballot_;
   /// Whether the next epoch could be won.
   struct {
     epoch_t epoch = 0;  ///< 0 = not asking
     std::vector<seat_id> votes;
   } asking_;
+  std::map<seat_id, vote_request> late_requests_;
   std::optional<epoch_t> gave_way_in_;
   time_point stands_at_ = base::never;
   unsigned yields_ = 0;  ///< in a row, for its disk
-  std::uint64_t won_ = 0;
 };
 
 }  // namespace hauberk::replica

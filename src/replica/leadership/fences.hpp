@@ -3,48 +3,57 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 
+#include "replica/leadership/pledges.hpp"
+#include "replica/liveness/heartbeats.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class heartbeats;
-
 class fences {
  public:
-  fences(member_state& my, output& out, heartbeats& heartbeats)
-      : my_(my), out_(out), heartbeats_(heartbeats) {}
+  fences(const member_state& my, output& out, heartbeats& heartbeats, pledges& pledges)
+      : my_(my), out_(out), heartbeats_(heartbeats), pledges_(pledges) {}
 
-  void handle(peer& from, const fence_request& m);
-  void handle(peer& from, const fence_answer& m);
+  void handle(const peer& from, const fence_request& m);
+  void handle(const peer& from, const fence_answer& m);
 
   /// This member's application asks.
   void ask(std::uint64_t id) { open_[id] = due_ = time_point{}; }
   /// There is a new leader: it has to be asked, too.
   void ask_again();
-  void consider();
+  void ask_leader();
 
-  // The leader's lease on answering at once.
-  [[nodiscard]] fence_lease lease() const;
+  // As leader.
+  void answer_rounds();
+  /// The lease on answering at once.
   void renew_lease();
-  /// Number of the pledge that a beat asks for; 0 = none.
-  [[nodiscard]] std::uint64_t pledge_to_ask_for() const;
-  [[nodiscard]] std::uint64_t pledges_asked() const { return pledges_asked_; }
+  void forget_epoch() { rounds_.clear(); }
 
  private:
-  void ask_leader();
+  /// A fence, which is answered once a quorum has echoed a later beat.
+  struct fence_round {
+    uuid requester;
+    std::uint64_t id = 0;
+    position_t at = 0;
+    std::uint64_t beat = 0;  ///< echo this or a later one
+    bool is_sure = false;    ///< asked while the leader had a lease: no echo is needed
+  };
+
   void open_round(const uuid& requester, std::uint64_t id);
-  void answer_rounds();
   [[nodiscard]] std::uint64_t echoed_by_quorum() const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
   heartbeats& heartbeats_;
+  pledges& pledges_;
 
   std::map<std::uint64_t, time_point> open_;  ///< mine, unanswered: when asked last
   time_point due_ = base::never;              ///< to be asked, or asked again
-  std::uint64_t pledges_asked_ = 0;
+  std::deque<fence_round> rounds_;
 };
 
 }  // namespace hauberk::replica

@@ -6,9 +6,6 @@
 #include <chrono>
 #include <functional>
 
-#include "replica/delivery/flow.hpp"
-#include "replica/membership/evictions.hpp"
-
 namespace hauberk::replica {
 
 namespace {
@@ -20,37 +17,92 @@ constexpr std::uint64_t busy_bytes =
 
 }  // namespace
 
+void placement::begin_leading() {
+  epoch_ = {};
+  epoch_.badly_linked_since = my_.now;
+  begin_measuring();
+}
+
+void placement::begin_measuring() {
+  epoch_.measured_since = my_.now;
+  epoch_.ordered_before.clear();
+  for (const sender& s : my_.senders) epoch_.ordered_before[s.seat] = s.ordered_bytes;
+}
+
 // Called with every beat. While a view is pending the leader has other things to do.
 void placement::consider() {
-  if (my_.role != role::leader) return;
-  if (my_.now >= my_.lead->heir_until) my_.lead->heir = seat_id{};
-  const bool is_settled = !my_.is_leaving && my_.views.newest_at <= my_.progress.applied;
+  if (!my_.is_leader()) return;
+  if (my_.now >= epoch_.heir_until) epoch_.heir = seat_id{};
+  const bool is_settled = !my_.is_leaving && my_.views.newest_at <= my_.progress.applied();
   const member* me = is_settled ? my_.views.newest->find(my_.self) : nullptr;
   if (me == nullptr) return;
-  if (my_.is_linked_with_quorum(*me)) my_.lead->badly_linked_since = my_.now;
-  if (!my_.lead->heir.is_nil()) return;
+  if (my_.is_linked_with_quorum(*me)) epoch_.badly_linked_since = my_.now;
+  if (!epoch_.heir.is_nil()) return;
   const choice found = choose_heir(*me);
   time_point& next = found.is_required ? next_required_ : next_;
   if (found.heir == nullptr || my_.now < next) return;
-  my_.lead->heir = found.heir->seat;
-  my_.lead->heir_until = my_.now + my_.settings.handover_max();
+  epoch_.heir = found.heir->seat;
+  epoch_.heir_until = my_.now + my_.settings.handover_max();
   next = my_.now + (found.is_required ? my_.settings.suspect_timeout : placement_period);
   out_.say(base::level::info, "hands over to " + found.heir->name + ", which " + found.why);
 }
 
 void placement::ask_heir() {
-  if (my_.role != role::leader || my_.lead->heir.is_nil() ||
-      my_.now < my_.lead->handed_over_at + my_.settings.keepalive_period)
+  if (!my_.is_leader() || epoch_.heir.is_nil() ||
+      my_.now < epoch_.handed_over_at + my_.settings.keepalive_period)
     return;
-  const auto h = my_.holdings.find(my_.lead->heir);
-  if (h == my_.holdings.end() || h->second.epoch != my_.epoch || h->second.upto != my_.log.end()) return;
-  my_.lead->handed_over_at = my_.now;
-  my_.lead->has_offered = true;
-  out_.send_to(my_.lead->heir.process, handover{my_.epoch, my_.views.newest->number, my_.log.end()});
+  if (holds_all(epoch_.heir)) offer_to(epoch_.heir);
+}
+
+void placement::ask_heir_to_leave() {
+  if (!my_.is_leaving || !my_.is_leader() || my_.seat.has_left() || leaving_.is_last_with_data()) return;
+  if (!is_handing_over() || my_.now < epoch_.handed_over_at + my_.settings.suspect_timeout) return;
+  const member* heir = nullptr;
+  const auto alive_at = [&](const member& m) { return my_.peers.at(m.seat.process).alive_at; };
+  for (const member& m : my_.views.newest->members) {
+    const bool is_fit = is_fit_to_lead(m) && is_eligible(m) && holds_all(m.seat);
+    if (is_fit && (heir == nullptr || alive_at(m) > alive_at(*heir))) heir = &m;  // one may have just frozen
+  }
+  if (heir != nullptr) offer_to(heir->seat);
+}
+
+bool placement::holds_all(const seat_id& seat) const { return my_.held_here(seat) == my_.log.end(); }
+
+void placement::offer_to(const seat_id& heir) {
+  epoch_.handed_over_at = my_.now;
+  pledges_.waive();
+  out_.send_to(heir.process, handover{my_.epoch(), my_.views.newest->number, my_.log.end()});
+}
+
+bool placement::is_handing_over() const {
+  if (has_heir()) return true;
+  // When all leave, the leader is the last (PROTOCOL 10). A member that has no weight yet or is suspected
+  // cannot lead, so the leader goes on until a view has changed that.
+  const auto is_heir = [&](const member& m) {
+    const bool is_fit = m.weight > 0 && !my_.is_suspected(m.seat);
+    return m.seat != my_.self && !leaving_.is_leaver(m.seat) && is_fit && is_eligible(m);
+  };
+  return my_.is_leaving && my_.is_leader() && !leaving_.is_last_with_data() &&
+         std::any_of(my_.views.newest->members.begin(), my_.views.newest->members.end(), is_heir) &&
+         my_.senders.find(my_.self)->received.empty();
+}
+
+// An arbitrator takes over from a leader that leaves only if no member with data will: one that catches up
+// needs a leader that has what it lacks. A member with a slow disk would not stand either. So the leader goes
+// on until some member can.
+bool placement::is_eligible(const member& m) const {
+  const auto p = my_.peers.find(m.seat.process);
+  if (p != my_.peers.end() && p->second.is_disk_slow) return false;
+  const auto will_count = [&](const member& other) {
+    return other.seat != my_.self && !other.arbitrator && other.weight_wanted > 0 &&
+           !leaving_.is_leaver(other.seat) && !my_.is_suspected(other.seat);
+  };
+  const auto& all = my_.views.newest->members;
+  return !m.arbitrator || std::none_of(all.begin(), all.end(), will_count);
 }
 
 bool placement::is_fit_to_lead(const member& m) const {
-  if (m.seat == my_.self || m.weight == 0 || m.catching_up || my_.leavers.contains(m.seat)) return false;
+  if (m.seat == my_.self || m.weight == 0 || m.catching_up || leaving_.is_leaver(m.seat)) return false;
   return !my_.is_suspected(m.seat) && my_.is_reachable(my_.peers.at(m.seat.process));
 }
 
@@ -61,11 +113,11 @@ bool placement::is_only_standing_in() const {
 }
 
 placement::choice placement::choose_heir(const member& me) {
-  const eviction* mine = evictions_.wanted();
+  const eviction* mine = requests_.next_eviction();
   if (mine != nullptr && mine->seat == my_.self)  // nobody removes itself
     return {best_heir([](const member& m) { return m.arbitrator ? 1U : 2U; }), "removes this member", true};
   if (!me.is_weighted_data()) return {rightful_heir(me), "has data and a vote", true};
-  if (my_.now >= my_.lead->badly_linked_since + my_.settings.suspect_timeout / 2)
+  if (my_.now >= epoch_.badly_linked_since + my_.settings.suspect_timeout / 2)
     return {
         best_heir([&](const member& m) { return !m.arbitrator && my_.is_linked_with_quorum(m) ? 1U : 0U; }),
         "has links of its own to a quorum", false};
@@ -99,16 +151,18 @@ const member* placement::rightful_heir(const member& me) const {
 
 // Its broadcasts need one hop less when it leads itself.
 const member* placement::busiest_heir() {
-  if (my_.now < my_.lead->measured_since + placement_period) return nullptr;
-  const auto share = [&](const seat_id& seat) { return my_.senders.of(seat).ordered_bytes; };
+  if (my_.now < epoch_.measured_since + placement_period) return nullptr;
+  const auto share = [&](const seat_id& seat) {
+    const sender* s = my_.senders.find(seat);
+    return s == nullptr ? 0 : s->ordered_bytes - epoch_.ordered_before[seat];
+  };
   const std::uint64_t least = std::max(2 * share(my_.self), busy_bytes);
   const member* heir = best_heir([&](const member& m) {
     const bool is_busy =
         share(m.seat) > least && !m.arbitrator && my_.is_linked_with_quorum(m) && !flow_.is_behind(m.seat);
     return is_busy ? share(m.seat) : 0;
   });
-  my_.lead->measured_since = my_.now;
-  for (sender& s : my_.senders) s.ordered_bytes = 0;
+  begin_measuring();
   return heir;
 }
 

@@ -1,26 +1,37 @@
-// Which member should lead instead of this leader.
+// Which member should lead instead of this leader, and the handover to it (PROTOCOL 17).
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <map>
 
+#include "replica/delivery/flow.hpp"
+#include "replica/leadership/pledges.hpp"
+#include "replica/membership/leaving.hpp"
+#include "replica/membership/requests.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class evictions;
-class flow;
-
 class placement {
  public:
-  placement(member_state& my, output& out, evictions& evictions, flow& flow)
-      : my_(my), out_(out), evictions_(evictions), flow_(flow) {}
+  placement(const member_state& my, output& out, pledges& pledges, const flow& flow, const leaving& leaving,
+            const requests& requests)
+      : my_(my), out_(out), pledges_(pledges), flow_(flow), leaving_(leaving), requests_(requests) {}
 
+  /// This member has become leader.
+  void begin_leading();
   /// With each of this member's beats: looks for a member that would do better.
   void consider();
   /// Asks the chosen member to stand for election, once it holds the whole log.
   void ask_heir();
-  [[nodiscard]] bool is_fit_to_lead(const member& m) const;
+  /// The same for a leader that leaves, which takes any member that is ready.
+  void ask_heir_to_leave();
+
+  [[nodiscard]] bool has_heir() const { return my_.is_leader() && !epoch_.heir.is_nil(); }
+  /// Another member is about to lead, so nothing is ordered.
+  [[nodiscard]] bool is_handing_over() const;
   /// This leader has no weight, or no data, and another could lead.
   [[nodiscard]] bool is_only_standing_in() const;
 
@@ -34,13 +45,26 @@ class placement {
   [[nodiscard]] const member* best_heir(const std::function<std::uint64_t(const member&)>& merit) const;
   [[nodiscard]] const member* rightful_heir(const member& me) const;
   [[nodiscard]] const member* busiest_heir();
+  [[nodiscard]] bool is_fit_to_lead(const member& m) const;
+  [[nodiscard]] bool is_eligible(const member& m) const;
+  [[nodiscard]] bool holds_all(const seat_id& seat) const;
+  void offer_to(const seat_id& heir);
+  void begin_measuring();
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  evictions& evictions_;
-  flow& flow_;
+  pledges& pledges_;
+  const flow& flow_;
+  const leaving& leaving_;
+  const requests& requests_;
 
   time_point next_{}, next_required_{};  ///< not before
+  struct epoch_state {
+    seat_id heir;  ///< nil = nobody
+    time_point heir_until{}, handed_over_at{};
+    time_point badly_linked_since{}, measured_since{};
+    std::map<seat_id, std::uint64_t> ordered_before;  ///< `sender::ordered_bytes` at `measured_since`
+  } epoch_;
 };
 
 }  // namespace hauberk::replica

@@ -9,49 +9,76 @@
 #include <chrono>
 #include <utility>
 
-#include "base/limits.hpp"
-#include "replica/leadership/election.hpp"
-#include "replica/liveness/heartbeats.hpp"
-
 namespace hauberk::replica {
 
-duration pledges::span(duration suspect_timeout) {
+namespace {
+constexpr std::size_t asks_kept = 4;
+
+/// For how long a pledge counts.
+duration pledge_span(duration suspect_timeout) {
   return std::min<duration>(suspect_timeout / 20, std::chrono::milliseconds(50));
 }
 
-// ---- who elects ----
+duration lease_span(const settings& how) {
+  const duration whole = pledge_span(how.suspect_timeout);
+  return whole * 4 / 5;
+}
+}  // namespace
 
-void pledges::give(const peer& to, std::uint64_t number) {
-  if (to_ == to.process && number <= number_) return;
-  to_ = to.process;
-  number_ = number;
+bool pledges::handle(const peer& from, const beat& m) {
+  if (m.epoch != my_.epoch()) return false;
+  pledged_[from] = std::max(pledged_[from], std::min(m.pledged, asked_));
+  if (from.process != my_.leader() || !my_.is_follower() || m.asks_pledge <= given_to(from.process))
+    return false;
+  to_ = from.process;
+  number_ = m.asks_pledge;
   since_ = my_.now;
   is_fresh_ = true;
-  heartbeats_.echo_soon();
+  return true;
 }
 
 bool pledges::is_given_to_another(const uuid& than) const { return to_ != than && my_.now < until(); }
 
 time_point pledges::until() const {
   if (to_.is_nil()) return time_point{};
-  return since_ + span(my_.settings.lease_max());
-}
-
-void pledges::answer_later(const seat_id& seat, const vote_request& asked) {
-  if (late_votes_.size() < base::limits::members_max) late_votes_[seat] = asked;
-}
-
-void pledges::answer_late_votes() {
-  if (late_votes_.empty() || my_.now < until()) return;
-  for (const auto& [seat, asked] : std::exchange(late_votes_, {})) {
-    peer* p = my_.find_peer(seat.process);
-    if (p != nullptr && p->seat == seat.number && my_.is_reachable(*p)) election_.handle(*p, asked);
-  }
+  return since_ + pledge_span(my_.settings.lease_max());
 }
 
 /// The first reading of the clock after the leader's beat had come.
 void pledges::date() {
   if (std::exchange(is_fresh_, false)) since_ = my_.now;
+}
+
+fence_lease pledges::lease() const {
+  const duration span = lease_span(my_.settings);
+  if (!my_.is_leader() || epoch_.asks.empty() || my_.now >= epoch_.asks.back().at + span) return {};
+  if (!my_.primary.is_held || epoch_.is_waived) return {};
+  for (auto ask = epoch_.asks.rbegin(); ask != epoch_.asks.rend(); ++ask) {
+    std::vector<seat_id> who{my_.self};
+    for (const auto& [process, p] : my_.peers) {
+      if (pledged_[p] >= ask->number) who.push_back({process, p.seat});
+    }
+    if (!my_.wins(who, my_.epoch_dead)) continue;
+    const bool is_all_committed = my_.log.end() <= my_.committed();
+    return {ask->at + span, ask->at + span / 2, is_all_committed ? my_.log.end() : 0};
+  }
+  return {};
+}
+
+bool pledges::ask() {
+  const duration span = lease_span(my_.settings);
+  if (!my_.is_leader() || (!epoch_.asks.empty() && my_.now < epoch_.asks.back().at + span / 4)) return false;
+  epoch_.asks.push_back({++asked_, my_.now});
+  if (epoch_.asks.size() > asks_kept) epoch_.asks.pop_front();
+  return true;
+}
+
+/// The number is in every beat as long as the pledge may be useful, since of several beats that wait on a
+/// link only the newest is sent.
+std::uint64_t pledges::to_ask_for() const {
+  const bool is_open =
+      my_.is_leader() && !epoch_.asks.empty() && my_.now < epoch_.asks.back().at + lease_span(my_.settings);
+  return is_open ? epoch_.asks.back().number : 0;
 }
 
 }  // namespace hauberk::replica

@@ -2,47 +2,59 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
+#include <deque>
 
 #include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class election;
-class heartbeats;
-
 class pledges {
  public:
-  pledges(member_state& my, election& election, heartbeats& heartbeats)
-      : my_(my), election_(election), heartbeats_(heartbeats) {}
+  explicit pledges(const member_state& my) : my_(my) {}
 
-  /// For how long a pledge counts.
-  [[nodiscard]] static duration span(duration suspect_timeout);
+  /// Takes what a beat says about pledges. True if it has given a new one, which the leader waits for.
+  [[nodiscard]] bool handle(const peer& from, const beat& m);
+  /// The clock was read.
+  void date();
 
-  void give(const peer& to, std::uint64_t number);
+  // As one who elects.
   /// Number of the newest one that `process` got; 0 = none.
   [[nodiscard]] std::uint64_t given_to(const uuid& process) const { return to_ == process ? number_ : 0; }
   [[nodiscard]] bool is_given_to_another(const uuid& than) const;
   [[nodiscard]] time_point until() const;
 
-  /// A candidate that asks for a vote during the pledge is answered later.
-  void answer_later(const seat_id& seat, const vote_request& asked);
-  void answer_late_votes();
-  [[nodiscard]] time_point next_deadline() const { return late_votes_.empty() ? base::never : until(); }
-
-  /// The clock was read.
-  void date();
+  // As leader.
+  [[nodiscard]] fence_lease lease() const;
+  /// Asks for a new pledge, unless it has just done so. True if a beat has to carry that.
+  [[nodiscard]] bool ask();
+  /// Number of the pledge that a beat asks for; 0 = none.
+  [[nodiscard]] std::uint64_t to_ask_for() const;
+  /// It has offered its place, and its successor is elected in spite of pledges.
+  void waive() { epoch_.is_waived = true; }
+  void note_new_seat(const peer& p) { pledged_[p] = 0; }
+  void forget_epoch() { epoch_ = {}; }
 
  private:
-  member_state& my_;
-  election& election_;
-  heartbeats& heartbeats_;
+  /// When it first asked for this pledge.
+  struct question {
+    std::uint64_t number = 0;
+    time_point at{};
+  };
+
+  const member_state& my_;
 
   uuid to_;
   std::uint64_t number_ = 0;
   time_point since_{};
   bool is_fresh_ = false;  ///< `since_` is when the beat was handled: the clock was read before that
-  std::map<seat_id, vote_request> late_votes_;
+
+  std::uint64_t asked_ = 0;
+  per_link<std::uint64_t> pledged_;  ///< the newest question that it has answered
+  struct epoch_state {
+    std::deque<question> asks;  ///< the newest last
+    bool is_waived = false;
+  } epoch_;
 };
 
 }  // namespace hauberk::replica

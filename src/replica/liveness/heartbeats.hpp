@@ -2,36 +2,38 @@
 // which links work, and say in which epoch and view each member is.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
-#include <deque>
 #include <optional>
-#include <utility>
 
+#include "replica/delivery/flow.hpp"
+#include "replica/leadership/pledges.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
+#include "replica/state/peers.hpp"
 
 namespace hauberk::replica {
 
-class election;
-class fences;
-class flow;
-class seats;
-class pledges;
-class primacy;
-
 class heartbeats {
  public:
-  heartbeats(member_state& my, output& out, primacy& primacy, election& election, seats& seats, flow& flow,
-             fences& fences, pledges& pledges)
-      : my_(my),
-        out_(out),
-        primacy_(primacy),
-        election_(election),
-        seats_(seats),
-        flow_(flow),
-        fences_(fences),
-        pledges_(pledges) {}
+  heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const pledges& pledges)
+      : my_(my), out_(out), peers_(peers), flow_(flow), pledges_(pledges) {}
 
-  void handle(peer& from, const beat& m);
+  /// What a beat has shown.
+  struct news {
+    bool is_newest = false;  ///< else it was overtaken by a later one, on another way
+    bool have_links_changed = false;
+  };
+  [[nodiscard]] news handle(peer& from, const beat& m, bool is_relayed);
+
+  void note_link_up(peer& p);
+  /// Its address refuses dials. True if that is news, and a sign of its death.
+  bool note_refused(peer& p);
+  /// As leader: it is to be removed, and its beats no longer count. Or not any more.
+  void condemn(const peer& p, bool is_condemned) { links_[p].is_condemned = is_condemned; }
+  /// This member has won, so it has every view that was committed: all echoes count.
+  void count_rival_echoes();
 
   void beat_all();
   void beat_to(peer& p);
@@ -49,20 +51,25 @@ class heartbeats {
   [[nodiscard]] std::uint64_t newest() const { return newest_; }
 
  private:
+  struct link_beats {
+    sent_beats direct_out;            ///< of `peer::beats_out`, sent over our own link
+    time_point rival_view_echo_at{};  ///< when I sent the newest one whose echo may not count yet
+    time_point refused_at{};
+    bool is_condemned = false;
+  };
+
+  void take_echo(peer& from, const beat& m, bool is_relayed);
   [[nodiscard]] bool beats_together() const;
-  static std::optional<time_point> come_back(std::deque<std::pair<std::uint64_t, time_point>>& sent,
-                                             std::uint64_t upto);
+  static std::optional<time_point> come_back(sent_beats& sent, std::uint64_t upto);
   [[nodiscard]] bool may_echo(const peer& p) const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  primacy& primacy_;
-  election& election_;
-  seats& seats_;
-  flow& flow_;
-  fences& fences_;
-  pledges& pledges_;
+  peer_table& peers_;
+  const flow& flow_;
+  const pledges& pledges_;
 
+  per_link<link_beats> links_;
   time_point next_turn_ = base::never;
   bool is_due_ = false, is_echo_due_ = false;
   std::uint64_t newest_ = 0;

@@ -8,32 +8,53 @@
 #include <utility>
 
 #include "base/limits.hpp"
-#include "replica/leadership/election.hpp"
 
 namespace hauberk::replica {
 
-void primacy::judge() {
+bool primacy::judge() {
   renew();
-  const bool can = my_.seat.is_admitted && !my_.seat.has_left && !my_.seat.has_consented && my_.is_member() &&
-                   lease_until_ > my_.now;
-  if (my_.seat.has_consented && !my_.seat.has_left && !my_.is_leaving && !my_.seat.consented_without_quorum &&
-      my_.told_primary && lease_until_ <= my_.now) {
-    my_.seat.consented_without_quorum =
-        true;  // the view that lets it go does not come: its application has to know
-    out_.tell(view_event{my_.views.delivered, my_.epoch, my_.views.delivered_at, false, false});
+  const bool can = my_.seat.is_admitted && !my_.seat.has_left() && !my_.primary.is_given_up() &&
+                   my_.is_member() && lease_until_ > my_.now;
+  if (my_.primary.is_given_up() && !my_.seat.has_left() && !my_.is_leaving &&
+      !my_.primary.consent.is_without_quorum && my_.primary.is_told && lease_until_ <= my_.now) {
+    // The view that lets it go does not come: its application has to know.
+    own_.consent.is_without_quorum = true;
+    tell(false);
   }
-  if (can == my_.is_primary) return;
-  my_.is_primary = can;
-  if (!can) {
-    if (my_.told_primary && !my_.seat.has_consented) {
-      out_.tell(view_event{my_.views.delivered, my_.epoch, my_.views.delivered_at, false, false});
-      out_.say(base::level::info, "no quorum in reach: not primary");
-    }
-    if (my_.role == role::leader) election_.step_down("no quorum in reach");
-  } else if (my_.told_primary) {
-    out_.tell(view_event{my_.views.delivered, my_.epoch, my_.views.delivered_at, true, true});
-    out_.say(base::level::info, "the quorum is back: primary again");
+  if (can == my_.primary.is_held) return false;
+  own_.is_held = can;
+  if (my_.primary.is_told && (can || !my_.primary.is_given_up())) {
+    tell(can);
+    out_.say(base::level::info,
+             can ? "the quorum is back: primary again" : "no quorum in reach: not primary");
   }
+  return !can;
+}
+
+void primacy::tell(bool is_primary) {
+  out_.tell(view_event{own_.told_view, my_.epoch(), own_.told_at, is_primary, is_primary});
+}
+
+void primacy::consent_to_leave() {
+  own_.consent.epoch = my_.epoch();
+  judge();
+}
+
+// Without a quorum its application waits until the view that evicts it is committed.
+void primacy::consent_to_eviction() {
+  if (!own_.is_given_up()) own_.consent.is_without_quorum = !own_.is_held;
+  consent_to_leave();
+}
+
+void primacy::take_back_consent() {
+  forget_consent();
+  judge();
+}
+
+void primacy::note_told(view_ptr v, position_t at) {
+  own_.is_told = true;
+  own_.told_view = std::move(v);
+  own_.told_at = at;
 }
 
 // Until when the members of `v` that echoed last make a quorum with me.
@@ -63,13 +84,13 @@ time_point primacy::lease_of(const view& v) const {
 }
 
 time_point primacy::next_deadline() const {
-  return my_.is_primary && lease_until_ > my_.now ? lease_until_ : base::never;
+  return my_.primary.is_held && lease_until_ > my_.now ? lease_until_ : base::never;
 }
 
 void primacy::renew() {
   if (!my_.views.newest) return;
   lease_until_ = lease_of(*my_.views.newest);
-  if (my_.views.newest_at <= my_.progress.commit_known) return;
+  if (my_.views.newest_at <= my_.progress.commit_known()) return;
   // The newest view is pending: the one before it must agree, too (PROTOCOL 1).
   view_ptr before = my_.views.committed;
   const auto& views = my_.log.views();

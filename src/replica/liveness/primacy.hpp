@@ -2,27 +2,40 @@
 #pragma once
 
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class election;
-
 class primacy {
  public:
-  primacy(member_state& my, output& out, election& election) : my_(my), out_(out), election_(election) {}
+  primacy(const member_state& my, output& out, primary_state& own) : my_(my), out_(out), own_(own) {}
 
-  /// Computes it again, and tells the application of a change.
-  void judge();
+  /// Computes it again, and tells the application of a change. True if it has just ended.
+  bool judge();
   /// Until when the last echoes make me primary in `v`.
   [[nodiscard]] time_point lease_of(const view& v) const;
   [[nodiscard]] time_point next_deadline() const;
 
+  /// A follower gives up being primary, so that the leader of this epoch need not wait for its lease.
+  void consent_to_leave();
+  void consent_to_eviction();
+  void take_back_consent();
+  /// The consent was the old seat's.
+  void forget_consent() { own_.consent = {}; }
+
+  /// The application gets this view.
+  void note_told(view_ptr v, position_t at);
+  /// Only the next view tells it that this member is primary.
+  void await_view() { own_.is_told = false; }
+  void note_gone() { own_.is_held = false; }
+
  private:
   void renew();
+  void tell(bool is_primary);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  election& election_;
+  primary_state& own_;
 
   time_point lease_until_{};
 };

@@ -3,59 +3,60 @@
 
 #include <cstdint>
 #include <deque>
+#include <string>
+#include <vector>
 
+#include "replica/ordering/outbox.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
+#include "replica/state/peers.hpp"
 
 namespace hauberk::replica {
 
-class commits;
-class fetching;
-class heartbeats;
-class matching;
-class reforming;
-class spread;
-
 class relaying {
  public:
-  relaying(member_state& my, output& out, heartbeats& heartbeats, matching& matching, commits& commits,
-           spread& spread, fetching& fetching, reforming& reforming)
-      : my_(my),
-        out_(out),
-        heartbeats_(heartbeats),
-        matching_(matching),
-        commits_(commits),
-        spread_(spread),
-        fetching_(fetching),
-        reforming_(reforming) {}
+  relaying(const member_state& my, output& out, peer_table& peers, const outbox& outbox)
+      : my_(my), out_(out), peers_(peers), outbox_(outbox) {}
 
   /// Takes a relayed message. Passes it on, or returns its origin if it is for me and counts.
-  [[nodiscard]] peer* take(peer& by, const envelope& message);
+  [[nodiscard]] peer* take(const peer& by, const envelope& message);
 
-  void choose_routes();
-  /// Repeats what members have to know that are reached over a third one, since it may have been lost.
-  void repeat_relayed();
+  void note_link_up(const peer& p) { routes_[p].way = p.process; }
+  /// Here or elsewhere.
+  void note_links_changed() { are_routes_due_ = true; }
+  [[nodiscard]] bool are_routes_due() const { return are_routes_due_; }
+  struct new_routes {
+    std::vector<peer*> new_middle;  ///< are reached over another third member now
+    std::vector<peer*> new_way;  ///< are reached in another way: the last frames on the old one may be lost
+  };
+  [[nodiscard]] new_routes choose_routes();
+  /// With this member's beats: each origin has its full share of relayed frames again.
+  void begin_turn();
 
   /// Sends my payloads to a leader that I have no link with, as far as its receipts allow.
   void pump();
   /// The leader says how far it has my broadcasts.
   void take_receipt(const resume& m);
-  /// As leader: sends these receipts to the members whose payloads were relayed.
-  void send_receipts();
 
  private:
-  [[nodiscard]] uuid choose_middle(const uuid& target, const peer* known) const;
-  void repeat_to(peer& p);
-  void notice_missed_order();
-  void pass_on(peer& by, const envelope& message);
+  struct route {
+    time_point via_since{};
+    uuid way;  ///< the last way to it: itself, a member that relays, or nil if none works
+    std::uint64_t relayed_frames = 0;  ///< passed on for it since my last beats
+  };
 
-  member_state& my_;
+  [[nodiscard]] uuid choose_middle(const uuid& target, const peer* known) const;
+  [[nodiscard]] std::string name_in_views(const uuid& process) const;
+  void pass_on(const peer& by, const envelope& message);
+
+  const member_state& my_;
   output& out_;
-  heartbeats& heartbeats_;
-  matching& matching_;
-  commits& commits_;
-  spread& spread_;
-  fetching& fetching_;
-  reforming& reforming_;
+  peer_table& peers_;
+  const outbox& outbox_;
+
+  per_link<route> routes_;
+  bool are_routes_due_ = false;
 
   struct piece {
     sequence_t next;       ///< the leader has it once it has everything before this broadcast …
@@ -72,7 +73,6 @@ class relaying {
     sequence_t ordered = 0;  ///< of mine, and when that last changed
     time_point moved_at{};
   } data_;
-  position_t order_seen_ = 0;  ///< end of my log at my last beats
 };
 
 }  // namespace hauberk::replica

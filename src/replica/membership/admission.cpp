@@ -6,12 +6,7 @@
 #include <utility>
 
 #include "base/limits.hpp"
-#include "replica/leadership/election.hpp"
-#include "replica/leadership/matching.hpp"
-#include "replica/liveness/heartbeats.hpp"
-#include "replica/liveness/primacy.hpp"
-#include "replica/ordering/fetching.hpp"
-#include "replica/recovery/reforming.hpp"
+#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 
@@ -22,23 +17,21 @@ bool contains(const std::vector<One>& set, const One& one) {
 }
 }  // namespace
 
-base::level level_of(errc refusal) {
-  return refusal == errc::state_transfer_needed ? base::level::info : base::level::warning;
-}
-
-void admission::handle(peer& from, const join& m) {
-  if (my_.role == role::joiner || !my_.in_history()) return;
+std::optional<std::vector<seat_id>> admission::handle(const peer& from, const join& m) {
+  if (my_.is_joiner() || !my_.in_history()) return std::nullopt;
   if (m.seat.process != from.process || m.seat.number != from.seat || m.name != from.name) {
-    return out_.refuse(from.process, "it asks to join as " + m.name + " (" + to_string(m.seat) + ")");
+    out_.refuse(from.process, "it asks to join as " + m.name + " (" + to_string(m.seat) + ")");
+    return std::nullopt;
   }
   if (my_.views.newest &&
       my_.views.newest->find_removal(m.seat) != nullptr) {  // it is told when that is decided
     const removal* gone = my_.views.committed ? my_.views.committed->find_removal(m.seat) : nullptr;
     if (gone != nullptr)
-      out_.send_to(from.process, removed{my_.history, *gone, true, my_.views.committed_at});
-    return;
+      out_.send_to(from.process, removed{my_.history.id, *gone, true, my_.views.committed_at});
+    return std::nullopt;
   }
-  if (!m.arbitrator) from.brought = m.recovered.position;  // whose log begins with the view that admits it
+  if (!m.arbitrator)
+    brought_[from].emplace(m.seat, m.recovered.position);  // whose log begins with the view that admits it
   candidate& c = joiners_[from.process];
   if (c.asked.seat != m.seat) {
     c = {m, my_.now, my_.now};
@@ -46,12 +39,14 @@ void admission::handle(peer& from, const join& m) {
   }
   c.asked = m;
   c.asked_at = my_.now;
-  for (const seat_id& seat : m.succeeds) {
-    const bool is_quiet = my_.is_silent(seat, my_.settings.suspect_timeout);
-    if (fate_of(my_.find_peer(seat.process), seat, c, is_quiet) == predecessor::dead) note_dead(seat, m.name);
-  }
-  note_given_up(m);
-  if (my_.role == role::leader && my_.is_in_newest(m.seat)) matching_.send_epoch_start(from);
+  return proven_dead(c);
+}
+
+std::optional<position_t> admission::brought_by(const seat_id& seat) const {
+  const peer* p = my_.find_peer(seat.process);
+  if (p == nullptr || p->seat != seat.number) return std::nullopt;
+  const auto& said = brought_[*p];
+  return said && said->first == seat ? std::optional(said->second) : std::nullopt;
 }
 
 void admission::admit(view& next) {
@@ -158,7 +153,7 @@ bool admission::has_state(candidate& c, const view& next) {
                                 ? "its state did not begin with this group's history"
                                 : "its state is position " + std::to_string(asked.recovered.position) +
                                       " of history " + to_string(asked.recovered.history) +
-                                      ", the group is in " + to_string(my_.history) +
+                                      ", the group is in " + to_string(my_.history.id) +
                                       ", which does not include it";
     refuse_join(asked.seat, errc::state_transfer_needed, true,
                 has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
@@ -191,7 +186,7 @@ bool admission::has_state(candidate& c, const view& next) {
 }
 
 bool admission::is_banned(candidate& c) {
-  const bool is_soon = std::ranges::any_of(my_.lead->wanted, [&](const wanted_change& one) {
+  const bool is_soon = std::ranges::any_of(requests_.changes(), [&](const wanted_change& one) {
     const auto* what = std::get_if<eviction>(&one.what);
     return what != nullptr && what->name == c.asked.name;
   });
@@ -263,31 +258,28 @@ admission::predecessor admission::fate_of(const peer* before, const seat_id& sea
   return is_linked && !is_silent ? predecessor::unheard : predecessor::dead;
 }
 
-// The seat of a member of that name is proven dead: its successor holds its state file.
-void admission::note_dead(const seat_id& seat, const std::string& name) {
-  const auto was_it = [&](const view_ptr& v) {
-    const member* old = v ? v->find(seat) : nullptr;
-    return old != nullptr && old->name == name;
-  };
-  // While a view is pending, the one before it counts as well, and so do its dead members.
-  if (seat == my_.self || contains(my_.dead, seat) ||
-      (!was_it(my_.views.newest) && !was_it(my_.views.committed)))
-    return;
-  my_.dead.push_back(seat);
-  primacy_.judge();
-  // Half of the weight can elect if the rest is proven dead, but only in a new epoch that names the dead.
-  if (my_.role == role::leader && !my_.wins(my_.live_seats(), my_.epoch_dead)) {
-    election_.step_down("a member is proven dead: a new epoch must say so");
+// The seat of a member of that name is proven dead if its successor holds its state file. And a process that
+// asks with a new seat has given up the one before, which neither votes nor holds anything any more. While a
+// view is pending, the one before it counts as well, and so do its dead members.
+std::vector<seat_id> admission::proven_dead(const candidate& c) const {
+  const join& m = c.asked;
+  std::vector<seat_id> dead;
+  for (const seat_id& seat : m.succeeds) {
+    const bool is_quiet = my_.is_silent(seat, my_.settings.suspect_timeout);
+    if (fate_of(my_.find_peer(seat.process), seat, c, is_quiet) == predecessor::dead) dead.push_back(seat);
   }
-}
-
-// A process that asks with a new seat has given up the one before, which neither votes nor holds anything any
-// more.
-void admission::note_given_up(const join& m) {
   for (const view_ptr& v : {my_.views.newest, my_.views.committed}) {
     const member* old = v ? v->find_process(m.seat.process) : nullptr;
-    if (old != nullptr && old->seat.number < m.seat.number) note_dead(old->seat, m.name);
+    if (old != nullptr && old->seat.number < m.seat.number) dead.push_back(old->seat);
   }
+  std::erase_if(dead, [&](const seat_id& seat) {
+    const auto was_it = [&](const view_ptr& v) {
+      const member* old = v ? v->find(seat) : nullptr;
+      return old != nullptr && old->name == m.name;
+    };
+    return !was_it(my_.views.newest) && !was_it(my_.views.committed);
+  });
+  return dead;
 }
 
 // The member whose state a joiner should copy: the first one with weight after it in the order of seats that
@@ -343,7 +335,7 @@ void admission::name_missing_link(candidate& c, const member& m) {
 void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
                             std::optional<position_t> shared) {
   out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
-  if (is_final) reforming_.await_no_more(my_.name_of(seat));
+  if (is_final) founding_.await_no_more(my_.name_of(seat));
   out_.send_to(seat.process,
                join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text), shared});
 }

@@ -2,37 +2,36 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
+#include "replica/liveness/heartbeats.hpp"
+#include "replica/membership/requests.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/founding.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class election;
-class heartbeats;
-class matching;
-class primacy;
-class reforming;
-
 class admission {
  public:
-  admission(member_state& my, output& out, heartbeats& heartbeats, primacy& primacy, election& election,
-            matching& matching, reforming& reforming)
-      : my_(my),
-        out_(out),
-        heartbeats_(heartbeats),
-        primacy_(primacy),
-        election_(election),
-        matching_(matching),
-        reforming_(reforming) {}
+  admission(const member_state& my, output& out, founding& founding, const heartbeats& heartbeats,
+            const requests& requests)
+      : my_(my), out_(out), founding_(founding), heartbeats_(heartbeats), requests_(requests) {}
 
-  void handle(peer& from, const join& m);
+  /// Returns the seats that the request proves dead; nothing if it was refused or passed over.
+  [[nodiscard]] std::optional<std::vector<seat_id>> handle(const peer& from, const join& m);
 
   /// Adds to `next` every process that may join now.
   void admit(view& next);
 
+  /// What the application of that seat had before this stay; nothing if its request was not heard here.
+  [[nodiscard]] std::optional<position_t> brought_by(const seat_id& seat) const;
   void forget(const uuid& process) { joiners_.erase(process); }
   void forget_all() { joiners_.clear(); }
   [[nodiscard]] std::size_t waiting() const { return joiners_.size(); }
@@ -68,26 +67,21 @@ class admission {
   bool take_in(candidate& c, view& next);
   [[nodiscard]] static predecessor fate_of(const peer* before, const seat_id& seat,
                                            const candidate& successor, bool is_silent);
-  void note_dead(const seat_id& seat, const std::string& name);
-  void note_given_up(const join& m);
+  [[nodiscard]] std::vector<seat_id> proven_dead(const candidate& c) const;
   [[nodiscard]] std::string donor_for(const seat_id& joiner, const view& from) const;
   [[nodiscard]] const member* missing_link(const uuid& joiner, const view& next);
   void name_missing_link(candidate& c, const member& m);
   void refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
                    std::optional<position_t> shared = {});
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  heartbeats& heartbeats_;
-  primacy& primacy_;
-  election& election_;
-  matching& matching_;
-  reforming& reforming_;
+  founding& founding_;
+  const heartbeats& heartbeats_;
+  const requests& requests_;
 
   std::map<uuid, candidate> joiners_;
+  per_process<std::optional<std::pair<seat_id, position_t>>> brought_;  ///< by its newest seat that has asked
 };
-
-/// A joiner that lacks the state gets a copy next, so that refusal is no warning.
-[[nodiscard]] base::level level_of(errc refusal);
 
 }  // namespace hauberk::replica

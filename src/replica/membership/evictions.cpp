@@ -5,63 +5,56 @@
 #include "replica/membership/evictions.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 #include "base/limits.hpp"
-#include "replica/delivery/tickets.hpp"
-#include "replica/liveness/primacy.hpp"
-#include "replica/membership/changes.hpp"
-#include "replica/membership/membership.hpp"
-#include "replica/membership/seats.hpp"
 
 namespace hauberk::replica {
 
-void evictions::handle(peer& from, const evict_notice& m) {
-  if (my_.role != role::follower || from.process != my_.leader || m.epoch != my_.epoch ||
-      my_.matched != my_.epoch)
-    return;
-  if (!my_.seat.is_admitted || !my_.is_member()) return;
-  my_.seat.consented_in = my_.epoch;
-  if (!my_.seat.has_consented)
-    my_.seat.consented_without_quorum =
-        !my_.is_primary;  // its application waits until that view is committed
-  my_.seat.has_consented = true;
-  primacy_.judge();
-  out_.send_to(from.process, evict_consent{my_.epoch});
+void evictions::handle(const peer& from, const evict_consent& m) {
+  if (my_.is_leader() && m.epoch == my_.epoch() && notice_.to == seat_id{from.process, from.seat})
+    notice_.has_consent = true;
 }
 
-void evictions::handle(peer& from, const evict_consent& m) {
-  if (my_.role == role::leader && m.epoch == my_.epoch &&
-      my_.lead->noticed == seat_id{from.process, from.seat})
-    my_.lead->has_consent = true;
+// With the policy `evict`: evicts a member that has been behind for so long, and bans its name.
+// Otherwise it would be back at once.
+void evictions::evict_laggards() {
+  if (my_.settings.policy != flow_policy::evict || !requests_.changes().empty()) return;
+  if (my_.views.newest != my_.views.committed) return;  // only who counts has kept the others waiting
+  if (my_.views.newest->bans.size() >= base::limits::bans_max) return;  // all wait for it, as by `throttle`
+  for (const member& m : my_.views.newest->members) {
+    if (m.seat == my_.self || m.weight == 0 || !flow_.is_behind(m.seat) ||
+        !flow_.is_spared_by(*my_.views.newest, m))
+      continue;
+    if (my_.now < flow_.changed_at(my_.peers.at(m.seat.process)) + my_.settings.inactive_timeout) continue;
+    const std::string why = "its application was further behind than gcs.fc_limit allows for " +
+                            std::to_string(my_.settings.inactive_timeout / std::chrono::milliseconds(1)) +
+                            " ms (gcs.fc_policy=evict)";
+    out_.say(base::level::warning, "evicts " + m.name + ": " + why);
+    requests_.add_own(eviction{m.seat, m.name, why});
+    return;
+  }
 }
 
 void evictions::consider() {
-  if (my_.role != role::leader) return;
-  const eviction* c = wanted();
+  const eviction* c = requests_.next_eviction();
   if (c == nullptr || c->seat == my_.self || !my_.is_in_newest(c->seat)) {
-    my_.lead->noticed = seat_id{};
+    notice_ = {};
     return;
   }
-  if (my_.lead->noticed != c->seat) {
+  if (notice_.to != c->seat) {
     view without = *my_.views.newest;
     const auto gone = std::ranges::find(without.members, c->seat, &member::seat);
     without.evicted = {*gone};
     without.members.erase(gone);
-    if (!membership_.is_answered(without)) return;  // it goes on until it can be let go
-    my_.lead->noticed = c->seat;
-    my_.lead->noticed_since = my_.now;
-    my_.lead->noticed_at = time_point{};
-    my_.lead->has_consent = false;
+    if (!roll_call_.is_answered(without)) return;  // it goes on until it can be let go
+    notice_ = {c->seat, my_.now};
   }
-  if (my_.lead->has_consent ||
-      (my_.lead->noticed_at != time_point{} && my_.now < my_.lead->noticed_at + my_.settings.repeat_after()))
+  if (notice_.has_consent ||
+      (notice_.repeated_at != time_point{} && my_.now < notice_.repeated_at + my_.settings.repeat_after()))
     return;
-  my_.lead->noticed_at = my_.now;
-  out_.send_to(my_.lead->noticed.process, evict_notice{my_.epoch});
-}
-
-const eviction* evictions::wanted() const {
-  return my_.lead->wanted.empty() ? nullptr : std::get_if<eviction>(&my_.lead->wanted.front().what);
+  notice_.repeated_at = my_.now;
+  out_.send_to(notice_.to.process, evict_notice{my_.epoch()});
 }
 
 std::optional<error> evictions::objection(const eviction& c) const {
@@ -74,7 +67,7 @@ std::optional<error> evictions::objection(const eviction& c) const {
   }
   view without = *my_.views.newest;
   std::erase_if(without.members, [&](const member& one) { return one.seat == c.seat; });
-  if (!changes_.is_survivable(without)) {
+  if (!leaving_.is_survivable(without)) {
     return error(errc::refused, "without " + c.name + " no member that has data and a vote would be left");
   }
   if (my_.views.newest->find_ban(c.name) == nullptr &&
@@ -97,13 +90,12 @@ void evictions::apply(const eviction& c, view& next) {
                                [&](const member& m) { return m.seat == c.seat; });
   if (at != next.members.end()) {
     if (c.seat == my_.self) return;  // another leads first
-    peer* p = my_.find_peer(c.seat.process);
-    const bool is_mute =
-        my_.is_suspected(c.seat) || my_.now >= my_.lead->noticed_since + my_.settings.inactive_timeout;
-    if (my_.lead->noticed == c.seat && my_.lead->has_consent) {
+    const peer* p = my_.find_peer(c.seat.process);
+    const bool is_mute = my_.is_suspected(c.seat) || my_.now >= notice_.since + my_.settings.inactive_timeout;
+    if (notice_.to == c.seat && notice_.has_consent) {
       next.evicted.push_back(*at);
-    } else if (my_.lead->noticed == c.seat && is_mute) {
-      if (p != nullptr && p->seat == c.seat.number) p->is_condemned = true;
+    } else if (notice_.to == c.seat && is_mute) {
+      if (p != nullptr && p->seat == c.seat.number) heartbeats_.condemn(*p, true);
       if (std::max(my_.removal_gate(c.seat), my_.views.committed_since + my_.settings.lease_max()) > my_.now)
         return;
       next.lost.push_back(*at);
@@ -112,35 +104,11 @@ void evictions::apply(const eviction& c, view& next) {
     }
     next.members.erase(at);
   }
-  if (next.find_ban(c.name) == nullptr) next.bans.push_back({c.name, my_.lead->wanted.front().by, c.text});
+  if (next.find_ban(c.name) == nullptr) next.bans.push_back({c.name, requests_.changes().front().by, c.text});
 }
 
 void evictions::apply(const permission& c, view& next) const {
   std::erase_if(next.bans, [&](const ban& b) { return b.name == c.name; });
-}
-
-// Takes the consent back once an entry of a later epoch is committed and I am in the newest view up to it.
-// Then the leader that I told is gone, and what it had appended is cut. Not earlier, even if I lead the later
-// epoch: the old leader may come back with the view that removes me, and members that hold that view do not
-// wait for my lease. A member that leaves asks the next leader again, unless it leads itself.
-void evictions::take_back_consent() {
-  if (my_.seat.consented_in == 0 || my_.seat.has_left || !my_.is_member() ||
-      my_.log.epoch_at(my_.committed()) <= my_.seat.consented_in)
-    return;
-  if (my_.is_leaving && my_.role != role::leader) return;
-  my_.seat.consented_in = 0;
-  my_.seat.has_consented = false;
-  primacy_.judge();
-}
-
-// Everything that was ordered has been delivered. The rest never will be.
-void evictions::part() {
-  const removal* gone = my_.views.committed->find_removal(my_.self);
-  const ban* why = my_.views.committed->find_ban(my_.identity.name);
-  if (gone != nullptr) tickets_.end_above(gone->last);
-  seats_.farewell(errc::evicted, why == nullptr ? std::string("evicted")
-                                                : "evicted by " + why->by + ": " + why->text +
-                                                      "; it may come back once that name is allowed again");
 }
 
 }  // namespace hauberk::replica

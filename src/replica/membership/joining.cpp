@@ -2,36 +2,33 @@
 #include "replica/membership/joining.hpp"
 
 #include <algorithm>
-
-#include "replica/membership/admission.hpp"
-#include "replica/membership/seats.hpp"
-#include "replica/recovery/catch_up.hpp"
-#include "replica/recovery/recorder.hpp"
+#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 
-void joining::handle(peer& from, const join_refused& m) {
+next_step joining::handle(const peer& from, const join_refused& m) {
   if (m.seat != my_.self) {  // about a joiner that I have no link with
     if (my_.is_member() && my_.is_in_newest({from.process, from.seat}))
       out_.say(level_of(static_cast<errc>(m.reason)), from.name + " cannot admit a joiner: " + m.text);
-    return;
+    return {};
   }
-  if (my_.role != role::joiner) return;
+  if (!my_.is_joiner()) return {};
   out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
   if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
   if (m.final && static_cast<errc>(m.reason) == errc::state_transfer_needed)
-    return catch_up_.begin(from.name + " refused: " + m.text);
-  if (m.final) seats_.farewell(static_cast<errc>(m.reason), from.name + " refused: " + m.text);
+    return step::catch_up{from.name + " refused: " + m.text};
+  if (m.final) return step::say_farewell{static_cast<errc>(m.reason), from.name + " refused: " + m.text};
+  return {};
 }
 
 // No history file can mend a state of another line. One from before the lines parted needs no mending.
-void joining::leave_line(position_t shared, std::string why) {
+next_step joining::leave_line(position_t shared, std::string why) {
   const bool is_shared = recovered_.position <= shared;
   recorder_.give_up(is_shared ? 0 : recovered_.position);
-  my_.identity.on_file = {};
-  if (!is_shared) return seats_.farewell(errc::state_transfer_needed, std::move(why));
+  forget_file();
+  if (!is_shared) return step::say_farewell{errc::state_transfer_needed, std::move(why)};
   out_.say(base::level::info, "its application has nothing of that line: this node asks again");
-  seats_.take_new();
+  return step::take_new_seat{};
 }
 
 bool joining::is_given_up() const {
@@ -52,56 +49,54 @@ void joining::begin(recovered_position recovered) {
 
 void joining::begin_again(recovered_position recovered) {
   recovered_ = recovered;
-  my_.identity.on_file = {};
+  forget_file();
   succeeds_.clear();
 }
 
-void joining::ask_now() {
-  if (!catch_up_.is_under_way()) next_ = my_.now;
-}
-
-void joining::handle_time() {
-  if (my_.now >= next_) ask();
+next_step joining::handle_time() {
+  if (my_.now < next_) return {};
+  if (!my_.is_joiner()) return await_admission();
+  ask();
+  return {};
 }
 
 void joining::ask() {
-  if (my_.role == role::joiner) {
-    next_ = my_.now + my_.settings.keepalive_period;
-    join ask;
-    ask.seat = my_.self;
-    ask.name = my_.identity.name;
-    ask.address = my_.identity.address;
-    ask.weight = my_.identity.weight;
-    if (!my_.identity.arbitrator) ask.recovered = recovered_;
-    // A state that did not begin with the group's messages is reported as that of another history, which
-    // members of any version understand.
-    if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
-    if (is_line_known()) ask.line = recorder_.known().line;
-    ask.succeeds = succeeds_;
-    ask.arbitrator = my_.identity.arbitrator;
-    ask.speaks = my_.identity.speaks;
-    ask.card = my_.identity.card;
-    ask.needs_copy = my_.identity.needs_copy;
-    for (const auto& [process, p] : my_.peers) {
-      if (p.is_up && !p.history.is_nil()) out_.send_to(process, ask);
-    }
-    return;
+  next_ = my_.now + my_.settings.keepalive_period;
+  join ask;
+  ask.seat = my_.self;
+  ask.name = my_.identity.name;
+  ask.address = my_.identity.address;
+  ask.weight = my_.identity.weight;
+  if (!my_.identity.arbitrator) ask.recovered = recovered_;
+  // A state that did not begin with the group's messages is reported as that of another history, which
+  // members of any version understand.
+  if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
+  if (is_line_known()) ask.line = recorder_.known().line;
+  ask.succeeds = succeeds_;
+  ask.arbitrator = my_.identity.arbitrator;
+  ask.speaks = my_.identity.speaks;
+  ask.card = my_.identity.card;
+  ask.needs_copy = my_.identity.needs_copy;
+  for (const auto& [process, p] : my_.peers) {
+    if (p.is_up && !p.history.is_nil()) out_.send_to(process, ask);
   }
-  // The admission was lost with its leader. My seat is in no view of the log; or it is in one that I do not
-  // hold, and no leader can bring me there. Then ask again, with a new seat. But not while payloads are
-  // arriving: that view may stand behind them.
+}
+
+// The admission was lost with its leader. My seat is in no view of the log; or it is in one that I do not
+// hold, and no leader can bring me there. Then ask again, with a new seat. But not while payloads are
+// arriving: that view may stand behind them.
+next_step joining::await_admission() {
   const bool is_served = std::ranges::any_of(my_.peers, [&](const auto& one) {
-    const time_point at = one.second.served_at;
+    const time_point at = fetching_.served_at(one.second);
     return at != time_point{} && my_.now < at + my_.settings.inactive_timeout;
   });
   const bool is_awaited =
-      is_served || (my_.is_member() && (my_.progress.held >= my_.views.newest_at || my_.is_led_by_live()));
+      is_served || (my_.is_member() && (my_.progress.held() >= my_.views.newest_at || my_.is_led_by_live()));
   if (is_awaited) matched_since_ = my_.now;
-  if (!my_.seat.is_admitted && !is_awaited && my_.now > matched_since_ + my_.settings.inactive_timeout) {
-    seats_.leave_old(0, true);
-    return;
-  }
+  if (!my_.seat.is_admitted && !is_awaited && my_.now > matched_since_ + my_.settings.inactive_timeout)
+    return step::end_seat{0, true};
   next_ = my_.seat.is_admitted ? base::never : my_.now + my_.settings.keepalive_period;
+  return {};
 }
 
 }  // namespace hauberk::replica

@@ -4,27 +4,20 @@
 #include <string>
 #include <vector>
 
+#include "replica/next_step.hpp"
+#include "replica/ordering/fetching.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/recorder.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class catch_up;
-class recorder;
-class seats;
-
 class joining {
  public:
-  /// `succeeds` are the seats of processes before this one, which its state file proves dead.
-  joining(member_state& my, output& out, std::vector<seat_id> succeeds, seats& seats, catch_up& catch_up,
-          recorder& recorder)
-      : my_(my),
-        out_(out),
-        seats_(seats),
-        catch_up_(catch_up),
-        recorder_(recorder),
-        succeeds_(std::move(succeeds)) {}
+  joining(const member_state& my, output& out, recorder& recorder, const fetching& fetching)
+      : my_(my), out_(out), recorder_(recorder), fetching_(fetching) {}
 
-  void handle(peer& from, const join_refused& m);
+  [[nodiscard]] next_step handle(const peer& from, const join_refused& m);
 
   /// Asks from now on, for an application that has what `recovered` says.
   void begin(recovered_position recovered);
@@ -32,9 +25,8 @@ class joining {
   void begin_again(recovered_position recovered);
   /// The application has come further meanwhile.
   void note_recovered(recovered_position recovered) { recovered_ = recovered; }
-  /// Asks at once, unless this member has to catch up first.
-  void ask_now();
-  void handle_time();
+  void ask_now() { next_ = my_.now; }
+  [[nodiscard]] next_step handle_time();
   /// A leader has admitted me: the view that says so comes.
   void note_matched() { matched_since_ = my_.now; }
   void stop() { next_ = base::never; }
@@ -42,23 +34,27 @@ class joining {
 
   /// What the application has; while this member is not admitted.
   [[nodiscard]] const recovered_position& recovered() const { return recovered_; }
+  /// See `identity::on_file`; nil once that is of no use any more.
+  [[nodiscard]] const recovered_position& on_file() const { return on_file_; }
+  void forget_file() { on_file_ = {}; }
   /// That is of a line which the group has not followed.
   [[nodiscard]] bool is_given_up() const;
   [[nodiscard]] time_point began_at() const { return began_at_; }
 
  private:
   void ask();
+  [[nodiscard]] next_step await_admission();
   [[nodiscard]] bool is_line_known() const;
-  void leave_line(position_t shared, std::string why);
+  [[nodiscard]] next_step leave_line(position_t shared, std::string why);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  seats& seats_;
-  catch_up& catch_up_;
   recorder& recorder_;
+  const fetching& fetching_;
 
-  recovered_position recovered_;
-  std::vector<seat_id> succeeds_;
+  recovered_position recovered_, on_file_ = my_.identity.on_file;
+  /// The seats of processes before this one, which its state file proves dead.
+  std::vector<seat_id> succeeds_ = my_.identity.past.seats;
   time_point began_at_{}, next_ = base::never;
   time_point matched_since_{};
 };

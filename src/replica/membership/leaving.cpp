@@ -3,76 +3,86 @@
 
 #include <algorithm>
 
-#include "replica/delivery/tickets.hpp"
-#include "replica/leadership/placement.hpp"
-#include "replica/liveness/primacy.hpp"
-#include "replica/membership/evictions.hpp"
-#include "replica/membership/seats.hpp"
-#include "replica/recovery/reforming.hpp"
-
 namespace hauberk::replica {
 
-void leaving::handle(peer& from, const leave& m) {
+void leaving::handle(const peer& from, const leave& m) {
   const seat_id seat{from.process, from.seat};
-  if (my_.is_in_newest(seat)) my_.leavers[seat] = m.last;
+  if (my_.is_in_newest(seat)) leavers_[seat] = m.last;
 }
 
-void leaving::begin() {
-  if (my_.is_leaving || my_.is_gone()) return;
-  my_.is_leaving = true;
-  if (my_.role == role::joiner || my_.role == role::idle)
-    seats_.farewell(errc::ok, "left before being admitted");
+bool leaving::is_ready(const seat_id& seat) const {
+  const auto leaver = leavers_.find(seat);
+  return leaver != leavers_.end() && my_.senders.ordered(seat) >= leaver->second;
 }
 
-void leaving::consider() {
+// A live member that stays would still have weight and data. A silent member may be dead. A change that needs
+// it could never be made, and would block the view that removes it.
+bool leaving::is_survivable(view next) const {
+  std::erase_if(next.members, [&](const member& m) {
+    const bool is_going = is_leaver(m.seat) || (m.seat == my_.self && my_.is_leaving);
+    return my_.is_suspected(m.seat) || is_going;
+  });
+  return next.has_weighted_data();
+}
+
+void leaving::handle(const peer& from, const evict_notice& m) {
+  if (!my_.is_follower() || from.process != my_.leader() || m.epoch != my_.epoch() ||
+      my_.matched() != my_.epoch())
+    return;
+  if (!my_.seat.is_admitted || !my_.is_member()) return;
+  primacy_.consent_to_eviction();
+  out_.send_to(from.process, evict_consent{my_.epoch()});
+}
+
+next_step leaving::consider() {
+  if (my_.is_gone()) return {};
   if (my_.seat.is_removed && is_released()) {
     const removal* mine = my_.views.committed->find_removal(my_.self);
-    return seats_.leave_old(mine == nullptr ? 0 : mine->last, mine != nullptr);
+    return step::end_seat{mine == nullptr ? 0 : mine->last, mine != nullptr};
   }
-  evictions_.take_back_consent();
-  if (my_.seat.is_evicted) {
-    if (my_.progress.delivered == my_.progress.applied && (my_.seat.is_let_go || is_released()))
-      evictions_.part();
-    return;
-  }
-  if (!my_.is_leaving || !my_.in_history() || my_.is_gone() || my_.role == role::joiner || !my_.views.newest)
-    return;
-  const bool is_delivered = my_.progress.delivered == my_.progress.applied;
-  if (my_.seat.has_left) {
-    if (is_delivered && (my_.seat.is_let_go || is_released())) seats_.farewell(errc::ok, "left the group");
-    return;
-  }
-  if (my_.role == role::leader) {
-    if (is_last_with_data()) {
-      const bool is_done = is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight() == 0;
-      if (reforming_.is_holding_back()) return;  // who promised to follow counts on what this founder holds
-      if (is_done && !is_awaited_by_leaver()) seats_.farewell(errc::ok, "left the group");
-      return;
-    }
-    if (is_handing_over() && my_.now >= my_.lead->handed_over_at + my_.settings.suspect_timeout) hand_over();
-  } else if (is_last_with_data() && my_.seat.has_consented) {  // an arbitrator leads
-    if (is_delivered && my_.progress.applied == my_.log.end() && my_.seat.in_flight() == 0)
-      seats_.farewell(errc::ok, "left the group");
-  } else if (!my_.leader.is_nil() && my_.now >= asked_at_ + my_.settings.repeat_after()) {
+  take_back_consent();
+  const bool is_delivered = my_.progress.delivered() == my_.progress.applied();
+  const bool may_part = my_.is_leaving || my_.seat.parted == seat_state::parting::evicted;
+  if (my_.seat.has_left())
+    return may_part && is_delivered && (my_.seat.is_let_go || is_released()) ? part() : next_step{};
+  if (!my_.is_leaving || !my_.in_history() || my_.is_joiner() || !my_.views.newest) return {};
+  const bool is_done = is_delivered && my_.progress.applied() == my_.log.end() && outbox_.in_flight() == 0;
+  if (my_.is_leader()) {
+    // Who promised to follow counts on what this founder holds.
+    if (is_last_with_data() && is_done && !founding_.is_holding_back() && !is_awaited_by_leaver())
+      return part();
+  } else if (is_last_with_data() && my_.primary.is_given_up()) {  // an arbitrator leads
+    if (is_done) return part();
+  } else if (!my_.leader().is_nil() && my_.now >= asked_at_ + my_.settings.repeat_after()) {
     asked_at_ = my_.now;
-    my_.seat.has_consented = true;
-    my_.seat.consented_in = my_.epoch;
-    primacy_.judge();
-    out_.send_to(my_.leader, leave{tickets_.newest()});
+    primacy_.consent_to_leave();
+    out_.send_to(my_.leader(), leave{tickets_.newest()});
   }
+  return {};
 }
 
-bool leaving::is_handing_over() const {
-  if (my_.role == role::leader && !my_.lead->heir.is_nil()) return true;
-  // When all leave, the leader is the last (PROTOCOL 10). A member that has no weight yet or is suspected
-  // cannot lead, so the leader goes on until a view has changed that.
-  const auto is_heir = [&](const member& m) {
-    const bool is_fit = m.weight > 0 && !my_.is_suspected(m.seat);
-    return m.seat != my_.self && !my_.leavers.contains(m.seat) && is_fit && is_eligible(m);
-  };
-  return my_.is_leaving && my_.role == role::leader && !is_last_with_data() &&
-         std::any_of(my_.views.newest->members.begin(), my_.views.newest->members.end(), is_heir) &&
-         my_.senders.find(my_.self)->received.empty();
+// Takes the consent back once an entry of a later epoch is committed and I am in the newest view up to it.
+// Then the leader that I told is gone, and what it had appended is cut. Not earlier, even if I lead the later
+// epoch: the old leader may come back with the view that removes me, and members that hold that view do not
+// wait for my lease. A member that leaves asks the next leader again, unless it leads itself.
+void leaving::take_back_consent() {
+  if (!my_.primary.is_given_up() || my_.seat.has_left() || !my_.is_member() ||
+      my_.log.epoch_at(my_.committed()) <= my_.primary.consent.epoch)
+    return;
+  if (my_.is_leaving && !my_.is_leader()) return;
+  primacy_.take_back_consent();
+}
+
+// Everything that was ordered has been delivered. The rest never will be.
+next_step leaving::part() {
+  if (my_.seat.parted != seat_state::parting::evicted) return step::say_farewell{errc::ok, "left the group"};
+  const removal* gone = my_.views.committed->find_removal(my_.self);
+  const ban* why = my_.views.committed->find_ban(my_.identity.name);
+  if (gone != nullptr) tickets_.end_above(gone->last);
+  return step::say_farewell{errc::evicted, why == nullptr
+                                               ? std::string("evicted")
+                                               : "evicted by " + why->by + ": " + why->text +
+                                                     "; it may come back once that name is allowed again"};
 }
 
 // A member that has just left learns it from those that stay, and then closes its links. Until then the
@@ -94,29 +104,16 @@ bool leaving::is_awaited_by_leaver() const {
 // each member that holds it that this one was committed.
 bool leaving::is_released() const {
   for (const auto& [process, p] : my_.peers) {
-    if (p.history == my_.history && p.view_number >= my_.views.committed->number + 2) return true;
+    if (p.history == my_.history.id && p.view_number >= my_.views.committed->number + 2) return true;
   }
   std::vector<seat_id> knowing;
-  if (my_.recorded_commits >= my_.views.committed_at) knowing.push_back(my_.self);
+  if (my_.disk.commits_upto >= my_.views.committed_at) knowing.push_back(my_.self);
   for (const member& m : my_.views.committed->members) {
-    const auto h = my_.holdings.find(m.seat);
-    if (h != my_.holdings.end() && h->second.committed >= my_.views.committed_at) knowing.push_back(m.seat);
+    const auto h = my_.history.holdings.find(m.seat);
+    if (h != my_.history.holdings.end() && h->second.committed >= my_.views.committed_at)
+      knowing.push_back(m.seat);
   }
   return is_quorum(*my_.views.committed, knowing, my_.dead);
-}
-
-// An arbitrator takes over from a leader that leaves only if no member with data will: one that catches up
-// needs a leader that has what it lacks. A member with a slow disk would not stand either. So the leader goes
-// on until some member can.
-bool leaving::is_eligible(const member& m) const {
-  const auto p = my_.peers.find(m.seat.process);
-  if (p != my_.peers.end() && p->second.is_disk_slow) return false;
-  const auto will_count = [&](const member& other) {
-    return other.seat != my_.self && !other.arbitrator && other.weight_wanted > 0 &&
-           !my_.leavers.contains(other.seat) && !my_.is_suspected(other.seat);
-  };
-  const auto& all = my_.views.newest->members;
-  return !m.arbitrator || std::none_of(all.begin(), all.end(), will_count);
 }
 
 // The others would be observers or arbitrators only, and they have no quorum without me. Then I need no view
@@ -129,22 +126,6 @@ bool leaving::is_last_with_data() const {
     others.push_back(m.seat);
   }
   return !is_quorum(*my_.views.newest, others, {});
-}
-
-// A leader that leaves asks a member that holds the whole log to take its place (PROTOCOL 17).
-void leaving::hand_over() {
-  const member* heir = nullptr;
-  const auto alive_at = [&](const member& m) { return my_.peers.at(m.seat.process).alive_at; };
-  for (const member& m : my_.views.newest->members) {
-    const auto h = my_.holdings.find(m.seat);
-    const bool is_fit = placement_.is_fit_to_lead(m) && is_eligible(m) && h != my_.holdings.end() &&
-                        h->second.epoch == my_.epoch && h->second.upto == my_.log.end();
-    if (is_fit && (heir == nullptr || alive_at(m) > alive_at(*heir))) heir = &m;  // one may have just frozen
-  }
-  if (heir == nullptr) return;
-  my_.lead->handed_over_at = my_.now;
-  my_.lead->has_offered = true;
-  out_.send_to(heir->seat.process, handover{my_.epoch, my_.views.newest->number, my_.log.end()});
 }
 
 }  // namespace hauberk::replica

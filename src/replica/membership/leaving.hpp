@@ -1,61 +1,62 @@
-// Leaving at one's own wish (PROTOCOL 6, 10, 17): ask the leader, hand over if this member leads, and stay
-// until the others can do without it.
+// Going with one's own consent (PROTOCOL 6, 10, 17): a member asks to leave or is evicted, and stays until
+// the others can do without it.
 #pragma once
 
+#include <map>
+
+#include "replica/delivery/tickets.hpp"
+#include "replica/liveness/primacy.hpp"
+#include "replica/next_step.hpp"
+#include "replica/ordering/outbox.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/founding.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class evictions;
-class placement;
-class primacy;
-class reforming;
-class seats;
-class tickets;
-
 class leaving {
  public:
-  leaving(member_state& my, output& out, seats& seats, tickets& tickets, primacy& primacy,
-          evictions& evictions, placement& placement, reforming& reforming)
-      : my_(my),
-        out_(out),
-        seats_(seats),
-        tickets_(tickets),
-        primacy_(primacy),
-        evictions_(evictions),
-        placement_(placement),
-        reforming_(reforming) {}
+  leaving(const member_state& my, output& out, primacy& primacy, tickets& tickets, const outbox& outbox,
+          const founding& founding)
+      : my_(my), out_(out), primacy_(primacy), tickets_(tickets), outbox_(outbox), founding_(founding) {}
 
-  void handle(peer& from, const leave& m);
-
-  void begin();
+  // This member.
+  void handle(const peer& from, const evict_notice& m);
   /// Does the next step if it is time, also for a member that was removed or evicted.
-  void consider();
+  [[nodiscard]] next_step consider();
   /// There is a new leader: it has to be asked, too.
   void ask_again() { asked_at_ = time_point{}; }
+  /// The others no longer need the votes of the members that the committed view has removed.
+  [[nodiscard]] bool is_released() const;
+  [[nodiscard]] bool is_last_with_data() const;
 
-  /// As leader: another member is about to lead, so nothing is ordered.
-  [[nodiscard]] bool is_handing_over() const;
+  // Others.
+  void handle(const peer& from, const leave& m);
+  [[nodiscard]] bool has_leavers() const { return !leavers_.empty(); }
+  [[nodiscard]] bool is_leaver(const seat_id& seat) const { return leavers_.contains(seat); }
+  /// It wants to leave, and all its broadcasts are ordered.
+  [[nodiscard]] bool is_ready(const seat_id& seat) const;
+  /// A live member of `next` that stays would still have weight and data.
+  [[nodiscard]] bool is_survivable(view next) const;
   /// As leader: a member that has just left does not know it yet.
   [[nodiscard]] bool is_awaited_by_leaver() const;
-  /// The others no longer need the vote of this member, which is out.
-  [[nodiscard]] bool is_released() const;
+  void forget(const seat_id& seat) { leavers_.erase(seat); }
+  /// Who still wishes to go says so to the next leader: it may have been primary since.
+  void forget_epoch() { leavers_.clear(); }
 
  private:
-  [[nodiscard]] bool is_eligible(const member& m) const;
-  [[nodiscard]] bool is_last_with_data() const;
-  void hand_over();
+  void take_back_consent();
+  [[nodiscard]] next_step part();
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  seats& seats_;
-  tickets& tickets_;
   primacy& primacy_;
-  evictions& evictions_;
-  placement& placement_;
-  reforming& reforming_;
+  tickets& tickets_;
+  const outbox& outbox_;
+  const founding& founding_;
 
-  time_point asked_at_{};  ///< last
+  time_point asked_at_{};                  ///< last
+  std::map<seat_id, sequence_t> leavers_;  ///< members that want to leave, each after this broadcast
 };
 
 }  // namespace hauberk::replica

@@ -8,19 +8,6 @@
 #include <utility>
 
 #include "base/limits.hpp"
-#include "replica/delivery/flow.hpp"
-#include "replica/leadership/matching.hpp"
-#include "replica/leadership/placement.hpp"
-#include "replica/liveness/heartbeats.hpp"
-#include "replica/liveness/primacy.hpp"
-#include "replica/membership/admission.hpp"
-#include "replica/membership/changes.hpp"
-#include "replica/membership/leaving.hpp"
-#include "replica/membership/rollout.hpp"
-#include "replica/ordering/ordering.hpp"
-#include "replica/ordering/trimming.hpp"
-#include "replica/recovery/recorder.hpp"
-#include "replica/recovery/reforming.hpp"
 
 namespace hauberk::replica {
 
@@ -35,106 +22,25 @@ constexpr std::uint64_t little_bytes = 16U << 10U;
 constexpr duration leaver_patience = std::chrono::seconds(5);
 }  // namespace
 
-void membership::consider() {
-  const bool is_settled = my_.views.newest_at <= my_.progress.applied;
-  if (my_.role != role::leader || !is_settled || my_.log.epoch_at(my_.progress.applied) != my_.epoch) return;
-  if (my_.lead->is_paused ? my_.progress.applied != my_.log.end() : !is_view_due()) return;
-  my_.lead->is_paused = false;
-  if (leaving_.is_handing_over() || leaving_.is_awaited_by_leaver() || placement_.is_only_standing_in())
-    return;
+std::optional<view> membership::consider() {
+  const bool is_settled = my_.views.newest_at <= my_.progress.applied();
+  if (!my_.is_leader() || !is_settled || my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
+    return std::nullopt;
+  if (is_draining_ ? my_.progress.applied() != my_.log.end() : !is_view_due()) return std::nullopt;
+  is_draining_ = false;
+  if (placement_.is_handing_over() || leaving_.is_awaited_by_leaver() || placement_.is_only_standing_in())
+    return std::nullopt;
   std::optional<view> next = wanted_view();
-  if (!next || !is_committable(*next)) return;
-  if (my_.progress.applied == my_.log.end()) {
-    propose(std::move(*next));
-  } else {
-    my_.lead->is_paused = true;
-  }
-}
-
-void membership::note_committed(position_t at, const view_ptr& v) {
-  for (const member& m : v->members) {  // nobody waited for its application before it counted
-    const member* before = my_.views.committed ? my_.views.committed->find(m.seat) : nullptr;
-    peer* p =
-        m.weight > 0 && (before == nullptr || before->weight == 0) ? my_.find_peer(m.seat.process) : nullptr;
-    if (p != nullptr) p->behind_changed_at = my_.now;
-  }
-  my_.views.committed = v;
-  my_.views.committed_at = at;
-  if (v->policy.step == policy_step::none || my_.views.shown == 0) my_.views.shown = v->number;
-  recorder_.keep_decided(at, v);
-  rollout_.note_committed(v);
-  my_.views.committed_since = my_.now;
-  for (const auto* gone : {&v->left, &v->lost, &v->evicted}) {
-    for (const member& m : *gone) {
-      my_.leavers.erase(m.seat);
-      my_.holdings.erase(m.seat);
-      my_.senders.of(m.seat).received.clear();
-      const bool is_back = my_.views.newest->find_process(m.seat.process) != nullptr;
-      if (v->find_process(m.seat.process) == nullptr && !is_back && m.seat.process != my_.identity.process) {
-        out_.emit(forget_peer{m.seat.process});
-        const auto p = my_.peers.find(m.seat.process);
-        if (p != my_.peers.end() && !p->second.is_up) my_.peers.erase(p);
-      }
-    }
-  }
-  my_.forget_senders();
-  std::erase_if(my_.dead, [&](const seat_id& seat) { return v->find(seat) == nullptr; });
-  reforming_.note_committed(*v);
-  if (v->find(my_.self) != nullptr) {
-    my_.seat.is_admitted = true;
-    primacy_.judge();
-    return;
-  }
-  if (!my_.seat.is_admitted) return;  // a view from before my own
-  const auto by_self = [&](const member& m) { return m.seat == my_.self; };
-  if (std::any_of(v->left.begin(), v->left.end(), by_self)) {
-    my_.seat.has_left = true;
-  } else if (std::any_of(v->evicted.begin(), v->evicted.end(), by_self)) {
-    my_.seat.has_left = my_.seat.is_evicted = true;
-  } else {
-    my_.seat.is_removed = true;
-    primacy_.judge();
-  }
-}
-
-// A member that froze a moment ago is not suspected yet. A view that moves weight might need its vote, and
-// could be neither committed nor taken back although a quorum is alive. So a quorum of the new view and one
-// of the current view first answer a beat that was sent since the view was wanted (PROTOCOL 19). A member
-// whose disk hangs does not count, since it could not vouch for the view.
-bool membership::is_answered(const view& next) {
-  const auto counts = [](const member& m) { return m.weight > 0; };
-  const auto is_moved = [&](const member& m) {
-    const member* before = my_.views.newest->find(m.seat);
-    return m.weight != (before == nullptr ? 0 : before->weight);
-  };
-  const bool is_any_moved = std::ranges::any_of(next.left, counts) ||
-                            std::ranges::any_of(next.evicted, counts) ||
-                            std::ranges::any_of(next.members, is_moved);
-  if (!is_any_moved) return true;
-  std::vector<seat_id> who{my_.self};
-  for (const auto& [process, p] : my_.peers) {
-    if (my_.lead->roll.beat != 0 && p.echo >= my_.lead->roll.beat && !p.is_disk_slow)
-      who.push_back({process, p.seat});
-  }
-  my_.lead->roll.is_wanted = true;
-  if (is_quorum(*my_.views.newest, who, my_.epoch_dead) && is_quorum(next, who, my_.epoch_dead)) return true;
-  if (my_.lead->roll.beat == 0 || my_.now >= my_.lead->roll.at + my_.settings.suspect_timeout) {
-    my_.lead->roll = {heartbeats_.newest() + 1, my_.now, true};
-    heartbeats_.beat_soon();
-  }
-  return false;
-}
-
-// An arbitrator begins with the view that admits it, and has that on file before it votes. If that view has
-// left the window before the arbitrator fetched it, the leader makes another one with the same members.
-bool membership::lacks_its_view(const member& m) const {
-  return m.arbitrator && m.catching_up && my_.views.newest_at < my_.log.start() &&
-         !my_.holdings.contains(m.seat);
+  if (!next || !is_committable(*next)) return std::nullopt;
+  if (my_.progress.applied() == my_.log.end()) return next;
+  is_draining_ = true;
+  return std::nullopt;
 }
 
 // A cheap check first: nearly always nothing has to change.
 bool membership::is_view_due() const {
-  if (!my_.leavers.empty() || admission_.waiting() != 0 || !my_.lead->wanted.empty() || rollout_.is_due())
+  if (leaving_.has_leavers() || admission_.waiting() != 0 || !requests_.changes().empty() ||
+      rollout_.is_due())
     return true;
   if (my_.pinned_bytes() > my_.settings.window_bytes / 2) return true;
   return std::any_of(
@@ -143,18 +49,18 @@ bool membership::is_view_due() const {
 }
 
 std::optional<view> membership::wanted_view() {
-  my_.lead->policy.tried = {};  // the one before may have come to nothing
+  rollout_.forget_step();
   view next = next_view();
   for (const member& m : my_.views.newest->members) judge_member(m, next);
   for (const member& m : my_.views.newest->members) let_go(m, next);
   // Who alone has all the data stays until somebody else does.
   if (!is_data_among(next.members) && is_data_among(next.left)) {
     next.members.insert(next.members.end(), next.left.begin(), next.left.end());
-    next.members.back().last = my_.senders.of(next.members.back().seat).ordered;
+    next.members.back().last = my_.senders.ordered(next.members.back().seat);
     next.left.clear();
   }
   admission_.admit(next);
-  if (!my_.lead->wanted.empty()) (void)attempt(next, [&](view& with) { changes_.apply_first(with); });
+  if (!requests_.changes().empty()) (void)attempt(next, [&](view& with) { changes_.apply_first(with); });
   demote_laggards(next);
   next.protocol = next.common_protocol();
   const auto by_seat = [](const member& a, const member& b) { return a.seat < b.seat; };
@@ -165,14 +71,14 @@ std::optional<view> membership::wanted_view() {
   for (auto* gone : {&next.left, &next.lost, &next.evicted}) {
     for (member& m : *gone) {
       forget_words(m);
-      next.removed.push_back({m.seat, my_.senders.of(m.seat).ordered, next.number});
+      next.removed.push_back({m.seat, my_.senders.ordered(m.seat), next.number});
     }
   }
   if (next.removed.size() > base::limits::removed_max) {
     next.removed.erase(next.removed.begin(), next.removed.end() - base::limits::removed_max);
   }
   const bool is_view_awaited = std::ranges::any_of(my_.views.newest->members, [&](const member& m) {
-    return lacks_its_view(m) && !my_.is_suspected(m.seat);
+    return my_.lacks_its_view(m) && !my_.is_suspected(m.seat);
   });
   const auto same = [](const member& a, const member& b) {
     return a.seat == b.seat && a.weight == b.weight && a.weight_wanted == b.weight_wanted &&
@@ -201,7 +107,7 @@ view membership::next_view() {
   next.lost.clear();
   next.evicted.clear();
   next.dead.clear();
-  for (member& m : next.members) m.last = my_.senders.of(m.seat).ordered;
+  for (member& m : next.members) m.last = my_.senders.ordered(m.seat);
   next.policy.step = policy_step::none;
   next.policy.culprit.clear();
   next.policy.words.clear();
@@ -216,27 +122,9 @@ view membership::next_view() {
 bool membership::attempt(view& next, const std::function<void(view&)>& step) {
   view with = next;
   step(with);
-  if (!is_answered(with)) return false;
+  if (!roll_call_.is_answered(with)) return false;
   next = std::move(with);
   return true;
-}
-
-void membership::propose(view next) {
-  std::vector<uuid> joined;
-  for (const seat_id& seat : next.joined) joined.push_back(seat.process);
-  for (const member& m : next.members) {
-    if (lacks_its_view(m)) joined.push_back(m.seat.process);
-  }
-  const view_ptr what = std::make_shared<const view>(std::move(next));
-  ordering_.append_view(my_.epoch, what);
-  my_.lead->roll = {};
-  recorder_.hold_view(my_.log.end());
-  my_.progress.held = my_.log.end();
-  my_.lead->is_paused = false;
-  for (const uuid& process : joined) {
-    admission_.forget(process);
-    if (peer* p = my_.find_peer(process)) matching_.send_epoch_start(*p);
-  }
 }
 
 bool membership::is_committable(const view& next) const {
@@ -255,7 +143,8 @@ bool membership::is_data_among(const std::vector<member>& who) const {
   };
   const bool is_there_data = std::ranges::any_of(my_.views.newest->members, may_return);
   return std::ranges::any_of(who, [&](const member& m) {
-    const bool has_all = m.seat == my_.self || m.weight > 0 || my_.held_here(m.seat) >= my_.progress.applied;
+    const bool has_all =
+        m.seat == my_.self || m.weight > 0 || my_.held_here(m.seat) >= my_.progress.applied();
     return m.weight_wanted > 0 && !m.arbitrator && (has_all || !is_there_data);
   });
 }
@@ -264,18 +153,17 @@ void membership::judge_member(const member& m, view& next) {
   if (m.seat == my_.self) return;
   const auto at = std::find_if(next.members.begin(), next.members.end(),
                                [&](const member& one) { return one.seat == m.seat; });
-  const auto leaver = my_.leavers.find(m.seat);
-  const bool is_leaving = leaver != my_.leavers.end();
-  if (is_leaving && my_.senders.of(m.seat).ordered >= leaver->second) return;
-  peer* p = my_.find_peer(m.seat.process);
+  if (leaving_.is_ready(m.seat)) return;
+  const bool is_leaving = leaving_.is_leaver(m.seat);
+  const peer* p = my_.find_peer(m.seat.process);
   const bool is_refused = p != nullptr && p->is_refused && !p->is_up;
   const duration shortest = my_.settings.surely_silent_after();
   const duration longest =
-      my_.leavers.empty() ? my_.settings.inactive_timeout : std::max(shortest, leaver_patience);
+      leaving_.has_leavers() ? std::max(shortest, leaver_patience) : my_.settings.inactive_timeout;
   const duration patience = is_refused ? shortest : std::min(my_.settings.inactive_timeout, longest);
   // Who dies before all that it had sent is here goes like any other that dies.
   const bool is_lost = my_.is_silent(m.seat, patience);
-  if (p != nullptr && p->seat == m.seat.number) p->is_condemned = is_lost;  // one-sided is down, too
+  if (p != nullptr && p->seat == m.seat.number) heartbeats_.condemn(*p, is_lost);  // one-sided is down, too
   if (is_lost) {
     // Every lease from the view before the last one must have run out, whoever granted it.
     const time_point gate =
@@ -291,7 +179,7 @@ void membership::judge_member(const member& m, view& next) {
     // (PROTOCOL 5, 7a). What it still lacks is in my window, and stays there until it has it (PROTOCOL 9).
     // Under load every follower lags, so it is enough to have what all members with weight have.
     const bool is_near =
-        (upto >= my_.progress.stable || is_nearly_here(m.seat, upto)) && is_kept_from(upto + 1);
+        (upto >= my_.progress.stable() || is_nearly_here(m.seat, upto)) && is_kept_from(upto + 1);
     const bool has_view = upto >= my_.views.newest_at;
     const bool is_ready = !my_.is_suspected(m.seat) && has_view && is_near && reaches_back(m.seat);
     const bool stays_demoted = flow_.is_demoted_for_backlog(*my_.views.newest, m) && !flow_.keeps_up(m.seat);
@@ -307,9 +195,7 @@ void membership::judge_member(const member& m, view& next) {
 
 // One member leaves with each view, and after the silent ones are removed, since it helps with that.
 void membership::let_go(const member& m, view& next) {
-  const auto leaver = my_.leavers.find(m.seat);
-  const bool is_ready = leaver != my_.leavers.end() && my_.senders.of(m.seat).ordered >= leaver->second;
-  if (!is_ready || !next.left.empty()) return;
+  if (!leaving_.is_ready(m.seat) || !next.left.empty()) return;
   (void)attempt(next, [&](view& without) {
     without.left.push_back(m);
     std::erase_if(without.members, [&](const member& one) { return one.seat == m.seat; });
@@ -338,7 +224,8 @@ void membership::demote_laggards(view& next) {
     for (const member& one : with.members) {
       if (speaks(one)) speaking.push_back(one.seat);
     }
-    if (is_slow ? is_answered(with) : is_quorum(with, speaking, my_.epoch_dead)) next = std::move(with);
+    if (is_slow ? roll_call_.is_answered(with) : is_quorum(with, speaking, my_.epoch_dead))
+      next = std::move(with);
   }
 }
 
@@ -346,10 +233,10 @@ void membership::demote_laggards(view& next) {
 // senders have to wait (PROTOCOL 9). A live member sends in every period, and under load all the time. This
 // is no suspicion yet: the member gets its weight back by the next view but one.
 bool membership::is_laggard(const member& m, position_t upto) const {
-  const bool is_own = my_.progress.retired < my_.progress.stable &&
-                      my_.progress.retired >= my_.progress.delivered;  // my application is in the way
+  const bool is_own = my_.retired < my_.progress.stable() &&
+                      my_.retired >= my_.progress.delivered();  // my application is in the way
   const bool is_in_the_way =
-      my_.pinned_bytes() > my_.settings.window_bytes / 2 && upto <= my_.progress.retired && !is_own;
+      my_.pinned_bytes() > my_.settings.window_bytes / 2 && upto <= my_.retired && !is_own;
   if (!is_in_the_way) return false;
   if (my_.is_suspected(m.seat) || my_.is_silent(m.seat, my_.settings.suspect_timeout / 2)) return true;
   const sender* s = my_.senders.find(m.seat);
@@ -364,10 +251,10 @@ bool membership::is_nearly_here(const seat_id& seat, position_t upto) const {
   std::uint64_t lacked = 0;
   for (position_t at = my_.log.end(); at > upto && my_.log.holds(at) && lacked <= caught_up_bytes; --at)
     lacked += my_.log.bytes_at(at);
-  const auto h = my_.holdings.find(seat);
+  const auto h = my_.history.holdings.find(seat);
   std::uint64_t got = little_bytes;
   for (position_t at = upto;
-       h != my_.holdings.end() && at > h->second.earlier && my_.log.holds(at) && got < lacked; --at)
+       h != my_.history.holdings.end() && at > h->second.earlier && my_.log.holds(at) && got < lacked; --at)
     got += my_.log.bytes_at(at);
   return lacked <= std::min(got, caught_up_bytes);
 }
@@ -388,9 +275,7 @@ bool membership::is_kept_from(position_t first) const {
 // that lack these entries could then never get them. So all members with weight must have them first
 // (PROTOCOL 9). If its request was not heard here, it brought no more than there was when it was admitted.
 bool membership::reaches_back(const seat_id& seat) const {
-  const auto at = my_.peers.find(seat.process);
-  const bool is_said = at != my_.peers.end() && at->second.seat == seat.number && at->second.brought;
-  return trimming_.held_by_weighted() >= (is_said ? *at->second.brought : my_.views.newest_at);
+  return trimming_.held_by_weighted() >= admission_.brought_by(seat).value_or(my_.views.newest_at);
 }
 
 }  // namespace hauberk::replica

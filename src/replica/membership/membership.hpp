@@ -1,65 +1,55 @@
-// Views as entries of the log: what the next one says, when the leader proposes it, and what follows when it
-// is committed.
+// As leader: what the next view says, and when it is proposed.
 #pragma once
 
 #include <functional>
 #include <optional>
 #include <vector>
 
-#include "replica/output.hpp"
+#include "replica/delivery/flow.hpp"
+#include "replica/leadership/placement.hpp"
+#include "replica/liveness/heartbeats.hpp"
+#include "replica/liveness/primacy.hpp"
+#include "replica/liveness/roll_call.hpp"
+#include "replica/membership/admission.hpp"
+#include "replica/membership/changes.hpp"
+#include "replica/membership/leaving.hpp"
+#include "replica/membership/requests.hpp"
+#include "replica/membership/rollout.hpp"
+#include "replica/ordering/trimming.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class admission;
-class changes;
-class flow;
-class heartbeats;
-class leaving;
-class matching;
-class ordering;
-class placement;
-class primacy;
-class recorder;
-class reforming;
-class rollout;
-class trimming;
-
 class membership {
  public:
-  membership(member_state& my, output& out, admission& admission, leaving& leaving, changes& changes,
-             rollout& rollout, placement& placement, flow& flow, trimming& trimming, ordering& ordering,
-             recorder& recorder, matching& matching, heartbeats& heartbeats, primacy& primacy,
-             reforming& reforming)
+  membership(const member_state& my, heartbeats& heartbeats, roll_call& roll_call, flow& flow,
+             admission& admission, changes& changes, rollout& rollout, const requests& requests,
+             const leaving& leaving, const placement& placement, const primacy& primacy,
+             const trimming& trimming)
       : my_(my),
-        out_(out),
+        heartbeats_(heartbeats),
+        roll_call_(roll_call),
+        flow_(flow),
         admission_(admission),
-        leaving_(leaving),
         changes_(changes),
         rollout_(rollout),
+        requests_(requests),
+        leaving_(leaving),
         placement_(placement),
-        flow_(flow),
-        trimming_(trimming),
-        ordering_(ordering),
-        recorder_(recorder),
-        matching_(matching),
-        heartbeats_(heartbeats),
         primacy_(primacy),
-        reforming_(reforming) {}
+        trimming_(trimming) {}
 
-  /// As leader: proposes the next view, if there is a reason for one and everything in the log is committed.
-  void consider();
-  void note_committed(position_t at, const view_ptr& v);
-
-  /// A quorum of `next` has answered a beat that was sent since that view was wanted (PROTOCOL 19).
-  [[nodiscard]] bool is_answered(const view& next);
-  [[nodiscard]] bool lacks_its_view(const member& m) const;
+  /// The next view, if there is a reason for one and everything in the log is committed.
+  [[nodiscard]] std::optional<view> consider();
+  /// Nothing is ordered, so that all in the log gets committed before the next view.
+  [[nodiscard]] bool is_draining() const { return my_.is_leader() && is_draining_; }
+  void forget_epoch() { is_draining_ = false; }
 
  private:
   [[nodiscard]] bool is_view_due() const;
   [[nodiscard]] std::optional<view> wanted_view();
   [[nodiscard]] view next_view();
   bool attempt(view& next, const std::function<void(view&)>& step);
-  void propose(view next);
   [[nodiscard]] bool is_committable(const view& next) const;
   [[nodiscard]] bool is_data_among(const std::vector<member>& who) const;
 
@@ -72,21 +62,20 @@ class membership {
   [[nodiscard]] bool is_kept_from(position_t first) const;
   [[nodiscard]] bool reaches_back(const seat_id& seat) const;
 
-  member_state& my_;
-  output& out_;
+  const member_state& my_;
+  heartbeats& heartbeats_;
+  roll_call& roll_call_;
+  flow& flow_;
   admission& admission_;
-  leaving& leaving_;
   changes& changes_;
   rollout& rollout_;
-  placement& placement_;
-  flow& flow_;
-  trimming& trimming_;
-  ordering& ordering_;
-  recorder& recorder_;
-  matching& matching_;
-  heartbeats& heartbeats_;
-  primacy& primacy_;
-  reforming& reforming_;
+  const requests& requests_;
+  const leaving& leaving_;
+  const placement& placement_;
+  const primacy& primacy_;
+  const trimming& trimming_;
+
+  bool is_draining_ = false;
 };
 
 }  // namespace hauberk::replica

@@ -12,11 +12,10 @@
 #include <utility>
 
 #include "base/limits.hpp"
-#include "replica/membership/changes.hpp"
 
 namespace hauberk::replica {
 
-void rollout::handle(peer& from, const policy_proof& m) { note_proof({from.process, from.seat}, m); }
+void rollout::handle(const peer& from, const policy_proof& m) { note_proof({from.process, from.seat}, m); }
 
 void rollout::note_own(std::uint64_t prepared_in, proof state, std::string words) {
   if (my_.is_gone() || (mine_.prepared_in == prepared_in && mine_.state != proof::pending)) return;
@@ -28,29 +27,23 @@ void rollout::note_own(std::uint64_t prepared_in, proof state, std::string words
 
 // One proposal after the other, while changes of the members go on beside them.
 void rollout::consider() {
-  if (my_.is_gone() || my_.role == role::joiner || !my_.in_history()) return;
   tell_proof();
-  if (my_.role != role::leader) return;
-  if (my_.views.newest_at > my_.progress.applied) return;
+  if (!my_.is_leader()) return;
+  if (my_.views.newest_at > my_.progress.applied()) return;
   if (!my_.views.newest->policy.prepared.empty()) {
-    if (my_.lead->policy.collected_for != my_.views.newest->policy.prepared_in)
-      my_.lead->policy.collected_since = my_.now;
-    my_.lead->policy.collected_for = my_.views.newest->policy.prepared_in;
+    if (epoch_.collected_for != my_.views.newest->policy.prepared_in) epoch_.collected_since = my_.now;
+    epoch_.collected_for = my_.views.newest->policy.prepared_in;
     return;
   }
-  my_.lead->policy.proofs.clear();
+  epoch_.proofs.clear();
   drop_settled_proposals();
 }
 
 // At commit, not at delivery: a slow application delays no change of policy.
 void rollout::note_committed(const view_ptr& v) {
-  if (my_.role == role::leader && my_.lead->policy.tried.in == v->number) {
-    std::erase_if(my_.lead->policy.proposals, [&](wanted_change& one) {
-      if (std::get<policy_change>(one.what) != my_.lead->policy.tried.what) return false;
-      changes_.conclude(std::move(one), my_.lead->policy.tried.answer, my_.lead->policy.tried.words);
-      return true;
-    });
-    my_.lead->policy.tried = {};
+  if (my_.is_leader() && epoch_.tried.in == v->number) {
+    requests_.conclude_proposals(epoch_.tried.what, epoch_.tried.answer, epoch_.tried.words);
+    epoch_.tried = {};
   }
   if (v->find(my_.self) == nullptr && !my_.seat.is_admitted) return;  // from before my own
   const group_policy& p = v->policy;
@@ -61,26 +54,8 @@ void rollout::note_committed(const view_ptr& v) {
   out_.emit(apply_policy{v});
 }
 
-// For the first view of a history: the newest policy that may be in force. A prepared one is dropped, since
-// it was not decided.
-group_policy rollout::founding_policy(const std::vector<view_ptr>& known) const {
-  group_policy made;
-  made.number = my_.identity.policy.number;
-  made.text = my_.identity.policy.text;
-  for (const view_ptr& v : known) {
-    if (!v || v->policy.number <= made.number) continue;
-    made.number = v->policy.number;
-    made.text = v->policy.text;
-  }
-  // My last entries may have an activation that the others have gone on without. Its number is not used
-  // again.
-  if (my_.views.newest && my_.views.newest->policy.number > made.number)
-    made.number = my_.views.newest->policy.number + 1;
-  return made;
-}
-
 bool rollout::is_due() const {
-  return my_.views.newest->policy.prepared.empty() ? !my_.lead->policy.proposals.empty()
+  return my_.views.newest->policy.prepared.empty() ? !requests_.proposals().empty()
                                                    : judge_proofs().has_value();
 }
 
@@ -93,13 +68,13 @@ bool rollout::take_step(view& next) {
     return how.has_value();
   }
   drop_settled_proposals();
-  if (my_.lead->policy.proposals.empty()) return false;
-  const auto& wanted = std::get<policy_change>(my_.lead->policy.proposals.front().what);
+  if (requests_.proposals().empty()) return false;
+  const auto& wanted = std::get<policy_change>(requests_.proposals().front().what);
   p.step = policy_step::prepare;
   p.prepared = wanted.text;
   p.prepared_in = next.number;
   p.is_trial = wanted.is_trial;
-  p.by = my_.lead->policy.proposals.front().by;
+  p.by = requests_.proposals().front().by;
   return true;
 }
 
@@ -116,18 +91,12 @@ void rollout::abort(view& next, const std::string& culprit, std::string reason) 
   end(next, {policy_step::abort, errc::refused, culprit, std::move(reason)});
 }
 
-std::optional<error> rollout::objection(const policy_change& c) const {
-  if (!c.text.empty() && c.text.size() <= base::limits::policy_bytes_max) return std::nullopt;
-  return error(errc::refused, "a policy has 1 to " + std::to_string(base::limits::policy_bytes_max) +
-                                  " bytes, got " + std::to_string(c.text.size()));
-}
-
 void rollout::note_proof(const seat_id& seat, const policy_proof& m) {
   const bool is_open =
-      my_.role == role::leader && my_.is_in_newest(seat) && !my_.views.newest->policy.prepared.empty();
+      my_.is_leader() && my_.is_in_newest(seat) && !my_.views.newest->policy.prepared.empty();
   const bool is_meant = is_open && m.prepared_in == my_.views.newest->policy.prepared_in;
   if (!is_open || !is_meant) return;
-  policy_proof& known = my_.lead->policy.proofs[seat];
+  policy_proof& known = epoch_.proofs[seat];
   if (known.prepared_in != m.prepared_in || known.state == proof::pending) known = m;
 }
 
@@ -136,20 +105,21 @@ void rollout::tell_proof() {
   if (!my_.views.committed || my_.views.committed->policy.prepared.empty() || mine_.prepared_in == 0 ||
       my_.views.committed->policy.prepared_in != mine_.prepared_in || !my_.is_member())
     return;
-  if (my_.recorded < my_.views.committed_at) return;  // started anew, it would not know what it has proved
-  if (my_.role == role::leader) return note_proof(my_.self, mine_);
-  const peer* p = my_.find_peer(my_.leader);
+  if (my_.disk.held_upto < my_.views.committed_at)
+    return;  // started anew, it would not know what it has proved
+  if (my_.is_leader()) return note_proof(my_.self, mine_);
+  const peer* p = my_.find_peer(my_.leader());
   if (p == nullptr || !my_.is_reachable(*p)) return;
   if (told_at_ != time_point{} && my_.now < told_at_ + my_.settings.repeat_after()) return;
   told_at_ = my_.now;
-  out_.send_to(my_.leader, mine_);
+  out_.send_to(my_.leader(), mine_);
 }
 
 // Its proof of the prepared policy; null if there is none.
 const policy_proof* rollout::proof_of(const seat_id& seat) const {
-  const auto said = my_.lead->policy.proofs.find(seat);
-  const bool is_meant = said != my_.lead->policy.proofs.end() &&
-                        said->second.prepared_in == my_.views.newest->policy.prepared_in;
+  const auto said = epoch_.proofs.find(seat);
+  const bool is_meant =
+      said != epoch_.proofs.end() && said->second.prepared_in == my_.views.newest->policy.prepared_in;
   return is_meant ? &said->second : nullptr;
 }
 
@@ -174,8 +144,8 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
     return outcome_of_proofs{
         policy_step::abort, errc::ok, {}, all + (members.size() == 1 ? "" : " members") + " can"};
   }
-  const bool is_late = my_.lead->policy.collected_for == my_.views.newest->policy.prepared_in &&
-                       my_.now >= my_.lead->policy.collected_since + my_.settings.policy_timeout;
+  const bool is_late = epoch_.collected_for == my_.views.newest->policy.prepared_in &&
+                       my_.now >= epoch_.collected_since + my_.settings.policy_timeout;
   if (!is_late) return std::nullopt;
   outcome_of_proofs late{policy_step::abort, errc::refused, {}, {}};
   for (const member& m : members) {
@@ -192,7 +162,7 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
 void rollout::end(view& next, outcome_of_proofs how) {
   group_policy& p = next.policy;
   if (how.reason.size() > base::limits::reason_bytes_max) how.reason.resize(base::limits::reason_bytes_max);
-  my_.lead->policy.tried = {next.number, {p.prepared, p.number, p.is_trial}, how.answer, how.reason};
+  epoch_.tried = {next.number, {p.prepared, p.number, p.is_trial}, how.answer, how.reason};
   p.step = how.step;
   if (how.step == policy_step::activate) {
     ++p.number;
@@ -206,15 +176,13 @@ void rollout::end(view& next, outcome_of_proofs how) {
 
 // Answers proposals that need no step, since they are in force already or can never be.
 void rollout::drop_settled_proposals() {
-  while (!my_.lead->policy.proposals.empty()) {
-    wanted_change& first = my_.lead->policy.proposals.front();
-    const auto& c = std::get<policy_change>(first.what);
-    std::optional<error> end = objection(c);
+  while (!requests_.proposals().empty()) {
+    const auto& c = std::get<policy_change>(requests_.proposals().front().what);
+    std::optional<error> end = objection_to(c);
     if (!end && my_.views.newest->policy.text == c.text) end = error(errc::ok, {});
     if (!end) end = supersession(c);
     if (!end) break;
-    changes_.conclude(std::move(first), static_cast<errc>(end->code.value()), end->text);
-    my_.lead->policy.proposals.pop_front();
+    requests_.conclude_proposal(*end);
   }
 }
 

@@ -2,21 +2,22 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
+#include "replica/membership/requests.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class changes;
-
 class rollout {
  public:
-  rollout(member_state& my, output& out, changes& changes) : my_(my), out_(out), changes_(changes) {}
+  rollout(const member_state& my, output& out, requests& requests)
+      : my_(my), out_(out), requests_(requests) {}
 
-  void handle(peer& from, const policy_proof& m);
+  void handle(const peer& from, const policy_proof& m);
 
   /// The state of this process with the policy that the view `prepared_in` prepared.
   void note_own(std::uint64_t prepared_in, proof state, std::string text);
@@ -24,17 +25,17 @@ class rollout {
   void tell_again() { told_at_ = time_point{}; }
   void consider();
   void note_committed(const view_ptr& v);
-  /// For the first view of a history: the newest policy that may be in force by these views.
-  [[nodiscard]] group_policy founding_policy(const std::vector<view_ptr>& known) const;
 
   // As leader.
   [[nodiscard]] bool is_due() const;
+  /// A new view is being made: the step in the last one may have come to nothing.
+  void forget_step() { epoch_.tried = {}; }
   /// Lets `next`, the newest view with its number raised, take the next step; false when there is none.
   bool take_step(view& next);
   /// Aborts the prepared policy in `next` if that lacks a member that has not proved it.
   [[nodiscard]] const member* gone_unproved(const view& next) const;
   void abort(view& next, const std::string& culprit, std::string reason);
-  [[nodiscard]] std::optional<error> objection(const policy_change& c) const;
+  void forget_epoch() { epoch_ = {}; }
 
  private:
   /// What the proofs of a policy come to.
@@ -42,6 +43,13 @@ class rollout {
     policy_step step = policy_step::abort;
     errc answer = errc::refused;  ///< to who asked
     std::string culprit, reason;
+  };
+  /// An outcome on its way into the log.
+  struct tried_policy {
+    std::uint64_t in = 0;  ///< number of its view; 0 = none
+    policy_change what;
+    errc answer = errc::ok;
+    std::string words;
   };
 
   void note_proof(const seat_id& seat, const policy_proof& m);
@@ -53,13 +61,19 @@ class rollout {
   void drop_settled_proposals();
   [[nodiscard]] std::optional<error> supersession(const policy_change& c) const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  changes& changes_;
+  requests& requests_;
 
   policy_proof mine_{};
   time_point told_at_{};                   ///< last
   std::optional<group_policy> applied_{};  ///< that the last effect told
+  struct epoch_state {
+    std::map<seat_id, policy_proof> proofs;  ///< of what is prepared
+    std::uint64_t collected_for = 0;         ///< what that view prepared was found to be committed …
+    time_point collected_since{};            ///< … then
+    tried_policy tried;
+  } epoch_;
 };
 
 }  // namespace hauberk::replica

@@ -1,88 +1,42 @@
-// The end of a seat, and the next one: which process is told that it is out, what a member does that hears
-// so, and the farewell.
+// This member's seat: what views and others say about it, and when it is over.
 #pragma once
 
-#include <map>
-#include <optional>
-#include <string>
-
+#include "replica/next_step.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class admission;
-class election;
-class flow;
-class heartbeats;
-class joining;
-class leaving;
-class matching;
-class primacy;
-class reforming;
-class spread;
-class tickets;
-
 class seats {
  public:
-  seats(member_state& my, output& out, tickets& tickets, joining& joining, admission& admission,
-        leaving& leaving, election& election, matching& matching, heartbeats& heartbeats, primacy& primacy,
-        spread& spread, reforming& reforming, flow& flow)
-      : my_(my),
-        out_(out),
-        tickets_(tickets),
-        joining_(joining),
-        admission_(admission),
-        leaving_(leaving),
-        election_(election),
-        matching_(matching),
-        heartbeats_(heartbeats),
-        primacy_(primacy),
-        spread_(spread),
-        reforming_(reforming),
-        flow_(flow) {}
+  seats(const member_state& my, output& out, seat_state& seat, seat_id& self)
+      : my_(my), out_(out), seat_(seat), self_(self) {}
 
-  void handle(peer& from, const removed& m);
-
-  /// This process is out of the group for good.
-  void farewell(errc reason, std::string text);
-  /// Nothing as long as it is not.
-  [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
-  /// This stay has ended, and another one begins. Broadcasts above `last` were never ordered, if that is
-  /// `known`.
-  void leave_old(sequence_t last, bool known);
-  void take_new();
+  [[nodiscard]] next_step handle(const peer& from, const removed& m);
+  /// True if that may change whether this member is primary.
+  [[nodiscard]] bool note_committed(const view& v);
   /// Joins anew if the application is so far behind that this member never reaches the newest view.
-  void consider_starting_over();
+  [[nodiscard]] next_step consider_starting_over();
   /// A database asks to join: an arbitrator may be left without members that have data.
-  void consider_ending_group();
+  [[nodiscard]] next_step consider_ending_group();
 
-  /// Called with each beat of `p`: tells it if its seat or its history is over.
-  void notice(peer& p);
+  void end() { seat_ = {}; }
+  /// A seat never comes back, so every attempt to join after a removal has a new one.
+  void take_new() { ++self_.number; }
+
+  /// Another history was forced beside the one of this member.
+  [[nodiscard]] bool is_overruled() const { return !overruled_.is_nil() && overruled_ == my_.history.id; }
+  /// The newest position at which it was told that a seat of this process was removed.
+  [[nodiscard]] position_t removed_at() const { return removed_at_; }
 
  private:
-  void notice_stranger(peer& p);
-  void notice_ancestor(const peer& p);
-  void notice_rival(const peer& p);
-
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  tickets& tickets_;
-  joining& joining_;
-  admission& admission_;
-  leaving& leaving_;
-  election& election_;
-  matching& matching_;
-  heartbeats& heartbeats_;
-  primacy& primacy_;
-  spread& spread_;
-  reforming& reforming_;
-  flow& flow_;
+  seat_state& seat_;
 
-  std::optional<farewell_event> end_;
-  std::map<uuid, time_point> strangers_;  ///< of this history, but in no view that I know: since when
-  uuid overruled_;                        ///< a history of mine beside which another one was forced
-  uuid rival_;                            ///< a forced history of others that does not go on from mine
-  time_point rival_since_{}, rival_seen_{};
+  seat_id& self_;
+  position_t removed_at_ = 0;
+  uuid overruled_;            ///< a history of mine beside which another one was forced
   time_point stuck_since_{};  ///< since when my application keeps me from the newest view
 };
 

@@ -15,8 +15,8 @@ namespace {
 /// A member that has broadcast or fenced will probably do so again, and then waits for all before it.
 constexpr duration active_for = std::chrono::seconds(1);
 /// A larger batch saves nothing more.
-constexpr position_t entries_max = 64;
-constexpr std::uint64_t bytes_max = 32U << 10U;
+constexpr position_t batch_entries_max = 64;
+constexpr std::uint64_t batch_bytes_max = 32U << 10U;
 /// The load is measured over the time of so many, so a few messages in a row never wait.
 constexpr position_t measured_batches = 20;
 }  // namespace
@@ -25,14 +25,14 @@ void batching::release() {
   if (due_ == base::never) return;
   due_ = base::never;
   is_deferred_ = false;
-  for (auto& [process, p] : my_.peers) p.is_deferred = false;
+  for (const auto& [process, p] : my_.peers) listeners_[p].is_deferred = false;
 }
 
-void batching::choose() {
-  const bool is_on = is_busy() && is_steady();
-  if (is_on && my_.role == role::leader) choose_followers();
-  is_deferred_ = is_on && my_.role == role::follower && may_delivery_wait();
-  if (!is_deferred_) delivered_upto_ = my_.progress.applied;
+void batching::choose(bool is_interrupted) {
+  const bool is_on = is_busy() && is_steady() && !is_interrupted;
+  if (is_on && my_.is_leader()) choose_followers();
+  is_deferred_ = is_on && my_.is_follower() && may_delivery_wait();
+  if (!is_deferred_) delivered_upto_ = my_.progress.applied();
 }
 
 // With fewer messages a batch would mostly be one, and only wait for its timer.
@@ -41,51 +41,54 @@ bool batching::is_busy() {
   if (apart == duration{}) return false;
   if (const auto batches = static_cast<position_t>((my_.now - load_.since) / apart);
       batches >= measured_batches)
-    load_ = {my_.now, my_.progress.applied, my_.progress.applied >= load_.from + batches};
+    load_ = {my_.now, my_.progress.applied(), my_.progress.applied() >= load_.from + batches};
   return load_.is_high;
 }
 
 bool batching::is_steady() const {
-  if (!my_.is_primary || my_.is_leaving || !my_.views.newest) return false;
-  if (my_.views.newest_at > my_.progress.applied || my_.log.epoch_at(my_.progress.applied) != my_.epoch)
+  if (!my_.primary.is_held || my_.is_leaving || !my_.views.newest) return false;
+  if (my_.views.newest_at > my_.progress.applied() || my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
     return false;
-  return my_.role == role::follower || (my_.lead && !my_.lead->is_paused && my_.lead->heir == seat_id{});
+  return my_.is_follower() || my_.is_leader();
 }
 
 // The quorum is made of those whose word came first last time. Each batch brings the newest entry to the
 // others as well, so one that has become quicker takes the place of a slower one.
 void batching::choose_followers() {
   struct follower {
-    peer* is;
+    listener* is;
     const member* as;
+    position_t next;
   };
   std::array<follower, base::limits::members_max> all;
   std::size_t count = 0;
   tally quick(*my_.views.newest, my_.epoch_dead);
   for (const member& m : my_.views.newest->members) {
     if (m.seat == my_.self) quick.count(m);
-    peer* p = my_.find_peer(m.seat.process);
-    if (p != nullptr && p->seat == m.seat.number && p->next_order != 0 && p->is_up && p->via.is_nil())
-      all[count++] = {p, &m};
+    const peer* p = my_.find_peer(m.seat.process);
+    if (p != nullptr && p->seat == m.seat.number && followers_.next_order(*p) != 0 && p->is_up &&
+        p->via.is_nil())
+      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p)};
   }
   const std::span followers = std::span(all).first(count);
   std::ranges::sort(followers, [](const follower& a, const follower& b) {
     return a.is->helped_upto != b.is->helped_upto ? a.is->helped_upto > b.is->helped_upto : a.as < b.as;
   });
-  for (const auto& [p, as] : followers) {
+  for (const auto& [p, as, next] : followers) {
     const bool is_needed = as->weight != 0 && !quick.is_quorum();
     quick.count(*as);
-    if (p->next_order > my_.log.end()) continue;
-    p->is_deferred = defer(!is_needed && is_little(p->next_order, my_.log.end()), p->batch_at, p->active_at);
+    if (next > my_.log.end()) continue;
+    p->is_deferred = defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
   }
 }
 
 // What waits here must not look like a slow application.
 bool batching::may_delivery_wait() {
-  const position_t first = std::max(delivered_upto_, my_.progress.delivered) + 1, last = my_.progress.applied;
-  const bool is_limit_far = my_.settings.backlog_bytes_max >= 4 * bytes_max &&
+  const position_t first = std::max(delivered_upto_, my_.progress.delivered()) + 1,
+                   last = my_.progress.applied();
+  const bool is_limit_far = my_.settings.backlog_bytes_max >= 4 * batch_bytes_max &&
                             (my_.settings.backlog_entries_max == 0 ||
-                             my_.settings.backlog_entries_max > 4 * (last - my_.progress.delivered));
+                             my_.settings.backlog_entries_max > 4 * (last - my_.progress.delivered()));
   return first <= last && defer(is_limit_far && is_little(first, last), batch_at_, active_at_);
 }
 
@@ -103,13 +106,13 @@ bool batching::defer(bool may_wait, time_point& batch_at, time_point active_at) 
 
 /// A few small messages, and nothing else.
 bool batching::is_little(position_t first, position_t last) const {
-  if (first < my_.log.start() || last - first >= entries_max) return false;
+  if (first < my_.log.start() || last - first >= batch_entries_max) return false;
   std::uint64_t bytes = 0;
   for (position_t at = first; at <= last; ++at) {
     if (my_.log.at(at).what != kind::message) return false;
     bytes += my_.log.bytes_at(at);
   }
-  return bytes < bytes_max;
+  return bytes < batch_bytes_max;
 }
 
 }  // namespace hauberk::replica

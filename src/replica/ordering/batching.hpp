@@ -3,30 +3,46 @@
 // active; a follower that is not active delivers in batches.
 #pragma once
 
-#include <cstdint>
+#include <algorithm>
 
+#include "replica/leadership/followers.hpp"
 #include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
 class batching {
  public:
-  explicit batching(member_state& my) : my_(my) {}
+  batching(const member_state& my, const followers& followers) : my_(my), followers_(followers) {}
 
   /// Nothing waits, until `choose` says so again.
   void release();
-  /// Once it is known what is ordered and committed, and before any of that is sent.
-  void choose();
+  /// Once it is known what is ordered and committed, and before any of that is sent. `is_interrupted`: this
+  /// leader is about to propose a view, or to hand over.
+  void choose(bool is_interrupted);
   /// For a while the application gets each message at once: it has broadcast or fenced, or a link is down.
   void note_active() { active_at_ = my_.now; }
+  /// The same for that member.
+  void note_active(const peer& p) { listeners_[p].active_at = my_.now; }
+  /// As leader: it has held `upto` before that was committed.
+  void note_helped(const peer& p, position_t upto) { listeners_[p].helped_upto = upto; }
 
+  /// As leader: it is sent nothing now.
+  [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
   /// Up to here the application may have what is committed.
   [[nodiscard]] position_t deliverable() const {
-    return is_deferred_ ? delivered_upto_ : my_.progress.applied;
+    return is_deferred_ ? std::min(delivered_upto_, my_.progress.applied()) : my_.progress.applied();
   }
   [[nodiscard]] time_point next_deadline() const { return due_; }
 
  private:
+  struct listener {
+    bool is_deferred = false;
+    time_point batch_at{};   ///< when it was last sent some
+    time_point active_at{};  ///< when it last broadcast or fenced
+    position_t helped_upto = 0;
+  };
+
   [[nodiscard]] bool is_busy();
   [[nodiscard]] bool is_steady() const;
   void choose_followers();
@@ -35,7 +51,10 @@ class batching {
   /// Whether what has gathered since the batch at `batch_at` waits on. If not, that is now.
   bool defer(bool may_wait, time_point& batch_at, time_point active_at);
 
-  member_state& my_;
+  const member_state& my_;
+  const followers& followers_;
+
+  per_link<listener> listeners_;
   time_point due_ = base::never;
   struct {
     time_point since{};

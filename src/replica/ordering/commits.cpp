@@ -6,10 +6,6 @@
 #include <utility>
 
 #include "base/limits.hpp"
-#include "replica/delivery/flow.hpp"
-#include "replica/leadership/matching.hpp"
-#include "replica/membership/membership.hpp"
-#include "replica/recovery/recorder.hpp"
 
 namespace hauberk::replica {
 
@@ -17,102 +13,94 @@ namespace {
 constexpr std::uint64_t unsaid_part = 32;  ///< of a window: more is not committed before everybody is told
 }
 
-void commits::handle(peer& from, const held& m) {
+bool commits::handle(const peer& from, const held& m) {
   const seat_id seat{from.process, from.seat};
   if (m.committed > m.upto || m.stable > m.committed ||
-      (my_.role == role::leader && m.epoch == my_.epoch && m.upto > my_.log.end())) {
-    return out_.refuse(from.process, "holds position " + std::to_string(m.upto) + " and knows " +
-                                         std::to_string(m.committed) + " committed; the log ends at " +
-                                         std::to_string(my_.log.end()));
+      (my_.is_leader() && m.epoch == my_.epoch() && m.upto > my_.log.end())) {
+    out_.refuse(from.process, "holds position " + std::to_string(m.upto) + " and knows " +
+                                  std::to_string(m.committed) + " committed; the log ends at " +
+                                  std::to_string(my_.log.end()));
+    return false;
   }
-  my_.heard_committed = std::max(my_.heard_committed, m.committed);
-  if (my_.holdings.size() >= base::limits::seats_max && !my_.is_in_newest(seat)) return;
-  holding& h = my_.holdings[seat];
-  const bool is_news = m.upto > my_.progress.commit_known;
+  heard_committed_ = std::max(heard_committed_, m.committed);
+  if (my_.history.holdings.size() >= base::limits::seats_max && !my_.is_in_newest(seat)) return false;
+  holding& h = history_.holdings[seat];
   if (m.epoch > h.epoch) h = {m.epoch, 0, h.committed};
   if (m.epoch == h.epoch) h.upto = std::max(h.upto, m.upto);
   h.committed = std::max(h.committed, m.committed);
   // From somebody who is in no view that I know it would be hearsay; should one come that he is in, it
   // counts.
-  if (m.epoch <= my_.matched && my_.is_in_current_views(seat)) {
-    learn_committed(m.committed);
-    stable_known_ = std::max(stable_known_, m.stable);
+  if (m.epoch <= my_.matched() && my_.is_in_current_views(seat)) {
+    log_.commit_upto(m.committed);
+    history_.stable_heard = std::max(history_.stable_heard, m.stable);
   }
-  if (my_.role != role::leader) return;
-  if (m.epoch == my_.epoch && is_news) from.helped_upto = m.upto;
-  if (my_.now >= h.marked_at + my_.settings.suspect_timeout / 4) {
+  if (my_.is_leader() && my_.now >= h.marked_at + my_.settings.suspect_timeout / 4) {
     h.earlier = h.marked_at == time_point{} ? h.upto : h.marked;
     h.marked = h.upto;
     h.marked_at = my_.now;
   }
-  if (m.epoch == my_.epoch && from.next_order == 0) from.next_order = m.upto + 1;
-  if (m.epoch < my_.epoch && !from.is_started) matching_.send_epoch_start(from);
+  return true;
+}
+
+void commits::note_ordered(const peer& leader, position_t upto) {
+  holding& h = history_.holdings[{leader.process, leader.seat}];
+  if (h.epoch < my_.epoch()) h = {my_.epoch(), 0, h.committed};
+  // A leader holds what it orders; unless it has gone on to another epoch, and may have cut it.
+  if (h.epoch == my_.epoch()) h.upto = std::max(h.upto, upto);
+}
+
+void commits::note_matched() {
+  announce_again();
+  for (const auto& [seat, h] : my_.history.holdings) {
+    if (h.epoch <= my_.matched() && my_.is_in_current_views(seat)) log_.commit_upto(h.committed);
+  }
 }
 
 // Passes every entry whose payload is here, also during an election: a member that has voted has already cut
 // its log to what counted.
 void commits::advance_held() {
-  if (my_.role == role::joiner) return;
-  while (my_.progress.held < my_.log.end()) {
-    const position_t at = my_.progress.held + 1;
+  if (my_.is_joiner()) return;
+  while (my_.progress.held() < my_.log.end()) {
+    const position_t at = my_.progress.held() + 1;
     const entry& e = my_.log.at(at);
     if (e.what == kind::message) {
-      sender& s = my_.senders[e.sender];
-      if (e.has_payload) {
-        s.received.pass(e.sequence);
-      } else {
-        base::buffer payload;
-        if (!s.received.take(e.sequence, payload)) break;
-        my_.log.fill(at, std::move(payload));
-      }
+      if (!log_.take_payload(at)) break;
     } else if (e.what == kind::view) {
       if (hold_gate(at) > my_.now) break;
       recorder_.hold_view(at);
     }
-    my_.progress.held = at;
+    log_.hold_upto(at);
     if (my_.log.epoch_at(at) > recorder_.known().epoch) recorder_.keep_epoch(at);
   }
 }
 
 // Only an entry of the current epoch commits by count. Older entries commit with it.
-void commits::advance_commit() {
-  if (!my_.in_history() || my_.role == role::joiner) return;
-  while (true) {
-    apply_committed();
-    if (my_.progress.held <= my_.progress.commit_known) return;  // nothing here that could be news
-    const position_t before = my_.progress.applied;
-    const bool is_founding =
-        my_.founded_at > my_.progress.applied;  // nobody before that view has a say in it
-    const view_ptr in_force = is_founding ? nullptr : my_.committed_view(), pending = my_.pending_view();
-    // A joiner knows no view before the one that admits it. So it cannot judge, and has to be told.
-    if (in_force || (pending && (is_founding || pending->number == 1))) {
-      position_t upto = my_.progress.held;
-      if (in_force) upto = std::min(upto, agreed(*in_force));
-      if (pending) upto = std::min(upto, agreed(*pending));
-      if (upto > my_.progress.commit_known && my_.log.epoch_at(upto) == my_.matched) learn_committed(upto);
-    }
-    apply_committed();
-    if (my_.progress.applied == before) return;
+void commits::count() {
+  const bool is_founding =
+      my_.history.founded_at > my_.progress.applied();  // nobody before that view has a say in it
+  const view_ptr in_force = is_founding ? nullptr : my_.committed_view(), pending = my_.pending_view();
+  // A joiner knows no view before the one that admits it. So it cannot judge, and has to be told.
+  if (in_force || (pending && (is_founding || pending->number == 1))) {
+    position_t upto = my_.progress.held();
+    if (in_force) upto = std::min(upto, agreed(*in_force));
+    if (pending) upto = std::min(upto, agreed(*pending));
+    if (upto > my_.progress.commit_known() && my_.log.epoch_at(upto) == my_.matched()) log_.commit_upto(upto);
   }
-}
-
-void commits::learn_committed(position_t upto) {
-  my_.progress.commit_known = std::max(my_.progress.commit_known, upto);
 }
 
 // What my application brought is committed, but I do not know who else has it.
 held commits::holding_now() const {
-  const bool is_stable_known = my_.progress.stable > my_.progress.brought;
+  const bool is_stable_known = my_.progress.stable() > my_.progress.brought();
   const position_t upto = my_.vouched(),
-                   committed = std::min({upto, my_.progress.applied, my_.recorded_commits});
-  return {my_.matched, upto, committed, is_stable_known ? std::min(committed, my_.progress.stable) : 0};
+                   committed = std::min({upto, my_.progress.applied(), my_.disk.commits_upto});
+  return {my_.matched(), upto, committed, is_stable_known ? std::min(committed, my_.progress.stable()) : 0};
 }
 
 // Members that wait for it are told at once. All others are told with my next beat, while a view is pending,
 // or when much was committed since. If all were told at once, n members would send n² messages about each
 // broadcast.
 void commits::announce_held() {
-  if (!my_.in_history() || my_.role == role::joiner || my_.matched == 0) return;
+  if (!my_.in_history() || my_.is_joiner() || my_.matched() == 0) return;
   const bool is_turn = std::exchange(said_.is_turn, false);
   const held now = holding_now();
   if (now == said_.to_all) return;
@@ -147,10 +135,9 @@ time_point commits::hold_gate(position_t at) const {
 
 // What was heard about the old history does not apply to the new one: the others may have committed and held
 // more than both share.
-void commits::forget_old_history() {
-  my_.progress.commit_known = std::min(my_.progress.commit_known, my_.progress.held);
-  stable_known_ = std::min(stable_known_, my_.progress.held);
-  my_.holdings.clear();
+void commits::enter_history(const uuid& id, position_t founded_at) {
+  log_.forget_commits_beyond_held();
+  history_ = {id, founded_at, std::min(history_.stable_heard, my_.progress.held())};
 }
 
 // The highest position that a quorum of `v` holds in the epoch that I am matched with.
@@ -163,8 +150,8 @@ position_t commits::agreed(const view& v) const {
       holders[count++] = {my_.vouched(), &m};
       continue;
     }
-    const auto h = my_.holdings.find(m.seat);
-    const bool is_counted = h != my_.holdings.end() && h->second.epoch == my_.matched;
+    const auto h = my_.history.holdings.find(m.seat);
+    const bool is_counted = h != my_.history.holdings.end() && h->second.epoch == my_.matched();
     if (is_counted) holders[count++] = {h->second.upto, &m};
   }
   std::sort(holders.begin(), holders.begin() + count,
@@ -177,19 +164,16 @@ position_t commits::agreed(const view& v) const {
   return 0;
 }
 
-void commits::apply_committed() {
-  while (my_.progress.applied < my_.committed()) {
-    const position_t at = ++my_.progress.applied;
+std::optional<position_t> commits::apply_until_view() {
+  while (my_.progress.applied() < my_.committed()) {
+    const position_t at = log_.apply_next();
     const entry& e = my_.log.at(at);
-    flow_.note_committed(my_.log.bytes_at(at));
     said_.bytes += my_.log.bytes_at(at);
-    if (e.what == kind::view) {
-      membership_.note_committed(at, my_.log.view_at(at));
-    } else if (e.what == kind::message && my_.senders[e.sender].seat == my_.self) {
-      my_.seat.in_flight_bytes -= std::min<std::uint64_t>(my_.seat.in_flight_bytes, e.payload.size());
-      my_.seat.uncommitted_first = e.sequence + 1;
-    }
+    if (e.what == kind::view) return at;
+    if (e.what == kind::message && my_.senders[e.sender].seat == my_.self)
+      outbox_.note_committed(e.sequence, e.payload.size());
   }
+  return std::nullopt;
 }
 
 // The leader has to know what each member holds. So does a member that lacks a link to a sender, to fetch
@@ -198,12 +182,12 @@ void commits::apply_committed() {
 // learns it from all holders, which saves one hop.
 bool commits::waits_for(const peer& p, const member& m, const held& now) const {
   const bool is_more_held = now.upto > said_.to_some.upto;
-  if (m.seat.process == my_.leader) return is_more_held;
+  if (m.seat.process == my_.leader()) return is_more_held;
   if (p.lacks_a_link && is_more_held) return true;
-  const member* leading = my_.views.newest->find_process(my_.leader);
+  const member* leading = my_.views.newest->find_process(my_.leader());
   if (leading != nullptr && 2U * (leading->weight + m.weight) > my_.views.newest->total_weight())
     return false;
-  if (my_.role == role::leader) return now.committed > said_.to_some.committed;
+  if (my_.is_leader()) return now.committed > said_.to_some.committed;
   const sender* s = my_.senders.find(m.seat);
   return is_more_held && s != nullptr && s->ordered_at > now.committed;
 }

@@ -5,15 +5,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/limits.hpp"
-#include "replica/delivery/flow.hpp"
-#include "replica/recovery/catch_up.hpp"
+#include "replica/ordering/serving.hpp"
+#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 
 namespace {
-constexpr position_t fetch_entries_max = 16 * 1024;
-constexpr std::uint64_t round_runs = 2;  ///< of `run_bytes`, to one member in one round
 
 /// It is here already, in the pool and not yet in the log.
 bool is_pooled(const sender& from, sequence_t sequence) {
@@ -21,37 +18,8 @@ bool is_pooled(const sender& from, sequence_t sequence) {
 }
 }  // namespace
 
-std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,
-                           position_t window_start) {
-  return who + " state up to position " + std::to_string(upto) + ", the history window of " + donor +
-         " begins at " + std::to_string(window_start) + ": bring a full copy of the state of " + donor +
-         " and join with its position, or let all members keep more (gcache.size)";
-}
-
-void fetching::handle(peer& from, const fetch& m) {
-  if (m.epoch != my_.matched || m.first == 0 || m.last < m.first) return;
-  if (m.first < my_.log.start()) {
-    out_.send_to(from.process, fetched{m.epoch, my_.log.start(), 0, 0, {}});  // gone
-    return;
-  }
-  from.serves.last = std::min({m.last, my_.progress.held, m.first + fetch_entries_max});
-  // The member asks again because the answer takes long. What is still queued for its link will arrive. If it
-  // were sent anew each time, copies would fill a slow link and delay everything else.
-  const auto wanted = std::pair(m.first, m.offset);
-  const bool is_on_its_way = from.serves.next != 0 && from.serves.queued != 0 &&
-                             wanted >= std::pair(from.serves.from, from.serves.from_offset) &&
-                             wanted <= std::pair(from.serves.next, from.serves.offset);
-  if (is_on_its_way) return;
-  from.serves.from = from.serves.next = m.first;
-  from.serves.from_offset = from.serves.offset = 0;
-  if (m.first > my_.progress.held) return;
-  const entry& e = my_.log.at(m.first);
-  const bool is_chunked = e.what == kind::message && e.payload.size() > my_.settings.chunk_bytes;
-  if (is_chunked && m.offset < e.payload.size()) from.serves.from_offset = from.serves.offset = m.offset;
-}
-
-void fetching::handle(peer& from, const fetched& m) {
-  if (m.epoch != my_.matched || my_.matched != my_.epoch || my_.role != role::follower) return;
+void fetching::handle(const peer& from, const fetched& m) {
+  if (m.epoch != my_.matched() || my_.matched() != my_.epoch() || !my_.is_follower()) return;
   const bool is_donor = from.process == donor_;
   if (m.payloads.empty()) {
     if (!is_donor) return;
@@ -61,7 +29,7 @@ void fetching::handle(peer& from, const fetched& m) {
   }
   // An earlier donor may still be sending, and its payloads are as good.
   if (is_donor) until_ = my_.now + my_.settings.suspect_timeout;
-  from.served_at = my_.now;
+  served_at_[from] = my_.now;
   position_t at = std::max(m.first, my_.log.start());
   if (m.total != 0 && (m.total > my_.settings.payload_bytes_max || m.offset >= m.total))
     return out_.refuse(from.process, "an impossible chunk");
@@ -70,21 +38,21 @@ void fetching::handle(peer& from, const fetched& m) {
   for (const base::buffer& payload : m.payloads) {
     while (at <= my_.log.end() && my_.log.at(at).what != kind::message) ++at;
     if (at > my_.log.end()) return;
-    if (at > my_.progress.held && !my_.log.at(at).has_payload) my_.log.fill(at, payload);
+    if (at > my_.progress.held() && !my_.log.at(at).has_payload) log_.fill(at, payload);
     ++at;
   }
 }
 
 void fetching::take_chunk(const peer& from, position_t at, const fetched& m) {
-  if (at <= my_.progress.held || at > my_.log.end()) return;
+  if (at <= my_.progress.held() || at > my_.log.end()) return;
   const entry& wanted = my_.log.at(at);
   if (wanted.what != kind::message || wanted.has_payload) return;
-  sender& by = my_.senders[wanted.sender];
+  sender& by = senders_[wanted.sender];
   if (is_pooled(by, wanted.sequence)) return;
   const bool is_donor = from.process == donor_;
   // Over a slow link one chunk may take so long that another donor is asked, or none. A late chunk still
   // counts if it is the next one needed. Otherwise the same payload would start again and again.
-  if (!is_donor && at != my_.progress.held + 1 && partial(at) == 0) return;
+  if (!is_donor && at != my_.progress.held() + 1 && partial(at) == 0) return;
   // The chunk continues what had come furthest, from other donors or from the sender.
   const bool is_begun = m.offset > partial(at);
   if (!is_begun && partial(at) == 0) {
@@ -105,7 +73,7 @@ void fetching::take_chunk(const peer& from, position_t at, const fetched& m) {
   if (verdict == pool::verdict::taken) has_gap_ = false;
   base::buffer whole;
   if (!is_begun && partial_.take(1, whole)) {
-    my_.log.fill(at, std::move(whole));
+    log_.fill(at, std::move(whole));
     drop_partial();
   }
 }
@@ -122,68 +90,66 @@ void fetching::drop_partial() {
   partial_sequence_ = 0;
 }
 
-void fetching::consider() {
-  if (partial_sequence_ != 0 && partial_at_ <= my_.progress.held)
+next_step fetching::consider() {
+  if (partial_sequence_ != 0 && partial_at_ <= my_.progress.held())
     drop_partial();  // its sender brought it after all
-  if (my_.role != role::follower || my_.matched != my_.epoch || my_.progress.held == my_.log.end()) return;
-  const position_t at = my_.progress.held + 1;
+  if (!my_.is_follower() || my_.matched() != my_.epoch() || my_.progress.held() == my_.log.end()) return {};
+  const position_t at = my_.progress.held() + 1;
   const entry& head = my_.log.at(at);
-  if (head.what != kind::message) return;
-  const bool is_continued = last_ != 0 && my_.progress.held == last_;
+  if (head.what != kind::message) return {};
+  const bool is_continued = last_ != 0 && my_.progress.held() == last_;
   if (stuck_at_ != at) {
     stuck_at_ = at;
     stuck_since_ = my_.now;
   }
   const peer* donor = donor_.is_nil() ? nullptr : my_.find_peer(donor_);
-  if (donor != nullptr && !my_.is_quiet(*donor) && my_.now < until_ && my_.progress.held < last_) return;
+  if (donor != nullptr && !my_.is_quiet(*donor) && my_.now < until_ && my_.progress.held() < last_) return {};
   const sender& s = my_.senders[head.sender];
   const peer* p = my_.find_peer(s.seat.process);
   const bool may_still_come = p != nullptr && s.received.empty() && comes_unasked(*p, at);
-  if (may_still_come && !is_continued && my_.now - stuck_since_ < my_.settings.fetch_after()) return;
+  if (may_still_come && !is_continued && my_.now - stuck_since_ < my_.settings.fetch_after()) return {};
   // The application is behind, so nothing more is fetched until it has caught up. The exception is a member
   // that delivers nothing: others may need to know what it holds.
   const bool is_delivering =
       !my_.seat.is_admitted ||
-      (my_.is_member() && !(my_.seat.has_consented && my_.seat.consented_without_quorum));
-  if (is_delivering && flow_.bytes() > my_.settings.window_bytes) return;
-  peer* source = choose_donor();
-  if (source == nullptr) return;
+      (my_.is_member() && !(my_.primary.is_given_up() && my_.primary.consent.is_without_quorum));
+  if (is_delivering && my_.progress.backlog_bytes() > my_.settings.window_bytes) return {};
+  const auto [source, moved_on] = choose_donor();
+  if (source == nullptr && moved_on != nullptr)
+    return step::catch_up{
+        transfer_words("this member has", my_.progress.held(), moved_on->name, gone_.at(moved_on->process))};
+  if (source == nullptr) return {};
   // The sender brings it as soon as anybody can, however slow the link. If it were asked for, it would come
   // twice. On that link it is behind what I asked for before.
   if (may_still_come && source == p) {
-    const time_point moved_at = is_continued ? s.brought_at : std::max(s.brought_at, p->served_at);
-    if (my_.now < moved_at + my_.settings.ask_again_after()) return;
+    const time_point moved_at = is_continued ? s.brought_at : std::max(s.brought_at, served_at(*p));
+    if (my_.now < moved_at + my_.settings.ask_again_after()) return {};
   }
   // Only the donor that was asked is left, and its answer may be what delays its beats. If it were asked
   // again, it would send everything twice.
-  if (source == donor && my_.now < until_ && my_.progress.held < last_) return;
-  // Asks up to the last message whose payload is not here and will not come by itself. If this one should
-  // have come by itself and did not, the next ones may not come either. Payloads that come twice are dropped.
+  if (source == donor && my_.now < until_ && my_.progress.held() < last_) return {};
+  ask(*source, at, may_still_come);
+  return {};
+}
+
+// Asks up to the last message whose payload is not here and will not come by itself. If this one should
+// have come by itself and did not, the next ones may not come either. Payloads that come twice are dropped.
+void fetching::ask(const peer& source, position_t at, bool may_still_come) {
   position_t last = at;
-  const position_t most = std::min(my_.log.end(), my_.holdings.at({source->process, source->seat}).upto);
+  const position_t most =
+      std::min(my_.log.end(), my_.history.holdings.at({source.process, source.seat}).upto);
   for (position_t next = at + 1; next <= most && next - at < fetch_entries_max; ++next) {
     const entry& e = my_.log.at(next);
     if (e.what != kind::message || e.has_payload || is_pooled(my_.senders[e.sender], e.sequence)) continue;
-    if (may_still_come || !comes_unasked(*source, next)) last = next;
+    if (may_still_come || !comes_unasked(source, next)) last = next;
   }
-  donor_ = source->process;
+  donor_ = source.process;
   last_ = last;
   until_ = my_.now + my_.settings.suspect_timeout;
   ++asked_;
-  const std::uint64_t begun = std::max(s.received.begun(head.sequence), partial(at));
-  out_.send_to(source->process, fetch{my_.matched, at, last, begun});
-}
-
-// Live payloads come first: they were sent before this. Then each member that asks gets a little in each
-// round, and more when that has been written.
-void fetching::pump() {
-  for (auto& [process, p] : my_.peers) {
-    const std::uint64_t before = p.credit_used;
-    while (p.is_up && p.serves.next != 0 && p.serves.next <= p.serves.last && my_.may_lend(p) &&
-           p.credit_used - before < round_runs * my_.settings.run_bytes) {
-      if (!serve(p)) break;
-    }
-  }
+  const entry& head = my_.log.at(at);
+  const std::uint64_t begun = std::max(my_.senders[head.sender].received.begun(head.sequence), partial(at));
+  out_.send_to(source.process, fetch{my_.matched(), at, last, begun});
 }
 
 void fetching::begin_anew() {
@@ -198,84 +164,34 @@ void fetching::forget_donor(const uuid& process) {
 
 time_point fetching::next_deadline() const {
   const time_point patience = stuck_since_ + my_.settings.fetch_after();
-  return stuck_at_ == my_.progress.held + 1 && patience > my_.now ? patience : base::never;
-}
-
-bool fetching::serve(peer& p) {
-  // It may have got some of it from another donor meanwhile.
-  const auto h = my_.holdings.find({p.process, p.seat});
-  if (h != my_.holdings.end() && h->second.epoch == my_.matched && h->second.upto >= p.serves.next) {
-    p.serves.next = h->second.upto + 1;
-    p.serves.offset = 0;
-    if (p.serves.next > p.serves.last) return false;
-  }
-  if (p.serves.next < my_.log.start()) {
-    out_.send_to(p.process, fetched{my_.matched, my_.log.start(), 0, 0, {}});
-    p.serves.next = 0;
-    return false;
-  }
-  fetched m;
-  m.epoch = my_.matched;
-  std::uint64_t bytes = 0;
-  while (p.serves.next <= p.serves.last && m.payloads.size() < base::limits::run_payloads_max) {
-    const entry& e = my_.log.at(p.serves.next);
-    if (e.what != kind::message) {
-      ++p.serves.next;
-      continue;
-    }
-    if (e.payload.size() > my_.settings.chunk_bytes || p.serves.offset != 0) {
-      if (!m.payloads.empty()) break;
-      m.first = p.serves.next;
-      m.total = e.payload.size();
-      m.offset = p.serves.offset;
-      bytes = std::min<std::uint64_t>(my_.settings.chunk_bytes, m.total - m.offset);
-      m.payloads.push_back(e.payload.slice(m.offset, bytes));
-      p.serves.offset += bytes;
-      if (p.serves.offset == m.total) {
-        p.serves.offset = 0;
-        ++p.serves.next;
-      }
-      break;
-    }
-    if (bytes > 0 && bytes + e.payload.size() > my_.settings.run_bytes) break;
-    if (m.payloads.empty()) m.first = p.serves.next;
-    bytes += e.payload.size();
-    m.payloads.push_back(e.payload);
-    ++p.serves.next;
-  }
-  if (m.payloads.empty()) return false;
-  bytes += frame_overhead_bytes;
-  p.credit_used += bytes;
-  p.lent_used += bytes;
-  p.serves.queued = p.credit_used;
-  out_.send_many({p.process}, std::move(m), bytes);
-  return true;
+  return stuck_at_ == my_.progress.held() + 1 && patience > my_.now ? patience : base::never;
 }
 
 // The donor is the first member after me in the order of processes that holds the next entry, so several
 // joiners ask several donors. The leader comes after these, and members that are quiet or did not answer come
 // last. If no member has the entry any more, this one needs a history file or a copy.
-peer* fetching::choose_donor() {
-  peer *best = nullptr, *gone_donor = nullptr;
+fetching::donors fetching::choose_donor() const {
+  const peer *best = nullptr, *gone_donor = nullptr;
   int best_rank = 0;
   bool is_leader_gone = false;
-  const member* leading = my_.views.newest ? my_.views.newest->find_process(my_.leader) : nullptr;
-  for (auto& [process, p] : my_.peers) {
-    if (!p.is_up || !p.via.is_nil() || p.history != my_.history) continue;
+  const member* leading = my_.views.newest ? my_.views.newest->find_process(my_.leader()) : nullptr;
+  for (const auto& [process, p] : my_.peers) {
+    if (!p.is_up || !p.via.is_nil() || p.history != my_.history.id) continue;
     // A member that is silent may have it, and never answer. What counts is that I hear it. A member that no
     // longer echoes my beats, because I am to go, still serves me.
     if (my_.now - p.last_beat_at >= my_.settings.inactive_timeout) continue;
-    const auto h = my_.holdings.find({process, p.seat});
-    if (h == my_.holdings.end() || h->second.epoch != my_.matched || h->second.upto <= my_.progress.held)
+    const auto h = my_.history.holdings.find({process, p.seat});
+    if (h == my_.history.holdings.end() || h->second.epoch != my_.matched() ||
+        h->second.upto <= my_.progress.held())
       continue;
     const bool is_before_me = process < my_.self.process;
-    int rank = (process == my_.leader ? 2 : 0) + (is_before_me ? 1 : 0);
+    int rank = (process == my_.leader() ? 2 : 0) + (is_before_me ? 1 : 0);
     const auto gone = gone_.find(process);
-    if (gone != gone_.end() && gone->second > my_.progress.held + 1) {
+    if (gone != gone_.end() && gone->second > my_.progress.held() + 1) {
       // An arbitrator keeps no history: who leads after it may have it.
       is_leader_gone =
-          is_leader_gone || (process == my_.leader && (leading == nullptr || !leading->arbitrator));
-      if (gone_donor == nullptr || process != my_.leader) gone_donor = &p;
+          is_leader_gone || (process == my_.leader() && (leading == nullptr || !leading->arbitrator));
+      if (gone_donor == nullptr || process != my_.leader()) gone_donor = &p;
       continue;
     }
     const bool is_slow = my_.is_quiet(p) || !my_.is_direct(p) || (process == donor_ && my_.now >= until_);
@@ -284,11 +200,7 @@ peer* fetching::choose_donor() {
     best = &p;
     best_rank = rank;
   }
-  if (best == nullptr && is_leader_gone) {
-    catch_up_.begin(
-        transfer_words("this member has", my_.progress.held, gone_donor->name, gone_[gone_donor->process]));
-  }
-  return best;
+  return {best, is_leader_gone ? gone_donor : nullptr};
 }
 
 // Whether `source` will send it by itself, as a live broadcast of its own. That is not so for what was

@@ -1,29 +1,28 @@
-// Payloads that their sender did not bring: asked for from any member that holds them, and served to others.
+// Payloads that their sender did not bring: asked for from any member that holds them.
 #pragma once
 
 #include <cstdint>
 #include <map>
 
+#include "replica/next_step.hpp"
 #include "replica/output.hpp"
+#include "replica/state/log_writer.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 #include "replica/state/pool.hpp"
+#include "replica/state/senders.hpp"
 
 namespace hauberk::replica {
 
-class flow;
-class catch_up;
-
 class fetching {
  public:
-  fetching(member_state& my, output& out, catch_up& catch_up, flow& flow)
-      : my_(my), out_(out), catch_up_(catch_up), flow_(flow) {}
+  fetching(const member_state& my, output& out, log_writer& log, senders& senders)
+      : my_(my), out_(out), log_(log), senders_(senders) {}
 
-  void handle(peer& from, const fetch& m);
-  void handle(peer& from, const fetched& m);
+  void handle(const peer& from, const fetched& m);
 
   /// Asks for what is lacking, if it is.
-  void consider();
-  /// Serves what others have asked for.
-  void pump();
+  [[nodiscard]] next_step consider();
 
   /// The log was cut.
   void note_cut() { stuck_at_ = 0; }
@@ -32,22 +31,29 @@ class fetching {
   void forget_donor() { donor_ = uuid{}; }
   void forget_donor(const uuid& process);
 
+  /// When it last brought what I had fetched; nil = never.
+  [[nodiscard]] time_point served_at(const peer& p) const { return served_at_[p]; }
   [[nodiscard]] time_point next_deadline() const;
   [[nodiscard]] std::uint64_t asked() const { return asked_; }
 
  private:
+  struct donors {
+    const peer* best = nullptr;
+    const peer* moved_on = nullptr;  ///< if the leader's window has passed what I lack: one whose window has
+  };
+
   void take_chunk(const peer& from, position_t at, const fetched& m);
   void drop_partial();
   /// How much of the broadcast in this place has come in chunks.
   [[nodiscard]] std::uint64_t partial(position_t at) const;
-  bool serve(peer& p);
-  [[nodiscard]] peer* choose_donor();
+  void ask(const peer& source, position_t at, bool may_still_come);
+  [[nodiscard]] donors choose_donor() const;
   [[nodiscard]] bool comes_unasked(const peer& source, position_t at) const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  catch_up& catch_up_;
-  flow& flow_;
+  log_writer& log_;
+  senders& senders_;
 
   uuid donor_;
   position_t last_ = 0;  ///< asked for up to here
@@ -60,11 +66,8 @@ class fetching {
   position_t partial_at_ = 0;        ///< where it stood last
   bool has_gap_ = false;             ///< between what is here and what comes
   std::map<uuid, position_t> gone_;  ///< peers that no longer have what I need, and from where on
+  per_link<time_point> served_at_;
   std::uint64_t asked_ = 0;
 };
-
-/// What to do when a gap fits no window: who lacks what, who could give its state, and how to avoid it.
-[[nodiscard]] std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,
-                                         position_t window_start);
 
 }  // namespace hauberk::replica

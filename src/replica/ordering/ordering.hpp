@@ -1,55 +1,57 @@
 // The leader appends broadcasts to the log and announces it; followers copy what is announced.
 #pragma once
 
+#include <optional>
+
+#include "replica/leadership/followers.hpp"
+#include "replica/liveness/deaths.hpp"
+#include "replica/ordering/batching.hpp"
+#include "replica/ordering/spread.hpp"
 #include "replica/output.hpp"
+#include "replica/state/log_writer.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class commits;
-class leaving;
-class matching;
-class reforming;
-class spread;
-class trimming;
-
 class ordering {
  public:
-  ordering(member_state& my, output& out, matching& matching, commits& commits, trimming& trimming,
-           spread& spread, leaving& leaving, reforming& reforming)
+  ordering(const member_state& my, output& out, log_writer& log, deaths& deaths, followers& followers,
+           spread& spread, const batching& batching)
       : my_(my),
         out_(out),
-        matching_(matching),
-        commits_(commits),
-        trimming_(trimming),
+        log_(log),
+        deaths_(deaths),
+        followers_(followers),
         spread_(spread),
-        leaving_(leaving),
-        reforming_(reforming) {}
+        batching_(batching) {}
 
-  void handle(peer& from, const order& m);
+  /// As follower. Returns up to where the leader holds its log, by this order; nothing if that was not taken.
+  [[nodiscard]] std::optional<position_t> handle(const peer& from, const order& m);
+  /// With this member's beats: asks again if the leader holds more than it has announced here.
+  void notice_missed_order();
 
   /// As leader: appends all that is here and may be ordered.
   void order_all();
   /// As leader: announces what is new.
   void pump();
-  void append_view(epoch_t epoch, view_ptr what);
-  /// Entries from `first` on, as many as one frame takes: all of one epoch.
-  [[nodiscard]] order make_order(position_t first, position_t last) const;
 
  private:
+  [[nodiscard]] bool is_in_place(const peer& from, const order& m);
+  [[nodiscard]] bool accept(const order& m, const order_item& item, position_t& next);
+  [[nodiscard]] bool accept_run(const order& m, const order_run& run, position_t& next);
   [[nodiscard]] position_t order_limit(const peer& p) const;
   [[nodiscard]] position_t announced_max() const;
-  bool accept(const order& m, const order_run& run, position_t& next);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  matching& matching_;
-  commits& commits_;
-  trimming& trimming_;
+  log_writer& log_;
+  deaths& deaths_;
+  followers& followers_;
   spread& spread_;
-  leaving& leaving_;
-  reforming& reforming_;
+  const batching& batching_;
 
   time_point asked_again_at_{};  ///< for an order that was lost
+  position_t end_seen_ = 0;      ///< of my log, at my last beats
 };
 
 }  // namespace hauberk::replica

@@ -1,63 +1,76 @@
 // Every sender brings its own payloads to every member.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <vector>
 
+#include "replica/ordering/batching.hpp"
+#include "replica/ordering/outbox.hpp"
 #include "replica/output.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
+#include "replica/state/senders.hpp"
 
 namespace hauberk::replica {
-
-class commits;
-class election;
-class flow;
-class matching;
-class relaying;
 
 /// What a `resume` wants besides saying what is here.
 enum class asks { nothing, order, payloads };
 
 class spread {
  public:
-  spread(member_state& my, output& out, election& election, matching& matching, commits& commits,
-         relaying& relaying, flow& flow)
-      : my_(my),
-        out_(out),
-        election_(election),
-        matching_(matching),
-        commits_(commits),
-        relaying_(relaying),
-        flow_(flow) {}
+  spread(const member_state& my, output& out, senders& senders, outbox& outbox, batching& batching)
+      : my_(my), out_(out), senders_(senders), outbox_(outbox), batching_(batching) {}
 
-  void handle(peer& from, const data& m);
-  void handle(peer& from, const resume& m);
-
-  void send_resume(peer& to, asks what);
-  /// Sends what the links take.
-  void pump();
+  // As a receiver.
+  void handle(const peer& from, const data& m, bool is_relayed);
+  void send_resume(const peer& to, asks what);
   /// Asks senders to go back to what was dropped here, once there is room.
   void ask_again();
+  /// As leader: tells the members whose payloads were relayed how far these have come.
+  void send_receipts();
+  /// As a new leader: the order goes on behind what is ordered, so what lies beyond a hole is asked for
+  /// again.
+  void close_holes();
+  /// As leader, once all of that sender is ordered that can be.
+  void close_hole(std::uint32_t index);
+
+  // As a sender.
+  /// New broadcasts of this member.
+  void take(std::vector<base::buffer> payloads);
+  void handle(const peer& from, const resume& m, bool is_relayed);
+  /// Sends what the links take. `is_draining`: this leader orders nothing before the next view.
+  void pump(bool is_draining);
   /// The chunks of this large broadcast of mine are on their way to a quorum.
   [[nodiscard]] bool is_spread(sequence_t mine) const;
-  /// A chunk, or a run of whole payloads, from this point of my broadcasts on; moves the point behind it.
-  [[nodiscard]] data make_data(sequence_t& next, std::uint64_t& offset, std::uint32_t chunk_bytes,
-                               std::uint32_t run_bytes) const;
+  /// This seat is new: nobody has anything of mine.
+  void begin_with(const peer& p) { cursors_[p] = {1, 0}; }
+  void note_new_seat(const peer& p) { cursors_[p] = {}; }
+  void note_link_down(const peer& p);
 
  private:
-  void pump_to(const std::vector<peer*>& group);
+  struct cursor {
+    sequence_t next = 0;       ///< my broadcast to send next; 0 = it has not said where to go on
+    std::uint64_t offset = 0;  ///< within it, when it travels in chunks
+
+    auto operator<=>(const cursor&) const = default;
+  };
+
+  [[nodiscard]] bool takes_data(const peer& p) const;
+  [[nodiscard]] bool is_midway(sequence_t mine) const;
+  void pump_to(const std::vector<const peer*>& group);
   [[nodiscard]] bool is_full_for(const sender& s, const data& m) const;
   /// For a piece of the broadcast that comes next from `s`.
   [[nodiscard]] bool has_room_for(const sender& s, sequence_t next) const;
   void release_sent();
-  [[nodiscard]] const base::buffer& payload_of(sequence_t mine) const;
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  election& election_;
-  matching& matching_;
-  commits& commits_;
-  relaying& relaying_;
-  flow& flow_;
+  senders& senders_;
+  outbox& outbox_;
+  batching& batching_;
+
+  per_link<cursor> cursors_;
 };
 
 }  // namespace hauberk::replica

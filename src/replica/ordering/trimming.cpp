@@ -3,42 +3,35 @@
 
 #include <algorithm>
 
-#include "replica/delivery/history_feed.hpp"
-#include "replica/ordering/commits.hpp"
-
 namespace hauberk::replica {
 
 // Stable is what every member with weight holds. The window keeps stable entries for members that come back
 // or join, up to its size. What is not stable, or not delivered here, is never trimmed. An arbitrator keeps
 // what members with weight lack, and one window while a member with data catches up.
 void trimming::trim() {
-  if (!my_.views.newest || my_.role == role::joiner) return;
+  if (!my_.views.newest || my_.is_joiner()) return;
   position_t all = held_by_all(*my_.views.newest);
   // A pending view may be cut again: whom it removes, or takes the weight of, counts until it commits.
-  if (my_.views.newest_at > my_.progress.applied && my_.views.committed)
+  if (my_.views.newest_at > my_.progress.applied() && my_.views.committed)
     all = std::min(all, held_by_all(*my_.views.committed));
-  my_.progress.stable =
-      std::max(my_.progress.stable, std::min(std::max(all, commits_.stable_known()), my_.committed()));
+  log_.stabilize_upto(std::min(std::max(all, my_.history.stable_heard), my_.committed()));
   const position_t lacked = held_by_weighted();
-  position_t floor = std::min(my_.progress.stable, my_.progress.delivered);
-  if (my_.role == role::leader) floor = std::min(floor, lacked);
-  my_.progress.retired = std::max(my_.progress.retired, my_.log.start() - 1);
-  while (my_.progress.retired > floor && my_.progress.retired >= my_.log.start())
-    my_.progress.retired_bytes -= my_.log.bytes_at(my_.progress.retired--);
-  while (my_.progress.retired < floor) my_.progress.retired_bytes += my_.log.bytes_at(++my_.progress.retired);
+  position_t floor = std::min(my_.progress.stable(), my_.progress.delivered());
+  if (my_.is_leader()) floor = std::min(floor, lacked);
+  log_.retire_upto(floor);
   trim_window(lacked);
 }
 
 // A member that got its weight while it lagged still lacks some of what was stable before.
 position_t trimming::held_by_weighted() const {
-  position_t all = my_.progress.stable;
-  const bool is_undecided = my_.views.newest_at > my_.progress.applied && my_.views.committed &&
+  position_t all = my_.progress.stable();
+  const bool is_undecided = my_.views.newest_at > my_.progress.applied() && my_.views.committed &&
                             my_.views.committed->number + 1 == my_.views.newest->number;
   for (const view* in : {my_.views.newest.get(), is_undecided ? my_.views.committed.get() : nullptr}) {
     if (in == nullptr) continue;
     for (const member& m : in->members) {
-      const auto h = my_.holdings.find(m.seat);
-      if (m.weight > 0 && m.seat != my_.self && h != my_.holdings.end())
+      const auto h = my_.history.holdings.find(m.seat);
+      if (m.weight > 0 && m.seat != my_.self && h != my_.history.holdings.end())
         all = std::min(all, my_.surely_held(h->second));
     }
   }
@@ -53,21 +46,22 @@ std::uint64_t trimming::unstable_max() const {
     return m.weight > 0 && p != my_.peers.end() &&
            my_.now - p->second.last_frame_at >= my_.settings.keepalive_period / 2;
   };
-  const bool is_judged = my_.role == role::leader && my_.pinned_bytes() > my_.settings.window_bytes / 8 * 7;
+  const bool is_judged = my_.is_leader() && my_.pinned_bytes() > my_.settings.window_bytes / 8 * 7;
   const bool is_larger = is_judged && std::ranges::any_of(my_.views.newest->members, is_silent_now);
   return my_.settings.window_bytes / 4 * (is_larger ? 5 : 4);
 }
 
 // Up to here every weighted member of this view has it.
 position_t trimming::held_by_all(const view& in) const {
-  position_t all = my_.progress.held;
+  position_t all = my_.progress.held();
   const bool has_data = in.has_weighted_data();
   for (const member& m : in.members) {
     const bool is_awaited =
         !has_data && !m.arbitrator && m.weight_wanted > 0;  // else only arbitrators have it
     if ((m.weight == 0 && !is_awaited) || m.seat == my_.self) continue;
-    const auto h = my_.holdings.find(m.seat);
-    all = std::min(all, h != my_.holdings.end() && h->second.epoch == my_.matched ? h->second.upto : 0);
+    const auto h = my_.history.holdings.find(m.seat);
+    all = std::min(all,
+                   h != my_.history.holdings.end() && h->second.epoch == my_.matched() ? h->second.upto : 0);
   }
   return all;
 }
@@ -78,24 +72,24 @@ void trimming::trim_window(position_t lacked) {
   base::sharer shares;
   const position_t pin = pinned_from();
   const std::uint64_t spared = my_.log.large_from(missed_from());
-  while (my_.log.start() <= my_.progress.retired &&
+  while (my_.log.start() <= my_.retired &&
          my_.log.bytes() > (is_history_kept ? window_for(pin) + spared : 0)) {
     // A follower may hear late of what others lack, or not at all while links are broken: it keeps no more
     // than two windows of what it could do without beside the one that is lacked (a payload may be larger),
     // unless a pending view may count on it.
     const bool is_lacked = my_.log.start() > lacked;
-    const std::uint64_t beside = my_.progress.retired_bytes - my_.log.bytes_at(my_.log.start());
-    if (is_lacked && (my_.views.newest_at > my_.progress.applied || beside <= 2 * my_.settings.window_bytes))
+    const std::uint64_t beside = my_.retired_bytes - my_.log.bytes_at(my_.log.start());
+    if (is_lacked &&
+        (my_.views.newest_at > my_.progress.applied() || beside <= 2 * my_.settings.window_bytes))
       break;
     if (is_history_kept && waits_for_file()) break;
-    my_.progress.retired_bytes -= my_.log.bytes_at(my_.log.start());
-    shares.drop(my_.log.trim_front());
+    shares.drop(log_.trim_front());
   }
 }
 
 // The history file takes entries in batches. A large payload must not push those out that wait for the next.
 bool trimming::waits_for_file() const {
-  return feed_.taken() == my_.log.start() - 1 && my_.progress.retired_bytes <= my_.settings.window_bytes / 4;
+  return feed_.taken() == my_.log.start() - 1 && my_.retired_bytes <= my_.settings.window_bytes / 4;
 }
 
 // A member that gets its weight may lack a little, and the only other member with these entries may die.
@@ -112,8 +106,8 @@ position_t trimming::pinned_from() const {
   for (const member& m : my_.views.newest->members) {
     const bool is_owed = m.catching_up || m.weight > 0;
     if (!is_owed || m.seat == my_.self || my_.is_suspected(m.seat)) continue;
-    const auto h = my_.holdings.find(m.seat);
-    if (h == my_.holdings.end()) continue;
+    const auto h = my_.history.holdings.find(m.seat);
+    if (h == my_.history.holdings.end()) continue;
     const position_t next = my_.surely_held(h->second) + 1;
     if (next >= my_.log.start()) first = std::min(first, next);
   }
@@ -126,8 +120,9 @@ position_t trimming::missed_from() const {
   position_t first = my_.log.end() + 1;
   for (const member& m : my_.views.newest->members) {
     if (m.seat == my_.self || m.arbitrator) continue;
-    const auto h = my_.holdings.find(m.seat);
-    first = std::min(first, h == my_.holdings.end() ? my_.log.start() : my_.surely_held(h->second) + 1);
+    const auto h = my_.history.holdings.find(m.seat);
+    first =
+        std::min(first, h == my_.history.holdings.end() ? my_.log.start() : my_.surely_held(h->second) + 1);
   }
   return first;
 }

@@ -4,17 +4,16 @@
 
 #include <cstdint>
 
+#include "replica/delivery/history_feed.hpp"
+#include "replica/state/log_writer.hpp"
 #include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class commits;
-class history_feed;
-
 class trimming {
  public:
-  trimming(member_state& my, commits& commits, history_feed& feed)
-      : my_(my), commits_(commits), feed_(feed) {}
+  trimming(const member_state& my, log_writer& log, const history_feed& feed)
+      : my_(my), log_(log), feed_(feed) {}
 
   void trim();
   /// Up to here every member with weight has all entries.
@@ -31,9 +30,9 @@ class trimming {
   [[nodiscard]] position_t missed_from() const;
   [[nodiscard]] std::uint64_t window_for(position_t pin) const;
 
-  member_state& my_;
-  commits& commits_;
-  history_feed& feed_;
+  const member_state& my_;
+  log_writer& log_;
+  const history_feed& feed_;
 };
 
 }  // namespace hauberk::replica

@@ -102,14 +102,6 @@ std::vector<launch> assembly::launches() const {
   return {};
 }
 
-std::vector<assembly::one> assembly::gather(const one& mine, const std::map<uuid, peer>& peers) {
-  std::vector<one> all{mine};
-  for (const auto& [process, p] : peers) {
-    if (p.is_up && p.said) all.push_back({process, p.name, p.said.get()});
-  }
-  return all;
-}
-
 bool assembly::find_base() {
   for (const one& c : all_) {
     const view_ptr& v = c.said->known.decided;

@@ -4,15 +4,30 @@
 #pragma once
 
 #include <list>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "replica/state/known.hpp"
+#include "replica/messages.hpp"
+#include "replica/view.hpp"
 
 namespace hauberk::replica {
+
+/// The plan for re-forming a group. All nodes compute the same from the same claims.
+struct reform_plan {
+  uuid leader;
+  bool is_outsider = false;  ///< the leader: it takes part only because it has the newest data
+  view_ptr base;
+  std::vector<view_ptr> policies;  ///< views that may have the newest policy
+  std::vector<launch> launches;    ///< of the base
+  std::vector<claim_id> upon;
+  std::uint64_t number = 0;
+  epoch_t epoch = 0;
+  position_t fork = 0;  ///< the founder's alone: the last position that both histories share
+  uuid donor;           ///< a node outside the view that has more than the founder; mostly nil
+  position_t donor_has = 0;
+};
 
 /// The claims that a re-formation may rest on, and what they say together.
 class assembly {
@@ -26,9 +41,6 @@ class assembly {
   /// `mine` is the newest view on file here, null when there is none; `name` is who asks. Claims about
   /// another group, from a folder that was mixed up, say nothing about this one.
   assembly(std::vector<one> all, view_ptr mine, std::string_view name);
-
-  /// `mine`, and what was said by all who are linked.
-  static std::vector<one> gather(const one& mine, const std::map<uuid, peer>& peers);
 
   /// Finds the view to go on from, and who has to be there for it; false while that cannot be known.
   bool find_base();

@@ -3,34 +3,30 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "replica/membership/joining.hpp"
+#include "replica/next_step.hpp"
+#include "replica/ordering/commits.hpp"
 #include "replica/output.hpp"
 #include "replica/past.hpp"
+#include "replica/recovery/recorder.hpp"
+#include "replica/state/log_writer.hpp"
+#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class flow;
-class joining;
-class ordering;
-class recorder;
-class seats;
-
 class catch_up {
  public:
-  catch_up(member_state& my, output& out, joining& joining, seats& seats, ordering& ordering, flow& flow,
-           recorder& recorder)
-      : my_(my),
-        out_(out),
-        joining_(joining),
-        seats_(seats),
-        ordering_(ordering),
-        flow_(flow),
-        recorder_(recorder) {}
+  catch_up(const member_state& my, output& out, log_writer& log, commits& commits, recorder& recorder,
+           joining& joining)
+      : my_(my), out_(out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
   void begin_here();
-  /// This member lacks more than the others have in memory. `text` says so: the farewell, if nobody has a
-  /// file.
+  /// A history file of another member could help this one.
+  [[nodiscard]] bool is_possible() const;
+  /// A joiner lacks more than the others have in memory. `text` says so: the farewell, if nobody has a file.
   void begin(std::string text);
 
   [[nodiscard]] bool is_under_way() const { return is_under_way_; }
@@ -40,20 +36,22 @@ class catch_up {
   /// The next of them, from somebody whose view continues what is here; what is here already is passed over.
   /// False: they do not go on from there.
   [[nodiscard]] bool take(const past& what);
-  void end(const uuid& history);
+
+  struct ending {
+    std::vector<seat_id> gone{};  ///< members that the views in between have removed
+    next_step instead{};          ///< of asking to join
+  };
+  [[nodiscard]] ending end(const uuid& history);
 
  private:
   void append(const past& what);
-  void forget_delivered();
-  void forget_gone(const view& since);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
-  joining& joining_;
-  seats& seats_;
-  ordering& ordering_;
-  flow& flow_;
+  log_writer& log_;
+  commits& commits_;
   recorder& recorder_;
+  joining& joining_;
 
   bool is_under_way_ = false;
   view_ptr known_;    ///< the newest committed view before that

@@ -6,19 +6,19 @@ namespace hauberk::replica {
 
 std::string obstacle_to_force(const member_state& my) {
   const member* me = my.views.newest ? my.views.newest->find(my.self) : nullptr;
-  if (my.role == role::joiner || my.role == role::idle || !my.seat.is_admitted || me == nullptr)
+  if (my.is_joiner() || my.is_idle() || !my.seat.is_admitted || me == nullptr)
     return "this node is in no group yet; to begin a group with its own state, start it with "
            "pc.bootstrap=force";
   if (my.identity.arbitrator) return std::string(keeps_nothing);
-  if (my.is_primary)
+  if (my.primary.is_held)
     return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +
            std::to_string(my.views.newest->members.size()) +
            " members; it is for a part that lost the quorum";
   if (me->catching_up) return "this member has not caught up with its group: choose one that has";
   for (const member& m : my.views.newest->members) {
-    const auto h = my.holdings.find(m.seat);
+    const auto h = my.history.holdings.find(m.seat);
     if (m.seat == my.self || my.is_suspected(m.seat)) continue;
-    const position_t there = h == my.holdings.end() ? 0 : h->second.committed;
+    const position_t there = h == my.history.holdings.end() ? 0 : h->second.committed;
     if (there > my.committed())
       return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
              std::to_string(my.committed()) + ": do it there, this one follows";
@@ -36,8 +36,9 @@ std::string obstacle_to_half(const member_state& my) {
     if (one.seat == my.self) is_before = false;
     if (one.seat != my.self && my.is_suspected(one.seat)) continue;
     in_reach += one.weight;
-    const auto holding = my.holdings.find(one.seat);
-    const bool has_as_much = holding != my.holdings.end() && holding->second.committed >= my.committed();
+    const auto holding = my.history.holdings.find(one.seat);
+    const bool has_as_much =
+        holding != my.history.holdings.end() && holding->second.committed >= my.committed();
     if (is_before && one.is_weighted_data() && has_as_much && ahead.empty()) ahead = one.name;
   }
   const std::uint32_t total = my.views.newest->total_weight();
@@ -47,6 +48,13 @@ std::string obstacle_to_half(const member_state& my) {
   const member* const me = my.views.newest->find(my.self);
   if (me == nullptr || !me->is_weighted_data()) return "this member has no weight, or no data";
   return ahead.empty() ? ahead : ahead + " is in reach, and this member follows it";
+}
+
+std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,
+                           position_t window_start) {
+  return who + " state up to position " + std::to_string(upto) + ", the history window of " + donor +
+         " begins at " + std::to_string(window_start) + ": bring a full copy of the state of " + donor +
+         " and join with its position, or let all members keep more (gcache.size)";
 }
 
 }  // namespace hauberk::replica

@@ -18,7 +18,7 @@ void recorder::hold_view(position_t at) {
   const view_ptr before = view_before(at);
   known_.line = {v->launches, {v->history, at}};
   known_.given_up.reset();
-  const bool is_founding = at == my_.founded_at;  // decided by whoever makes it: nobody else is asked
+  const bool is_founding = at == my_.history.founded_at;  // decided by whoever makes it: nobody else is asked
   known_.decided = is_founding ? outline_of(*v) : before ? outline_of(*before) : nullptr;
   known_.pending = is_founding ? nullptr : outline_of(*v);
   known_.pending_epoch = is_founding ? 0 : my_.log.epoch_at(at);
@@ -124,7 +124,7 @@ void recorder::forget_pending(const epoch_start& m) {
   known_.pending_epoch = 0;
   known_.pending_at = 0;
   if (newest_at_ != 0) newest_at_ = std::max<position_t>(my_.views.newest_at, 1);
-  save({.held = my_.progress.held + 1});
+  save({.held = my_.progress.held() + 1});
 }
 
 void recorder::forget_cut() {
@@ -133,33 +133,34 @@ void recorder::forget_cut() {
   known_.pending_epoch = 0;
   known_.pending_at = 0;
   newest_at_ = std::max<position_t>(my_.views.newest_at, 1);
-  save({.held = my_.progress.held + 1});
+  save({.held = my_.progress.held() + 1});
 }
 
 // The epoch shows whose log is newer if some members have lost their memory. So it is on file before others
 // hear that one of its entries is held.
 void recorder::keep_epoch(position_t at) {
-  if (!my_.seat.is_admitted || known_.is_empty() || known_.epoch == my_.matched) return;
+  if (!my_.seat.is_admitted || known_.is_empty() || known_.epoch == my_.matched()) return;
   save({.held = at});
 }
 
 void recorder::handle_recorded(std::uint64_t number) {
   if (writes_.empty() || writes_.front().number > number) return;
-  for (; !writes_.empty() && writes_.front().number <= number; writes_.pop_front())
-    my_.seat.is_recorded = my_.seat.is_recorded || writes_.front().by == my_.self;
-  took_ = my_.now - my_.recording_since;
-  my_.recording_since = writes_.empty() ? time_point{} : my_.now;
-  my_.recorded = my_.recorded_commits = never;
+  for (; !writes_.empty() && writes_.front().number <= number; writes_.pop_front()) {
+    if (writes_.front().by == my_.self) disk_.named = my_.self;
+  }
+  took_ = my_.now - disk_.busy_since;
+  disk_.busy_since = writes_.empty() ? time_point{} : my_.now;
+  disk_.held_upto = disk_.commits_upto = never;
   for (const write& one : writes_) note_secrets(one.until_then);
 }
 
 void recorder::note_secrets(const secrets& more) {
-  my_.recorded = std::min(my_.recorded, more.held - 1);
-  my_.recorded_commits = std::min(my_.recorded_commits, more.committed - 1);
+  disk_.held_upto = std::min(disk_.held_upto, more.held - 1);
+  disk_.commits_upto = std::min(disk_.commits_upto, more.committed - 1);
 }
 
 void recorder::amend(bool is_awaited) {
-  if (writes_.empty()) my_.recording_since = my_.now;
+  if (writes_.empty()) disk_.busy_since = my_.now;
   writes_.push_back({++newest_, {}, {}});
   out_.emit(persist{known_, newest_, is_awaited});
 }
@@ -167,9 +168,10 @@ void recorder::amend(bool is_awaited) {
 // The first record in an epoch also records that epoch, whatever it is written for.
 void recorder::save(const secrets& until_then, bool is_awaited) {
   write made{++newest_, my_.self, until_then};
-  if (writes_.empty()) my_.recording_since = my_.now;
-  if (known_.epoch != my_.matched) made.until_then.held = std::min(until_then.held, my_.progress.held + 1);
-  known_.epoch = my_.matched;
+  if (writes_.empty()) disk_.busy_since = my_.now;
+  if (known_.epoch != my_.matched())
+    made.until_then.held = std::min(until_then.held, my_.progress.held() + 1);
+  known_.epoch = my_.matched();
   known_.seats = {my_.self};
   for (const seat_id& seat : past_seats_) {
     // Who does not know yet which view came before its own may be needed for that.

@@ -16,8 +16,8 @@ namespace hauberk::replica {
 class recorder {
  public:
   /// `past` is what the file kept of the processes before this one.
-  recorder(member_state& my, output& out, record past)
-      : my_(my), out_(out), past_seats_(past.seats), known_(std::move(past)) {}
+  recorder(const member_state& my, output& out, disk_state& disk, record past)
+      : my_(my), out_(out), disk_(disk), past_seats_(past.seats), known_(std::move(past)) {}
 
   /// What the file says.
   [[nodiscard]] const record& known() const { return known_; }
@@ -36,7 +36,7 @@ class recorder {
   void handle_recorded(std::uint64_t number);
   /// The disk has been busy with one write for longer than that.
   [[nodiscard]] bool is_slow(duration patience) const {
-    return is_writing() && my_.now >= my_.recording_since + patience;
+    return is_writing() && my_.now >= my_.disk.busy_since + patience;
   }
   /// How long its last write took.
   [[nodiscard]] duration took() const { return took_; }
@@ -64,8 +64,9 @@ class recorder {
   [[nodiscard]] position_t messages_before(position_t at) const;
   void note_secrets(const secrets& more);
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
+  disk_state& disk_;
   std::vector<seat_id> past_seats_;
   record known_;
   position_t newest_at_ = 0;  ///< of the newest view in it; 0 = it is from an earlier life

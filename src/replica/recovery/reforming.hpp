@@ -1,108 +1,74 @@
-// How a group goes on after it has lost a quorum for good, by itself or by force (PROTOCOL 7b, 8): see
-// recovery.md.
+// How the nodes of a group that has lost its quorum for good agree on one that founds it anew (PROTOCOL 7b,
+// 8): see recovery.md.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "replica/membership/joining.hpp"
+#include "replica/next_step.hpp"
 #include "replica/output.hpp"
+#include "replica/recovery/assembly.hpp"
+#include "replica/recovery/catch_up.hpp"
+#include "replica/recovery/claims.hpp"
+#include "replica/recovery/recorder.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class commits;
-class election;
-class fetching;
-class heartbeats;
-class joining;
-class matching;
-class ordering;
-class recorder;
-class rollout;
-class seats;
-class catch_up;
-struct reform_plan;
-
 class reforming {
  public:
-  reforming(member_state& my, output& out, recorder& recorder, joining& joining, catch_up& catch_up,
-            election& election, matching& matching, ordering& ordering, commits& commits, fetching& fetching,
-            rollout& rollout, heartbeats& heartbeats, seats& seats)
-      : my_(my),
-        out_(out),
-        recorder_(recorder),
-        joining_(joining),
-        catch_up_(catch_up),
-        election_(election),
-        matching_(matching),
-        ordering_(ordering),
-        commits_(commits),
-        fetching_(fetching),
-        rollout_(rollout),
-        heartbeats_(heartbeats),
-        seats_(seats) {}
+  reforming(const member_state& my, output& out, recorder& recorder, catch_up& catch_up,
+            const joining& joining, const claims& claims)
+      : my_(my), out_(out), recorder_(recorder), catch_up_(catch_up), joining_(joining), claims_(claims) {}
 
-  void handle(peer& from, const claim& m);
-  void handle(peer& from, const promise& m);
+  void handle(const peer& from, const promise& m) { promises_[from].given = m.upon; }
 
-  /// Says what this member knows, while it is in no live group, and goes on with the others when all are
-  /// there.
-  void consider();
-  /// See `replica::force_primary`. `told`: of the line in the log.
-  result<void> force(base::level told = base::level::warning);
-  /// Starts a history with this view, in which this member is alone.
-  void found(view first, epoch_t epoch);
+  /// What all present nodes come to by their claims; nothing while they have to wait. For a node that claims.
+  [[nodiscard]] std::optional<reform_plan> make_plan();
+  struct decision {
+    bool founds = false;  ///< now, by that plan
+    next_step instead{};
+  };
+  /// Promises to follow the founder, or sees whether this node can be that by now.
+  [[nodiscard]] decision act_on(const reform_plan& plan);
+  /// The plan by which a waiting node goes on without those that are missing. Errors: refused.
+  [[nodiscard]] result<reform_plan> force_plan();
 
-  /// This founder waits for the members that follow it, and orders and delivers nothing yet.
-  [[nodiscard]] bool is_holding_back() const;
-  void note_committed(const view& v);
-  /// That member cannot come, so it is not waited for.
-  void await_no_more(const std::string& name) { std::erase(awaited_, name); }
-
-  /// A live group has admitted me: my claim and my promise are over.
-  void note_admission();
-  void take_back_promise();
-  /// Repeats to `p` what may be lost.
+  /// To another, and only that one can release me.
+  [[nodiscard]] bool has_promised() const { return has_promised_; }
+  /// This node is admitted, or has founded, or its seat has ended.
+  void take_back_promise() { has_promised_ = false; }
+  void note_primary() { followed_.clear(); }
+  void note_link_down(const peer& p) { promises_[p].given.clear(); }
+  /// Repeats the promise to `p`, since it may be lost.
   void repeat_to(const peer& p);
 
  private:
-  [[nodiscard]] bool is_seeking() const;
-  [[nodiscard]] claim make_claim() const;
-  void say_claim();
-  std::optional<reform_plan> make_plan();
+  struct promises {
+    std::vector<claim_id> given;  ///< the claims upon which it follows me
+    std::vector<claim_id> told;   ///< those upon which I follow it, as it was sent over this link
+  };
+
+  [[nodiscard]] bool is_agreed(const reform_plan& plan);
   [[nodiscard]] position_t state_of_group(const reform_plan& plan) const;
   /// Of what the application has, as far as it is of that view's history.
   [[nodiscard]] position_t recovered_of(const view& base) const;
-  [[nodiscard]] const recovered_position& reach() const;
   void bring_own();
   void follow(const reform_plan& plan);
-  void reform(const reform_plan& plan);
-  void lose_others(view& next);
-  uuid fresh_history();
-  result<void> force_waiting();
 
-  member_state& my_;
+  const member_state& my_;
   output& out_;
   recorder& recorder_;
-  joining& joining_;
   catch_up& catch_up_;
-  election& election_;
-  matching& matching_;
-  ordering& ordering_;
-  commits& commits_;
-  fetching& fetching_;
-  rollout& rollout_;
-  heartbeats& heartbeats_;
-  seats& seats_;
+  const joining& joining_;
+  const claims& claims_;
 
-  claim claimed_;              ///< what I said last
-  bool has_promised_ = false;  ///< to another, and only that one can release me
-  time_point lost_at_{};       ///< the last time that I was primary
-  time_point founded_since_{};
-  std::vector<std::string> awaited_;  ///< names of members that follow this founder and have no weight yet
-  std::uint32_t foundings_ = 0;
+  per_link<promises> promises_;
+  bool has_promised_ = false;
   std::map<std::string, uuid> followed_;  ///< founders that I promised to follow since I was in a group
 };
 

@@ -28,7 +28,7 @@ view_ptr member_state::committed_view() const {
 
 view_ptr member_state::pending_view() const {
   const auto at = log.views().upper_bound(committed());
-  return at == log.views().end() || at->first > progress.held ? nullptr : at->second;
+  return at == log.views().end() || at->first > progress.held() ? nullptr : at->second;
 }
 
 bool member_state::wins(const std::vector<seat_id>& who, const std::vector<seat_id>& proven_dead) const {
@@ -54,7 +54,13 @@ bool member_state::is_linked_with_quorum(const member& m) const {
   return wins(near, epoch_dead);
 }
 
-peer* member_state::find_peer(const uuid& process) {
+// An arbitrator begins with the view that admits it, and has that on file before it votes. If that view has
+// left the window before the arbitrator fetched it, the leader makes another one with the same members.
+bool member_state::lacks_its_view(const member& m) const {
+  return m.arbitrator && m.catching_up && views.newest_at < log.start() && !history.holdings.contains(m.seat);
+}
+
+const peer* member_state::find_peer(const uuid& process) const {
   const auto at = peers.find(process);
   return at == peers.end() ? nullptr : &at->second;
 }
@@ -105,10 +111,10 @@ std::vector<seat_id> member_state::live_seats() const {
 
 // A leader that has entered a later epoch no longer leads this one.
 bool member_state::is_led_by_live() const {
-  const member* led_by = views.newest && !leader.is_nil() ? views.newest->find_process(leader) : nullptr;
+  const member* led_by = views.newest && !leader().is_nil() ? views.newest->find_process(leader()) : nullptr;
   if (led_by == nullptr || is_suspected(led_by->seat)) return false;
-  const auto at = peers.find(leader);
-  return at == peers.end() || at->second.echo_epoch <= epoch;
+  const auto at = peers.find(leader());
+  return at == peers.end() || at->second.echo_epoch <= epoch();
 }
 
 time_point member_state::removal_gate(const seat_id& whose) const {
@@ -140,41 +146,25 @@ std::vector<uuid> member_state::relayable() const {
   return who;
 }
 
-bool member_state::takes_data(const peer& p) const {
-  return p.is_up && p.next_data != 0 && p.history == history && is_in_newest({p.process, p.seat});
-}
-
-bool member_state::has_credit(const peer& p) const {
-  return p.credit_used - p.lent_used < settings.credit_bytes;
-}
-
-bool member_state::may_lend(const peer& p) const { return p.lent_used < settings.credit_bytes / 2; }
-
 // If it held this in another epoch than mine, it may have had to cut what was not committed.
 position_t member_state::surely_held(const holding& h) const {
-  return h.epoch == matched ? h.upto : std::min(h.upto, h.committed);
+  return h.epoch == matched() ? h.upto : std::min(h.upto, h.committed);
 }
 
 // What a member says that it holds in my epoch.
 position_t member_state::held_here(const seat_id& whose) const {
-  const auto h = holdings.find(whose);
-  return h != holdings.end() && h->second.epoch == epoch ? h->second.upto : 0;
+  const auto h = history.holdings.find(whose);
+  return h != history.holdings.end() && h->second.epoch == epoch() ? h->second.upto : 0;
 }
 
 // A payload larger than a window would push itself out, and others who wait for nobody: what is counted is
 // what stands beside it.
-std::uint64_t member_state::large_pinned() const { return log.large_from(progress.retired + 1); }
+std::uint64_t member_state::large_pinned() const { return log.large_from(retired + 1); }
 
 std::uint64_t member_state::pooled_bytes() const {
   std::uint64_t bytes = 0;
   for (const sender& s : senders) bytes += s.received.footprint();
   return bytes;
-}
-
-void member_state::forget_senders() {
-  senders.forget([&](const sender& s) {
-    return s.seat != self && !is_in_current_views(s.seat) && s.ordered_at < log.start();
-  });
 }
 
 }  // namespace hauberk::replica

@@ -1,79 +1,126 @@
-// What one member knows about itself, its log and the others. All parts of a replica share it (`my_`). What
-// only one part needs is in that part.
+// What one member knows about itself, its log and the others, as far as several parts need it. Parts read it
+// as `const` (`my_`). Each piece has one owner, which alone gets a reference through which it can change.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
 #include <limits>
 #include <map>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "replica/replica.hpp"
-#include "replica/state/known.hpp"
 #include "replica/state/log.hpp"
-#include "replica/state/own.hpp"
+#include "replica/state/peers.hpp"
+#include "replica/state/progress.hpp"
+#include "replica/state/role_state.hpp"
 #include "replica/state/senders.hpp"
 
 namespace hauberk::replica {
 
-struct member_state {
-  member_state(const struct settings& how, struct identity who)
-      : settings(how), identity(std::move(who)), self{identity.process, 1}, log(how.window_bytes) {}
+/// The views that matter now.
+struct known_views {
+  view_ptr newest, committed;  ///< of my log, and of these
+  position_t newest_at = 0, committed_at = 0;
+  time_point committed_since{};
+  std::uint64_t shown = 0;  ///< number of the last committed view of members
+};
 
-  // ---- for the life of the process ----
-  struct settings settings;
-  struct identity identity;
-  time_point now{};
-  enum role role = role::idle;
-  bool is_leaving = false;  ///< the application wants to
-  std::map<uuid, peer> peers;
-  /// Up to here the state file is written, so that others may hear what is held, and what is committed.
-  position_t recorded = std::numeric_limits<position_t>::max(), recorded_commits = recorded;
-  time_point recording_since{};  ///< the disk is at one write; nil = it is at none
+/// The log, and what follows from its entries.
+struct log_state {
+  explicit log_state(std::uint64_t window_bytes) : log(window_bytes) {}
 
-  // ---- for one stay in the group ----
-  seat_id self;
-  seat_state seat;
-
-  // ---- for one history ----
-  uuid history;
-  position_t founded_at = 0;  ///< the view by which this process founded it; 0 = it did not
   class log log;
-  class senders senders;
-  struct progress progress;
+  class progress progress;
   known_views views;
-  std::map<seat_id, holding> holdings;
-  position_t heard_committed = 0;  ///< the newest position that a peer says is committed
-  std::vector<seat_id> dead;       ///< proven dead, by what I know
+  std::vector<seat_id> epoch_dead;  ///< named by the first entry of the matched epoch
+  position_t retired = 0;           ///< up to here entries are stable and delivered: they may be trimmed
+  std::uint64_t retired_bytes = 0;  ///< of those still in the log
+};
 
-  // ---- for one epoch ----
-  epoch_t epoch = 0;                      ///< joined or voted in; nothing below it is accepted any more
-  epoch_t matched = 0;                    ///< the epoch whose leader my log was matched with; at most `epoch`
-  uuid leader;                            ///< of `epoch`, nil when not known
-  std::vector<seat_id> epoch_dead;        ///< named by the first entry of `matched`
-  std::map<seat_id, sequence_t> leavers;  ///< members that want to leave, each after this broadcast
-  std::optional<leadership> lead;         ///< while this member leads
+/// What committed views have said about this seat. It is replaced as a whole when the seat ends.
+struct seat_state {
+  enum class parting : std::uint8_t { none, left, evicted };
 
-  // ---- between two changes ----
-  bool is_primary = false;    ///< by the echoes of a quorum
-  bool told_primary = false;  ///< what the application was told last
-  bool is_frozen = false;     ///< promised to follow a founder: nothing moves until the group is re-formed
-  bool is_relayed = false;    ///< the message being handled came over a third member
-  bool is_route_due = false;  ///< links have changed, here or elsewhere
+  bool is_admitted = false;        ///< one has it
+  bool is_removed = false;         ///< one lacks it, and does not name it as parting: it stays only to vote
+  parting parted = parting::none;  ///< one removed it with its consent
+  bool is_let_go = false;          ///< enough others know that: they are in the next view
+
+  [[nodiscard]] bool has_left() const { return parted != parting::none; }
+};
+
+/// What a seat holds, by its own words.
+struct holding {
+  epoch_t epoch = 0;
+  position_t upto = 0;
+  position_t committed = 0;
+  position_t earlier = 0, marked = 0;  ///< as leader: what `upto` was, one to two quarters of a suspect
+                                       ///< timeout ago, and less than one
+  time_point marked_at{};
+};
+
+/// What is true of one history only. It is replaced as a whole with that.
+struct history_state {
+  uuid id;
+  position_t founded_at = 0;    ///< the view by which this process founded it; 0 = it did not
+  position_t stable_heard = 0;  ///< the newest position that all weighted members hold, as others say
+  std::map<seat_id, holding> holdings{};
+};
+
+/// Whether this member is primary, and what its application knows of that.
+struct primary_state {
+  bool is_held = false;  ///< by the echoes of a quorum
+  bool is_told = false;  ///< the application has a view of this seat and this history
+  view_ptr told_view;    ///< the last one that it got
+  position_t told_at = 0;
+  /// It has asked to leave, or agreed to be evicted, and is primary no longer.
+  struct consent_state {
+    epoch_t epoch = 0;               ///< the newest in which it did; 0 = it did not
+    bool is_without_quorum = false;  ///< it has no quorum either, and its application knows
+  } consent;
+
+  [[nodiscard]] bool is_given_up() const { return consent.epoch != 0; }
+};
+
+/// How far the state file is written.
+struct disk_state {
+  /// Up to here others may hear what is held, and what is committed.
+  position_t held_upto = std::numeric_limits<position_t>::max(), commits_upto = held_upto;
+  time_point busy_since{};  ///< it is at one write; nil = it is at none
+  seat_id named;            ///< the newest seat of this process that it has
+};
+
+/// `role_state` is owned by `core`, and `log_state` by `log_writer`.
+struct member_state : role_state, log_state {
+  member_state(const struct settings& how, struct identity who)
+      : log_state(how.window_bytes), settings(how), identity(std::move(who)), self{identity.process, 1} {}
+
+  // Each with its owner.
+  struct settings settings;  ///< `core`
+  const struct identity identity;
+  time_point now{};           ///< `core`
+  bool is_leaving = false;    ///< `core`: the application wants to
+  seat_id self;               ///< `seats`
+  seat_state seat;            ///< `seats`
+  history_state history;      ///< `commits`
+  primary_state primary;      ///< `primacy`
+  disk_state disk;            ///< `recorder`
+  std::vector<seat_id> dead;  ///< `deaths`: proven dead, by what I know
+  peer_table peers;           ///< see `peer`
+  class senders senders;      ///< payloads come in by `spread` and `fetching`, and go on by `log_writer`
 
   // ---- myself ----
-  [[nodiscard]] bool is_gone() const { return role == role::gone; }
-  [[nodiscard]] bool in_history() const { return !history.is_nil(); }
-  [[nodiscard]] uuid spoken_history() const { return role == role::joiner ? uuid{} : history; }
+  [[nodiscard]] bool in_history() const { return !history.id.is_nil(); }
+  [[nodiscard]] uuid spoken_history() const { return is_joiner() ? uuid{} : history.id; }
   [[nodiscard]] bool is_member() const { return is_in_newest(self); }
-  [[nodiscard]] position_t committed() const { return std::min(progress.commit_known, progress.held); }
+  [[nodiscard]] position_t committed() const { return progress.committed(); }
   /// What others can rely on if this process dies: held, and recorded. What is committed is in enough files
   /// of others. But a member without a file that names its seat would be missing when the group re-forms.
   [[nodiscard]] position_t vouched() const {
-    return std::min(progress.held, seat.is_recorded ? std::max(recorded, committed()) : recorded);
+    return std::min(progress.held(),
+                    disk.named == self ? std::max(disk.held_upto, committed()) : disk.held_upto);
   }
 
   // ---- views and quorums ----
@@ -90,9 +137,11 @@ struct member_state {
   /// `who` is a quorum of the committed view, and of the pending one if there is one.
   [[nodiscard]] bool wins(const std::vector<seat_id>& who, const std::vector<seat_id>& proven_dead) const;
   [[nodiscard]] bool is_linked_with_quorum(const member& m) const;
+  /// An arbitrator that joins has not got the view that admits it, and that has left the window.
+  [[nodiscard]] bool lacks_its_view(const member& m) const;
 
   // ---- the others ----
-  [[nodiscard]] peer* find_peer(const uuid& process);
+  [[nodiscard]] const peer* find_peer(const uuid& process) const;
   [[nodiscard]] const std::string& name_of(const seat_id& whose) const;
   [[nodiscard]] bool is_suspected(const seat_id& whose) const;
   [[nodiscard]] bool is_silent(const seat_id& whose, duration span) const;
@@ -113,21 +162,13 @@ struct member_state {
   [[nodiscard]] bool is_direct(const peer& p) const { return p.is_up && now - p.direct_at < stale_after(); }
   [[nodiscard]] bool is_reachable(const peer& p) const { return p.is_up || !p.via.is_nil(); }
   [[nodiscard]] std::vector<uuid> relayable() const;
-  [[nodiscard]] bool takes_data(const peer& p) const;
-  /// For my own bulk. What serves others has a share of its own, so neither can starve the other.
-  [[nodiscard]] bool has_credit(const peer& p) const;
-  [[nodiscard]] bool may_lend(const peer& p) const;
 
   // ---- the log and what others hold of it ----
   [[nodiscard]] position_t surely_held(const holding& h) const;
   [[nodiscard]] position_t held_here(const seat_id& whose) const;
-  [[nodiscard]] std::uint64_t pinned_bytes() const {
-    return log.bytes() - progress.retired_bytes - large_pinned();
-  }
+  [[nodiscard]] std::uint64_t pinned_bytes() const { return log.bytes() - retired_bytes - large_pinned(); }
   [[nodiscard]] std::uint64_t large_pinned() const;
   [[nodiscard]] std::uint64_t pooled_bytes() const;
-  /// Forgets senders from which nothing can come any more.
-  void forget_senders();
 };
 
 }  // namespace hauberk::replica

@@ -20,7 +20,7 @@ using base::time_point;
 struct sender {
   seat_id seat;
   sequence_t ordered = 0;           ///< its last broadcast in my log; 0 = none
-  std::uint64_t ordered_bytes = 0;  ///< as leader: lately
+  std::uint64_t ordered_bytes = 0;  ///< as leader, ever
   position_t ordered_at = 0;        ///< nothing of it lies behind this position of my log
   pool received;
   bool is_gapped = false;       ///< something was passed over: ask it to go back
@@ -53,6 +53,11 @@ class senders {
   }
   [[nodiscard]] sender* find(const seat_id& seat) {
     return const_cast<sender*>(static_cast<const senders&>(*this).find(seat));
+  }
+  /// See `sender::ordered`.
+  [[nodiscard]] sequence_t ordered(const seat_id& seat) const {
+    const sender* known = find(seat);
+    return known == nullptr ? 0 : known->ordered;
   }
   sender& operator[](std::uint32_t number) { return all_[number]; }
   const sender& operator[](std::uint32_t number) const { return all_[number]; }

@@ -1,0 +1,72 @@
+#include "replica/membership/outsiders.hpp"
+
+#include <algorithm>
+#include <string>
+
+namespace hauberk::replica {
+
+void outsiders::notice(const peer& p) {
+  if (p.history == my_.history.id)
+    notice_stranger(p);
+  else
+    notice_ancestor(p);
+}
+
+// Tells a process of this history that its seat is over. Otherwise it would wait for ever.
+void outsiders::notice_stranger(const peer& p) {
+  if (!my_.views.committed || !my_.seat.is_admitted) return;
+  const seat_id seat{p.process, p.seat};
+  const view_ptr known = my_.views.committed;
+  if (const removal* gone = known->find_removal(seat)) {
+    // A member that left learns it from the log, and from us only if it seems to have missed that.
+    const bool is_leaving = my_.now < my_.views.committed_since + my_.settings.suspect_timeout &&
+                            my_.is_parting(*my_.views.committed, seat);
+    // Nor one who may still be needed: it gives up its vote when it hears this.
+    const bool is_needed = gone->view_number == my_.views.committed->number && !leaving_.is_released();
+    if (!is_leaving && !is_needed)
+      out_.send_to(p.process, removed{my_.history.id, *gone, true, my_.views.newest_at});
+    return;
+  }
+  if (my_.views.committed->find(seat) != nullptr || my_.is_in_newest(seat)) {
+    strangers_.erase(p.process);
+    return;
+  }
+  if (!my_.primary.is_held) {  // it may be in a view that I have not heard of
+    strangers_.erase(p.process);
+    return;
+  }
+  const time_point since = strangers_.try_emplace(p.process, my_.now).first->second;
+  if (my_.now < since + 2 * my_.settings.inactive_timeout) return;
+  strangers_.erase(p.process);
+  out_.send_to(p.process, removed{my_.history.id, {seat, 0, my_.views.committed->number}, false, 0});
+}
+
+// For a member of a history that this one continues: its own is over.
+void outsiders::notice_ancestor(const peer& p) {
+  if (!my_.primary.is_held || !my_.views.committed) return;
+  const auto& forks = my_.views.committed->forks;
+  const bool is_ancestor = std::any_of(
+      forks.begin(), forks.end(), [&](const recovered_position& fork) { return fork.history == p.history; });
+  if (!is_ancestor) return notice_rival(p);
+  if (p.seat == 0) return;
+  const seat_id seat{p.process, p.seat};
+  const removal* gone = my_.views.committed->find_removal(seat);
+  out_.send_to(p.process, removed{my_.history.id,
+                                  gone != nullptr ? *gone : removal{seat, 0, my_.views.committed->number},
+                                  gone != nullptr, my_.views.committed_at});
+}
+
+// Both sides of a cut were forced. A node that merely brings a state of such a history is soon gone again.
+void outsiders::notice_rival(const peer& p) {
+  if (std::min(p.view_number, my_.views.committed->number) < forced_step / 2) return;
+  if (rival_ != p.history || my_.now > rival_seen_ + my_.settings.inactive_timeout) rival_since_ = my_.now;
+  rival_ = p.history;
+  rival_seen_ = my_.now;
+  if (my_.now < rival_since_ + 2 * my_.settings.suspect_timeout) return;
+  out_.say_often("split brain: both sides of a cut went on, here as history " + to_string(my_.history.id) +
+                 " and at the other side as " + to_string(p.history) +
+                 ". They are two groups now, and neither is merged or overwritten. Send clients to one side "
+                 "only, save what the other has in addition, and let its members take a copy");
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,115 @@
+#include "replica/recovery/claims.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace hauberk::replica {
+
+// An older claim may come later, over a link that did not work for a while, when the newer one was relayed.
+// No other node would agree on it.
+void claims::handle(const peer& from, const claim& m) {
+  if (m.epoch_max >= numbers_end || m.number_max >= numbers_end)
+    return out_.refuse(from.process, "it claims an epoch or a view that nobody can have seen");
+  if (m.version < heard_[from]) return;
+  heard_[from] = m.version;
+  links_[from].said = m.is_open ? std::make_unique<const claim>(m) : nullptr;
+}
+
+// A joiner waits a little, since a live group may answer first. A member that has lost the quorum waits, too,
+// since mostly it comes back by itself.
+bool claims::is_seeking() const {
+  if (!my_.settings.recovers || my_.is_idle()) return false;
+  if (catch_up_.is_under_way()) return catch_up_.is_here();
+  if (my_.is_frozen()) return true;
+  // Without a state file, too: others may need what it has, or that it promises.
+  if (my_.is_joiner()) return my_.now >= joining_.began_at() + my_.settings.suspect_timeout;
+  if (recorder_.known().is_empty() || recorder_.is_writing()) return false;  // others go by what it claims
+  const bool is_elsewhere = !my_.seat.is_admitted && !recorder_.known().newest()->goes_on_from(
+                                                         my_.history.id);  // it may catch up there
+  return !is_elsewhere && my_.now >= lost_at_ + my_.settings.suspect_timeout;
+}
+
+claim claims::make() const {
+  claim c;
+  c.version = claimed_.version;
+  c.is_open = is_seeking();
+  if (!c.is_open) return c;
+  c.knows_departures = true;
+  c.needs_copy = my_.identity.needs_copy;
+  c.has_unplaced_state = my_.identity.has_unplaced_state && my_.is_joiner() && reach().history.is_nil();
+  c.weight = my_.is_leaving || my_.identity.arbitrator ? std::uint8_t{0}
+                                                       : my_.identity.weight;  // that is: rather not me
+  // If the file does not know the history of the application's state, that state came from a group that had
+  // gone on without this member, perhaps by force. What the file says is over then.
+  const bool is_over = my_.is_joiner() && !recorder_.known().is_empty() &&
+                       !recorder_.known().newest()->goes_on_from(joining_.recovered().history);
+  if (!is_over) c.known = recorder_.known();
+  if (c.known.given_up) c.known = {};
+  c.number_max = std::max(recorder_.known().is_empty() ? 0 : recorder_.known().newest()->number,
+                          my_.views.newest ? my_.views.newest->number : 0);
+  c.epoch_max = std::max(recorder_.known().epoch, my_.epoch());
+  // What an arbitrator ordered in an earlier seat is no state from which others could continue.
+  if (my_.is_joiner()) {
+    if (!my_.identity.arbitrator && !joining_.is_given_up()) c.recovered = reach();
+  } else if (my_.seat.is_admitted && recorder_.known().seat() == my_.self) {
+    c.is_alive = true;
+    if (my_.identity.arbitrator) return c;  // it has nothing to found upon
+    c.held_epoch = my_.log.epoch_at(my_.progress.held());
+    c.held = my_.progress.held();
+    c.committed = my_.committed();
+  } else if (!my_.identity.arbitrator) {
+    c.recovered = {my_.history.id, my_.committed()};  // it was still catching up
+  }
+  return c;
+}
+
+void claims::say() {
+  if (my_.primary.is_held || lost_at_ == time_point{}) lost_at_ = my_.now;
+  if (!claimed_.is_open && !is_seeking()) return;
+  claim now = make();
+  if (now != claimed_) {
+    ++now.version;
+    claimed_ = std::move(now);
+  }
+  std::vector<uuid> to;
+  for (const auto& [process, p] : my_.peers) {
+    if (!p.is_up || links_[p].told == claimed_.version || (!claimed_.is_open && links_[p].told == 0))
+      continue;
+    links_[p].told = claimed_.version;
+    to.push_back(process);
+  }
+  if (!to.empty()) out_.send_many(std::move(to), claimed_, 0);
+}
+
+// What its own history file has counts as if the application had it. The exception is a newest known view
+// that went on without the end of that file, or in which this member has no weight: then it must be clear
+// what others can copy.
+const recovered_position& claims::reach() const {
+  const recovered_position &filed = joining_.on_file(), &recovered = joining_.recovered();
+  if (filed.position <= recovered.position || recorder_.known().is_empty() || my_.identity.weight == 0 ||
+      my_.is_leaving)
+    return recovered;
+  const view* newest = recorder_.known().newest().get();
+  for (const auto& [process, p] : my_.peers) {
+    const view* told = of(p) != nullptr ? of(p)->known.newest().get() : nullptr;
+    if (told != nullptr && told->number > newest->number && told->root == newest->root) newest = told;
+  }
+  const member* me = newest->find_name(my_.identity.name);
+  const bool counts = me != nullptr && std::max(me->weight, me->weight_wanted) > 0;
+  return counts && newest->continues(filed) ? filed : recovered;
+}
+
+void claims::repeat_to(const peer& p) {
+  if (links_[p].told != 0) out_.send_to(p.process, claimed_);
+}
+
+assembly claims::gather(const claim& own) const {
+  std::vector<assembly::one> all{{my_.self.process, my_.identity.name, &own}};
+  for (const auto& [process, p] : my_.peers) {
+    if (p.is_up && of(p) != nullptr) all.push_back({process, p.name, of(p)});
+  }
+  return {std::move(all), own.known.newest(), my_.identity.name};
+}
+
+}  // namespace hauberk::replica

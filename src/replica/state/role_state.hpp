@@ -1,0 +1,56 @@
+// A member's role and epoch. They change here and nowhere else, and only `core` may ask for that.
+//
+//   idle ─▶ joiner ─▶ follower ⇄ candidate ─▶ leader ─▶ follower
+//
+// Every role but `gone` can become `joiner` (the seat has ended), `leader` (by founding a history) and
+// `gone`.
+#pragma once
+
+#include "replica/replica.hpp"
+
+namespace hauberk::replica {
+
+class role_state {
+ public:
+  [[nodiscard]] enum role role() const { return role_; }
+  [[nodiscard]] bool is_idle() const { return role_ == role::idle; }
+  [[nodiscard]] bool is_joiner() const { return role_ == role::joiner; }
+  [[nodiscard]] bool is_follower() const { return role_ == role::follower; }
+  [[nodiscard]] bool is_candidate() const { return role_ == role::candidate; }
+  [[nodiscard]] bool is_leader() const { return role_ == role::leader; }
+  [[nodiscard]] bool is_gone() const { return role_ == role::gone; }
+  /// Joined or voted in; nothing below it is accepted any more. It only rises while the seat lasts.
+  [[nodiscard]] epoch_t epoch() const { return epoch_; }
+  /// The epoch whose leader my log was matched with; at most `epoch`.
+  [[nodiscard]] epoch_t matched() const { return matched_; }
+  /// Of `epoch`; nil when not known.
+  [[nodiscard]] const uuid& leader() const { return leader_; }
+  /// It takes part in re-forming the group, and nothing moves until that is done.
+  [[nodiscard]] bool is_frozen() const { return is_frozen_; }
+
+  /// With a new seat, which has no epoch yet: votes and holdings were the old seat's.
+  void become_joiner();
+  /// Of nobody so far, in a later epoch. A joiner stays one.
+  void become_leaderless(epoch_t later);
+  /// Of the leader of this epoch, whose log now begins like mine.
+  void become_follower(const uuid& leader);
+  /// In an epoch that it has just entered.
+  void become_candidate();
+  /// It has won the election.
+  void become_leader(const uuid& self);
+  /// The leader of a new history, in which it is alone.
+  void become_founder(const uuid& self, epoch_t later);
+  void become_gone();
+
+  /// A candidate gives up.
+  void freeze();
+  void thaw() { is_frozen_ = false; }
+
+ private:
+  enum role role_ = role::idle;
+  epoch_t epoch_ = 0, matched_ = 0;
+  uuid leader_;
+  bool is_frozen_ = false;
+};
+
+}  // namespace hauberk::replica
