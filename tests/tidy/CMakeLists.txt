@@ -1,10 +1,10 @@
 # tidy: the house rules as tests.
-add_executable(tidy tidy.cpp rules.cpp scan.cpp)
+add_executable(tidy tidy.cpp parts.cpp rules.cpp scan.cpp)
 target_include_directories(tidy PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(tidy PRIVATE hauberk_warnings hauberk_paths)
 add_test(NAME tidy COMMAND tidy ${PROJECT_SOURCE_DIR})
 
-add_executable(tidy_rules rules_test.cpp rules.cpp scan.cpp)
+add_executable(tidy_rules rules_test.cpp parts.cpp rules.cpp scan.cpp)
 target_include_directories(tidy_rules PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(tidy_rules PRIVATE hauberk_warnings hauberk_paths GTest::gtest_main)
 gtest_discover_tests(tidy_rules TEST_PREFIX tidy_rules. PROPERTIES LABELS house DISCOVERY_MODE PRE_TEST)

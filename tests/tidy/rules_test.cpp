@@ -133,5 +133,37 @@ TEST(functions, long_ones_are_counted_wherever_they_stand) {
   EXPECT_EQ(long_functions("a", "namespace n {\n" + std::string(100, '\n') + "void g() {}\n}\n").size(), 0U);
 }
 
+std::string said_of_parts(const std::map<std::string, std::string>& files) {
+  std::string all;
+  for (const auto& what : check_parts(files)) all += what.text + "\n";
+  return all;
+}
+
+TEST(parts, form_no_cycle_by_headers_or_sources) {
+  std::map<std::string, std::string> files{{"src/replica/core.hpp", R"(#include "replica/x/a.hpp")"},
+                                           {"src/replica/x/a.hpp", R"(#include "replica/x/b.hpp")"},
+                                           {"src/replica/x/a.cpp", R"(#include "replica/x/a.hpp")"},
+                                           {"src/replica/x/b.hpp", R"(#include "replica/replica.hpp")"},
+                                           {"src/replica/replica.hpp", ""},
+                                           {"src/replica/replica.cpp", R"(#include "replica/core.hpp")"}};
+  EXPECT_EQ(said_of_parts(files), "");
+  for (const char* source : {"src/replica/x/b.cpp", "src/replica/x/more_of_b.cpp"}) {
+    files[source] = R"(#include "replica/x/b.hpp" #include "replica/x/a.hpp")";
+    EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of parts: x/a.hpp x/b.hpp x/a.hpp;")) << source;
+    files.erase(source);
+  }
+}
+
+TEST(parts, keep_no_callback_and_read_the_state_as_const) {
+  const auto said_of = [](const std::string& line) { return said_of_parts({{"src/replica/a.hpp", line}}); };
+  for (const char* line :
+       {"  std::function<void(int)> on_end_;", "  virtual void end() = 0;", "  void (*on_end_)();",
+        "  member_state& my_;", "  a(member_state& my);", "  a(int i, member_state* my);"})
+    EXPECT_NE(said_of(line), "") << line;
+  for (const char* line : {"  bool each(const std::function<void(int)>& step);", "  const member_state& my_;",
+                           "  a(const member_state& my);", "  member_state my_;  // not virtual"})
+    EXPECT_EQ(said_of(line), "") << line;
+}
+
 }  // namespace
 }  // namespace hauberk::tidy

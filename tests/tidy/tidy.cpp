@@ -69,6 +69,10 @@ int main(int count, char** words) {
       ++smells;
     }
   }
+  for (const auto& what : hauberk::tidy::check_parts(files)) {
+    print(std::cout, what);
+    ++broken;
+  }
   std::cout << "tidy: " << files.size() << " files, " << table.size() << " rooms, " << broken
             << " rules broken, " << smells << " long functions\n";
   return broken == 0 ? 0 : 1;

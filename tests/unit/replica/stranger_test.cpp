@@ -110,5 +110,38 @@ TEST_F(trio, forgets_those_who_are_gone) {
   }
 }
 
+/// A process with a link to the stranger alone.
+replica newcomer(time_point now, const uuid& stranger) {
+  identity who;
+  who.process.bytes.fill(7);
+  who.name = "new";
+  replica made(settings{}, who, 1, base::logger());
+  made.handle_link_up(now, stranger, "x");
+  return made;
+}
+
+TEST_F(stranger, leaves_a_joiner_an_epoch_to_stand_in) {
+  replica joiner = newcomer(now_, who_);
+  joiner.join_group(now_, {});
+  epoch_start start;
+  start.history = history_;
+  start.epoch = ~epoch_t{0};
+  start.seat_number = 1;
+  start.window_start = 1;
+  joiner.handle_message(now_, who_, envelope{1, start});
+  EXPECT_EQ(joiner.current().as, role::joiner);
+  EXPECT_EQ(joiner.current().refused_messages, 1U);
+}
+
+TEST_F(stranger, starts_no_process_that_has_yet_to_decide_how) {
+  replica idle = newcomer(now_, who_);
+  epoch_start start;
+  start.epoch = start.seat_number = 1;
+  start.window_start = 1;
+  idle.handle_message(now_, who_, envelope{1, start});
+  idle.handle_message(now_, who_, envelope{1, removed{history_, {idle.current().self, 0, 5}, true, 9}});
+  EXPECT_EQ(idle.current().as, role::idle);
+}
+
 }  // namespace
 }  // namespace hauberk::replica
