@@ -27,9 +27,9 @@ int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_
 }
 
 int hauberk_get_metric(hauberk_group* group, const char* name, double* value, hauberk_error* error) {
-  using namespace hauberk::capi;
-  return guarded(error, [&] {
-    double& to = place(value, "value");
-    return report(error, (*ledger::here().find(group))->metric(text(name, "name")), &to);
+  namespace capi = hauberk::capi;
+  return capi::guarded(error, [&] {
+    double& to = capi::place(value, "value");
+    return capi::report(error, (*capi::ledger::here().find(group))->metric(capi::text(name, "name")), &to);
   });
 }
