@@ -31,6 +31,7 @@ namespace hauberk::base {
 template <class Range, class TextOf = std::identity>
 [[nodiscard]] std::string join(const Range& items, std::string_view separator, TextOf text_of = {}) {
   std::vector<std::string> texts;
+  if constexpr (requires { items.size(); }) texts.reserve(items.size());
   for (const auto& item : items) texts.emplace_back(std::invoke(text_of, item));
   return join(std::span<const std::string>(texts), separator);
 }
