@@ -1,9 +1,9 @@
 #include "tls/trust/identity.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 #include "base/format.hpp"
+#include "base/options.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/context.hpp"
 
@@ -15,16 +15,12 @@ constexpr std::size_t entry_bytes_max = 255;
 constexpr std::size_t pin_digits = 64;
 constexpr std::size_t names_shown_max = 8;  ///< names in a sentence
 
-std::string lower(std::string_view text) {
-  std::string made(text);
-  for (char& c : made) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
-  return made;
-}
-
 bool is_uri(std::string_view name) { return name.find("://") != std::string_view::npos; }
 
 /// A host name's case means nothing, a URI's path has one.
-std::string folded(std::string_view name) { return is_uri(name) ? std::string(name) : lower(name); }
+std::string folded(std::string_view name) {
+  return is_uri(name) ? std::string(name) : base::options::lower(name);
+}
 
 error bad(const std::string& entry, const std::string& expected) {
   return {errc::bad_option, "socket.ssl_identity: \"" + entry.substr(0, entry_bytes_max) +
@@ -54,7 +50,7 @@ result<std::string> read_name(const std::string& entry) {
 }
 
 result<std::string> read_pin(const std::string& entry) {
-  std::string digits = lower(entry);
+  std::string digits = base::options::lower(entry);
   std::erase(digits, ':');
   if (digits.size() != pin_digits || digits.find_first_not_of("0123456789abcdef") != std::string::npos)
     return bad(entry,
