@@ -15,7 +15,7 @@ endfunction()
 # unit: one program a room, mirroring src/.
 file(GLOB rooms RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/unit CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/*)
 foreach(room IN LISTS rooms)
-  file(GLOB sources CONFIGURE_DEPENDS unit/${room}/*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS unit/${room}/*.cpp)
   if(sources)
     hauberk_test(unit_${room} unit ${sources})
   endif()

@@ -77,10 +77,7 @@ void core::bootstrap(uuid history, recovered_position from, bool is_forced, posi
 void core::join_group(recovered_position from) {
   HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
   if (my_.identity.arbitrator) from = {};  // it needs no state, and begins with the view that admits it
-  my_.become_joiner();
-  log_.restart(from.position);
-  joining_.begin(from);
-  heartbeats_.have_turn_within({});
+  begin_joining(from);
 }
 
 void core::leave_group() {
@@ -216,7 +213,7 @@ void core::flush() {
   } while (views != std::pair(my_.views.newest_at, my_.views.committed_at));
   batching_.choose(membership_.is_draining() || placement_.has_heir());
   spread_.pump(membership_.is_draining());
-  if (my_.is_leader() && !my_.senders.of(my_.self).received.empty()) {
+  if (my_.is_leader() && !my_.senders.find(my_.self)->received.empty()) {
     order_broadcasts();  // a large one may have travelled by now
     commit();
   }

@@ -3,7 +3,7 @@
 //
 //   core.cpp         the wiring, commands, links, and the order of work (`flush`)
 //   dispatch.cpp     which parts get a message
-//   transitions.cpp  every change of role, epoch, seat, view and history
+//   transitions.cpp  what happens when role, epoch, seat, view or history change
 #pragma once
 
 #include <cstdint>
@@ -150,6 +150,7 @@ class core {
   void put_in_force(position_t at);
   void forget_member(const seat_id& seat);
   // Of seats.
+  void begin_joining(const recovered_position& from);
   void end_seat(const step::end_seat& how);
   void take_new_seat();
   void begin_catch_up(std::string text);

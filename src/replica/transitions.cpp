@@ -1,5 +1,6 @@
-// Every change of this member's role, epoch, seat, view and history, each with all that follows from it for
-// the parts.
+// Every change of this member's role, epoch and seat, with all that follows from it for the parts. And what a
+// member does when it gets a new view or history; a joiner that catches up only passes through these
+// (`catch_up`).
 #include "replica/core.hpp"
 
 #include <algorithm>
@@ -200,6 +201,13 @@ void core::forget_member(const seat_id& seat) {
 }
 
 // ---- seats ----
+
+void core::begin_joining(const recovered_position& from) {
+  my_.become_joiner();
+  log_.restart(from.position);
+  joining_.begin(from);
+  heartbeats_.have_turn_within({});
+}
 
 // What was not ordered never will be. A new seat asks for admission, with the log up to what is committed.
 // Broadcasts that were ordered come back while this member catches up.

@@ -53,7 +53,7 @@ struct removal {
 /// What force adds to the view number. So a program that uses view numbers as fencing tokens never takes the
 /// other side of a forced split for newer.
 inline constexpr std::uint64_t forced_step = std::uint64_t{1} << 32U;
-/// No real epoch or view number comes near this. A claim beyond it is refused, as it would leave none to use.
+/// No real epoch, position or view number comes near this. One beyond it is refused, as it could wrap around.
 inline constexpr std::uint64_t numbers_end = std::uint64_t{1} << 62U;
 
 /// A name that may not join until the ban is lifted.

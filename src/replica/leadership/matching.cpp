@@ -2,7 +2,6 @@
 #include "replica/leadership/matching.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "replica/recovery/obstacles.hpp"
 
@@ -10,6 +9,11 @@ namespace hauberk::replica {
 
 matching::match matching::handle(const peer& from, const epoch_start& m) {
   if (m.seat_number != my_.self.number || my_.is_gone() || my_.is_idle()) return {};
+  if (m.window_start == 0 || std::max(m.window_start, m.log_end) >= numbers_end) {
+    out_.refuse(from.process,
+                "a log that no group can have, from position " + std::to_string(m.window_start));
+    return {};
+  }
   if (m.epoch < my_.epoch()) return {};
   if (!my_.is_joiner() && m.history != my_.history.id) return {};
   if (my_.is_leader() && m.epoch == my_.epoch()) {

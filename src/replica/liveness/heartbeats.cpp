@@ -10,14 +10,14 @@ namespace hauberk::replica {
 heartbeats::news heartbeats::handle(peer& from, const beat& m, bool is_relayed) {
   news heard;
   if (!is_relayed) {
-    from.direct_received = std::max(from.direct_received, m.number);
+    processes_[from].direct_received = std::max(processes_[from].direct_received, m.number);
     const bool was_direct = my_.is_direct(from);
     if (const auto sent_at = come_back(links_[from].direct_out, m.direct))
       from.direct_at = std::max(from.direct_at, *sent_at);
     if (!was_direct && my_.is_direct(from))
       heard.have_links_changed = is_due_ = true;  // the others may wait for it
   }
-  if (m.number <= from.beat_received) return heard;
+  if (m.number <= processes_[from].beat_received) return heard;
   heard.is_newest = true;
   peer_table::note_history(from, m.history);
   from.view_number = m.view_number;
@@ -32,7 +32,7 @@ heartbeats::news heartbeats::handle(peer& from, const beat& m, bool is_relayed) 
     else if (beats_together() && next_turn_ - my_.now < my_.settings.keepalive_period * 5 / 8)
       next_turn_ = my_.now;
   }
-  from.beat_received = m.number;
+  processes_[from].beat_received = m.number;
   from.last_beat_at = my_.now;
   if (may_echo(from)) from.last_counted_beat_at = my_.now;
   take_echo(from, m, is_relayed);
@@ -51,11 +51,11 @@ void heartbeats::take_echo(peer& from, const beat& m, bool is_relayed) {
     from.echo = m.echo;
     from.echo_epoch = m.epoch;
   }
-  if (const auto sent_at = come_back(from.beats_out, m.echo)) {
+  if (const auto sent_at = come_back(processes_[from].beats_out, m.echo)) {
     from.alive_at = std::max(from.alive_at, *sent_at);
     if (is_rival_view) links_[from].rival_view_echo_at = std::max(links_[from].rival_view_echo_at, *sent_at);
     if (!is_ahead) from.echoed_at = std::max(from.echoed_at, *sent_at);
-    if (is_relayed) from.relayed_at = std::max(from.relayed_at, *sent_at);
+    if (is_relayed) processes_[from].relayed_at = std::max(processes_[from].relayed_at, *sent_at);
     if (*sent_at > links_[from].refused_at) from.is_refused = false;  // no dial proves dead who answers since
   }
 }
@@ -64,7 +64,8 @@ void heartbeats::note_link_up(peer& p) { p.direct_at = p.alive_at = p.last_beat_
 
 bool heartbeats::note_refused(peer& p) {
   if (p.is_up || p.is_refused) return false;
-  if (my_.now - p.relayed_at < my_.stale_after()) return false;  // its address refuses us, but it lives
+  if (my_.now - processes_[p].relayed_at < my_.stale_after())
+    return false;  // its address refuses us, but it lives
   p.is_refused = true;
   links_[p].refused_at = my_.now;
   return true;
@@ -85,7 +86,7 @@ void heartbeats::beat_all() {
 void heartbeats::beat_to(peer& p) {
   beat m;
   m.number = ++newest_;
-  m.echo = may_echo(p) ? p.beat_received : 0;
+  m.echo = may_echo(p) ? processes_[p].beat_received : 0;
   // The beat may have come while a view without its sender was in my log. That view is cut, so the beat is
   // echoed now.
   if (m.echo != 0) p.last_counted_beat_at = std::max(p.last_counted_beat_at, p.last_beat_at);
@@ -95,7 +96,7 @@ void heartbeats::beat_to(peer& p) {
   for (const auto& [process, other] : my_.peers) {
     if (my_.is_direct(other)) m.links.push_back(process);
   }
-  m.direct = p.direct_received;
+  m.direct = processes_[p].direct_received;
   m.backlog = flow_.backlog();
   m.is_behind = flow_.is_behind();
   m.is_disk_slow =
@@ -109,7 +110,7 @@ void heartbeats::beat_to(peer& p) {
     sent.emplace_back(m.number, my_.now);
     if (sent.size() > 1024) sent.pop_front();
   };
-  note(p.beats_out);
+  note(processes_[p].beats_out);
   if (!p.via.is_nil()) out_.send_relayed(p, m, 0);
   if (!p.is_up) return;
   note(links_[p].direct_out);  // also while a third member has to help: that shows when it is needed no more

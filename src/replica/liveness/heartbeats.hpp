@@ -4,7 +4,9 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <deque>
 #include <optional>
+#include <utility>
 
 #include "replica/delivery/flow.hpp"
 #include "replica/leadership/pledges.hpp"
@@ -51,8 +53,17 @@ class heartbeats {
   [[nodiscard]] std::uint64_t newest() const { return newest_; }
 
  private:
+  /// Numbers of beats, each with the time when it was sent.
+  using sent_beats = std::deque<std::pair<std::uint64_t, time_point>>;
+  /// Beats are numbered per process, not per link.
+  struct process_beats {
+    std::uint64_t beat_received = 0;
+    std::uint64_t direct_received = 0;  ///< newest beat that came over our own link
+    sent_beats beats_out;               ///< sent and not yet echoed
+    time_point relayed_at{};            ///< when I sent the newest beat whose echo came by relay
+  };
   struct link_beats {
-    sent_beats direct_out;            ///< of `peer::beats_out`, sent over our own link
+    sent_beats direct_out;            ///< of `beats_out`, sent over our own link
     time_point rival_view_echo_at{};  ///< when I sent the newest one whose echo may not count yet
     time_point refused_at{};
     bool is_condemned = false;
@@ -69,6 +80,7 @@ class heartbeats {
   const flow& flow_;
   const pledges& pledges_;
 
+  per_process<process_beats> processes_;
   per_link<link_beats> links_;
   time_point next_turn_ = base::never;
   bool is_due_ = false, is_echo_due_ = false;

@@ -1,8 +1,5 @@
 #include "replica/membership/changes.hpp"
 
-#include <algorithm>
-#include <utility>
-
 namespace hauberk::replica {
 
 // Judged only when the newest view is committed: a pending one may still be cut.

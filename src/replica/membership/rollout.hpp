@@ -32,7 +32,7 @@ class rollout {
   void forget_step() { epoch_.tried = {}; }
   /// Lets `next`, the newest view with its number raised, take the next step; false when there is none.
   bool take_step(view& next);
-  /// Aborts the prepared policy in `next` if that lacks a member that has not proved it.
+  /// A member that `next` lacks, and that has not proved the prepared policy; null if there is none.
   [[nodiscard]] const member* gone_unproved(const view& next) const;
   void abort(view& next, const std::string& culprit, std::string reason);
   void forget_epoch() { epoch_ = {}; }

@@ -2,7 +2,6 @@
 #include "replica/membership/seats.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace hauberk::replica {
 

@@ -137,7 +137,7 @@ time_point commits::hold_gate(position_t at) const {
 // more than both share.
 void commits::enter_history(const uuid& id, position_t founded_at) {
   log_.forget_commits_beyond_held();
-  history_ = {id, founded_at, std::min(history_.stable_heard, my_.progress.held())};
+  history_ = {id, founded_at};
 }
 
 // The highest position that a quorum of `v` holds in the epoch that I am matched with.

@@ -1,6 +1,5 @@
 #include "replica/recovery/catch_up.hpp"
 
-#include <algorithm>
 #include <utility>
 #include <variant>
 

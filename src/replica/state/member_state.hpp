@@ -109,7 +109,9 @@ struct member_state : role_state, log_state {
   disk_state disk;            ///< `recorder`
   std::vector<seat_id> dead;  ///< `deaths`: proven dead, by what I know
   peer_table peers;           ///< see `peer`
-  class senders senders;      ///< payloads come in by `spread` and `fetching`, and go on by `log_writer`
+  /// Their pools are a queue: `spread` and `fetching` put payloads in, and `log_writer` takes them out, and
+  /// back.
+  class senders senders;
 
   // ---- myself ----
   [[nodiscard]] bool in_history() const { return !history.id.is_nil(); }

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <string>
 #include <utility>
@@ -16,10 +15,7 @@ namespace hauberk::replica {
 
 using base::duration;
 
-/// Numbers of beats, each with the time when it was sent.
-using sent_beats = std::deque<std::pair<std::uint64_t, time_point>>;
-
-/// What is known about a process and does not change with a new link. Beats are numbered per process.
+/// What is known about a process and does not change with a new link.
 struct known_process {
   // Written by `peer_table`.
   uuid process;
@@ -29,14 +25,10 @@ struct known_process {
   std::uint64_t process_serial = 0;  ///< no other peer ever has it
 
   // Written by `heartbeats`.
-  std::uint64_t beat_received = 0;
   std::uint64_t echo = 0;             ///< newest of my beats that it echoed
   epoch_t echo_epoch = 0;             ///< its epoch when it did
-  sent_beats beats_out;               ///< sent and not yet echoed
   time_point echoed_at{};             ///< when I sent the newest echoed beat
   time_point last_counted_beat_at{};  ///< when I took a beat from it that I may echo
-  std::uint64_t direct_received = 0;  ///< newest beat that came over our own link
-  time_point relayed_at{};            ///< when I sent the newest beat whose echo came by relay
 };
 
 /// The same, with what begins anew with each link.

@@ -120,7 +120,7 @@ replica newcomer(time_point now, const uuid& stranger) {
   return made;
 }
 
-TEST_F(stranger, leaves_a_joiner_an_epoch_to_stand_in) {
+TEST_F(stranger, gives_a_joiner_no_epoch_or_position_that_could_wrap_around) {
   replica joiner = newcomer(now_, who_);
   joiner.join_group(now_, {});
   epoch_start start;
@@ -129,8 +129,11 @@ TEST_F(stranger, leaves_a_joiner_an_epoch_to_stand_in) {
   start.seat_number = 1;
   start.window_start = 1;
   joiner.handle_message(now_, who_, envelope{1, start});
+  start.epoch = 1;
+  start.window_start = start.log_end = ~position_t{0};
+  joiner.handle_message(now_, who_, envelope{1, start});
   EXPECT_EQ(joiner.current().as, role::joiner);
-  EXPECT_EQ(joiner.current().refused_messages, 1U);
+  EXPECT_EQ(joiner.current().refused_messages, 2U);
 }
 
 TEST_F(stranger, starts_no_process_that_has_yet_to_decide_how) {

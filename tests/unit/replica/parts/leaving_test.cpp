@@ -1,0 +1,95 @@
+// The end of a seat as its member sees it (`leaving`, `seats`), and how others tell it (`outsiders`).
+#include "unit/replica/parts/one_member.hpp"
+
+namespace hauberk::replica::parts {
+namespace {
+
+class going : public one_member {
+ protected:
+  going() { begin("abc", 'b'); }
+
+  /// `how`: the list of the view that has the member.
+  void commit_without(char name, std::vector<member> view::*how) {
+    view next = view_of("abc", 2);
+    const auto gone = std::ranges::find(next.members, seat_of(name), &member::seat);
+    next.*how = {*gone};
+    next.removed = {{gone->seat, 4, 2}};
+    next.members.erase(gone);
+    commit(next);
+  }
+  void knows_of_it(char name) {
+    ASSERT_TRUE(commits_.handle(peer_of(name), {my_.epoch(), my_.log.end(), my_.log.end(), 0}));
+  }
+  next_step hear_removal(std::uint64_t view_number, bool is_known) {
+    return seats_.handle(peer_of('b'), {the_history, {my_.self, 4, view_number}, is_known, 9});
+  }
+};
+
+TEST_F(going, a_leaver_stops_being_primary_before_it_asks) {
+  ASSERT_TRUE(my_.primary.is_held);
+  my_.is_leaving = true;
+  EXPECT_TRUE(is_nothing(leaving_.consider()));
+  EXPECT_FALSE(my_.primary.is_held);
+  EXPECT_EQ(sent<leave>().size(), 1U);
+}
+
+TEST_F(going, a_leaver_stays_until_a_quorum_of_the_new_view_knows) {
+  my_.is_leaving = true;
+  commit_without('a', &view::left);
+  knows_of_it('b');
+  EXPECT_TRUE(is_nothing(leaving_.consider()));
+  knows_of_it('c');
+  EXPECT_EQ(std::get<step::say_farewell>(leaving_.consider()).reason, errc::ok);
+}
+
+TEST_F(going, a_removed_member_votes_as_long_and_then_asks_again) {
+  commit_without('a', &view::lost);
+  knows_of_it('b');
+  EXPECT_TRUE(is_nothing(leaving_.consider()));
+  knows_of_it('c');
+  const auto end = std::get<step::end_seat>(leaving_.consider());
+  EXPECT_TRUE(end.is_known);
+  EXPECT_EQ(end.last, 4U);
+}
+
+TEST_F(going, only_the_leader_of_this_epoch_gets_consent_to_an_eviction) {
+  leaving_.handle(peer_of('c'), evict_notice{my_.epoch()});
+  leaving_.handle(peer_of('b'), evict_notice{my_.epoch() + 1});
+  EXPECT_TRUE(my_.primary.is_held);
+  leaving_.handle(peer_of('b'), evict_notice{my_.epoch()});
+  EXPECT_FALSE(my_.primary.is_held);
+  EXPECT_EQ(sent<evict_consent>().size(), 1U);
+}
+
+TEST_F(going, consent_lasts_until_an_entry_of_a_later_epoch_is_committed) {
+  leaving_.handle(peer_of('b'), evict_notice{my_.epoch()});
+  my_.become_leaderless(5);
+  my_.become_follower(process_of('c'));
+  log_.append_noop(5, {});
+  log_.hold_all();
+  (void)leaving_.consider();
+  EXPECT_FALSE(my_.primary.is_held);
+  log_.commit_upto(my_.log.end());
+  (void)leaving_.consider();
+  EXPECT_TRUE(my_.primary.is_held);
+}
+
+TEST_F(going, a_seat_ends_by_news_of_a_later_view_only) {
+  EXPECT_TRUE(is_nothing(hear_removal(1, true)));
+  EXPECT_TRUE(is_nothing(hear_removal(0, false))) << "it is behind, and does not know this member";
+  EXPECT_TRUE(is<step::end_seat>(hear_removal(2, true)));
+}
+
+TEST_F(going, a_removed_member_is_told_only_when_its_vote_is_not_needed) {
+  commit_without('c', &view::lost);
+  outsiders_.notice(peer_of('c'));
+  EXPECT_THAT(sent<removed>(), IsEmpty());
+  knows_of_it('b');
+  outsiders_.notice(peer_of('c'));
+  const auto told = sent<removed>();
+  ASSERT_EQ(told.size(), 1U);
+  EXPECT_EQ(told[0].what.last, 4U);
+}
+
+}  // namespace
+}  // namespace hauberk::replica::parts
