@@ -11,6 +11,7 @@
 #include <chrono>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 
 namespace hauberk::replica {
@@ -148,14 +149,16 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
                        my_.now >= epoch_.collected_since + my_.settings.policy_timeout;
   if (!is_late) return std::nullopt;
   outcome_of_proofs late{policy_step::abort, errc::refused, {}, {}};
+  std::vector<std::string> reasons;
   for (const member& m : members) {
     if (has_proved(m.seat)) continue;
     const policy_proof* said = proof_of(m.seat);
     if (late.culprit.empty()) late.culprit = m.name;
-    late.reason += (late.reason.empty() ? "" : "; ") + m.name + " has not proved it within " +
-                   std::to_string(my_.settings.policy_timeout / std::chrono::seconds(1)) + " s: " +
-                   (said == nullptr || said->text.empty() ? std::string("it has said nothing") : said->text);
+    reasons.push_back(fmt::format(
+        "{} has not proved it within {} s: {}", m.name, my_.settings.policy_timeout / std::chrono::seconds(1),
+        said == nullptr || said->text.empty() ? std::string("it has said nothing") : said->text));
   }
+  late.reason = base::join(reasons, "; ");
   return late;
 }
 

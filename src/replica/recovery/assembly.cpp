@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "base/format.hpp"
+
 namespace hauberk::replica {
 
 namespace {
@@ -24,12 +26,6 @@ bool is_kin(const view& a, const view& b) {
 /// Once, though two views need it.
 void add(std::vector<std::string_view>& names, std::string_view name) {
   if (std::ranges::find(names, name) == names.end()) names.push_back(name);
-}
-
-std::string listed(const std::vector<std::string_view>& names) {
-  std::string text;
-  for (const std::string_view name : names) (text += text.empty() ? "" : ", ") += name;
-  return text;
 }
 
 }  // namespace
@@ -154,9 +150,9 @@ std::string assembly::missing() const {
     auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : away;
     add(is_here ? bereft : other, each.who.name);
   }
-  std::string text;
+  std::vector<std::string> reasons;
   const auto say = [&](const char* what, const std::vector<std::string_view>& names, const char* then) {
-    if (!names.empty()) text += (text.empty() ? "" : "; ") + std::string(what) + listed(names) + then;
+    if (!names.empty()) reasons.push_back(what + base::join(names, ", ") + then);
   };
   say("not back yet: ", away, "");
   say("back with the state of another group: ", strays,
@@ -168,7 +164,7 @@ std::string assembly::missing() const {
             "newest state the group: kill -USR2 or group::force_primary, or pc.bootstrap=force when it "
             "starts"
           : "");
-  return text;
+  return base::join(reasons, "; ");
 }
 
 std::string_view assembly::told_by() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 
 namespace hauberk::replica {
@@ -42,17 +43,15 @@ view founding::by_force(base::level told) {
   next.number = my_.views.newest->number + 1 + forced_step;
   lose_others(next);
   awaited_.clear();
-  std::string names;
   for (const member& m : my_.views.newest->members) {
     if (m.seat == my_.self || m.weight_wanted == 0 || my_.is_suspected(m.seat)) continue;
     awaited_.push_back(m.name);
-    names += (names.empty() ? "" : ", ") + m.name;
   }
   next.fork(fresh_history(), my_.committed());
   out_.say(told, "forced primary: view " + std::to_string(my_.views.newest->number) + " of history " +
                      to_string(my_.history.id) + " goes on as history " + to_string(next.history) +
                      ", which shares everything up to position " + std::to_string(my_.committed()) +
-                     (names.empty() ? ", alone" : ", together with " + names) +
+                     (awaited_.empty() ? ", alone" : ", together with " + base::join(awaited_, ", ")) +
                      "; a node with more of the old one needs a full state transfer");
   return begin_alone(std::move(next));
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "replica/recovery/assembly.hpp"
 
@@ -103,10 +104,10 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
 }
 
 std::string assembly::absent(const record& of) const {
-  std::string names;
+  std::vector<std::string> names;
   for (const departure& gone : of.departures)
-    if (find_named(gone.name) == nullptr) names += (names.empty() ? "" : ", ") + gone.name;
-  return names;
+    if (find_named(gone.name) == nullptr) names.push_back(gone.name);
+  return base::join(names, ", ");
 }
 
 // With or without its file. But not with the state of a history that went on elsewhere.
