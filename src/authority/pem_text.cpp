@@ -25,6 +25,18 @@ result<void> copy_file(const std::string& from, const std::string& to, mode_t mo
   return made;
 }
 
+result<void> replace_by_copy(const std::string& from, const std::string& to, mode_t mode) {
+  auto text = read_text(from);
+  if (!text) return text.error();
+  auto made = replace_file(to, *text, mode);
+  OPENSSL_cleanse(text->data(), text->size());
+  return made;
+}
+
+result<void> replace_by_text(std::string_view text, const std::string& to, mode_t mode) {
+  return replace_file(to, text, mode);
+}
+
 result<void> rename_file(const std::string& from, const std::string& to) { return move_file(from, to); }
 
 bool is_draft(std::string_view file_name) {

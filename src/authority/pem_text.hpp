@@ -19,6 +19,10 @@ result<void> bundle(const std::vector<std::string>& cert_files, const std::strin
 /// Copies a file that is not at `to` yet; if it is, nothing happens. Errors: bad_file.
 result<void> copy_file(const std::string& from, const std::string& to, mode_t mode);
 
+/// The same, whatever was there.
+result<void> replace_by_copy(const std::string& from, const std::string& to, mode_t mode);
+result<void> replace_by_text(std::string_view text, const std::string& to, mode_t mode);
+
 /// `to` is replaced. Errors: bad_file.
 result<void> rename_file(const std::string& from, const std::string& to);
 

@@ -90,8 +90,15 @@ enum class kind { string, file, provider_options };
 
 class scanner {
  public:
-  scanner(std::string_view text, kind of, std::size_t line = 1, const includer* files = nullptr)
-      : text_(text), kind_(of), first_line_(line), line_(line), files_(files), is_shared_(is_shared(text)) {}
+  scanner(std::string_view text, kind of, std::size_t line = 1, const includer* files = nullptr,
+          server_lines wanted = server_lines::for_replication)
+      : text_(text),
+        kind_(of),
+        first_line_(line),
+        line_(line),
+        files_(files),
+        wanted_(wanted),
+        is_shared_(is_shared(text)) {}
 
   result<std::vector<assignment>> run() {
     for (;;) {
@@ -163,7 +170,9 @@ class scanner {
     const std::string_view line = rest_of_line();
     const std::size_t end = std::min(line.find_first_of("=#"), line.size());
     std::string key = plain_key(trim(line.substr(0, end)));
-    if (!is_server_variable(key) || !std::ranges::all_of(key, is_key_character)) return false;
+    const bool is_wanted = is_server_variable(key) || (wanted_ == server_lines::all && is_foreign());
+    if (!is_wanted || !std::ranges::all_of(key, is_key_character)) return false;
+    std::ranges::replace(key, '-', '_');
     const bool has_value = line.substr(end).starts_with('=');
     found_.push_back({std::move(key), has_value ? value_of_variable(line.substr(end + 1)) : "", line_, true});
     skip_line();
@@ -362,6 +371,7 @@ class scanner {
   kind kind_;
   std::size_t first_line_, line_;
   const includer* files_;
+  server_lines wanted_;
   bool is_shared_;
   section section_ = section::ours;
   std::size_t at_ = 0;
@@ -418,10 +428,10 @@ result<std::vector<assignment>> parse(std::string_view text) {
   return scanner(text, kind::string).run();
 }
 
-result<std::vector<assignment>> parse_file(std::string text, const includer& files) {
+result<std::vector<assignment>> parse_file(std::string text, const includer& files, server_lines wanted) {
   if (auto good = check_text(text); !good) return good.error();
   if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');  // old line ends
-  return scanner(text, kind::file, 1, &files).run();
+  return scanner(text, kind::file, 1, &files, wanted).run();
 }
 
 result<std::vector<assignment>> parse_provider_options(const assignment& from) {

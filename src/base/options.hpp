@@ -44,8 +44,12 @@ struct assignment {
 
 /// Reads what a line `!include FILE` or `!includedir FOLDER` names.
 using includer = std::function<result<std::vector<assignment>>(const std::string& line)>;
+/// Which lines of a server's sections are read. With `all`, every `-` in a key becomes `_`, as the server has
+/// it.
+enum class server_lines { for_replication, all };
 /// The same for the text of an option file.
-[[nodiscard]] result<std::vector<assignment>> parse_file(std::string text, const includer& files);
+[[nodiscard]] result<std::vector<assignment>> parse_file(std::string text, const includer& files,
+                                                         server_lines wanted = server_lines::for_replication);
 
 /// The one line of a server that is read although it is not about replication.
 inline constexpr std::string_view data_folder = "datadir";

@@ -18,6 +18,7 @@
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/node/node.hpp"
+#include "tool/setup/setup.hpp"
 
 namespace {
 
@@ -165,12 +166,29 @@ void describe(CLI::App& command, certs_command& certs) {
   command.require_subcommand(0, 1);
 }
 
+void describe(CLI::App& command, setup_request& setup) {
+  command.footer(
+      "Makes a certificate authority, and for each server a folder with its key, its certificate, MariaDB's\n"
+      "configuration and a script that installs them. Then it says what to run where. To add a server, or\n"
+      "to hand out renewed certificates, repeat the command with all servers: it keeps the keys that it "
+      "has.\n"
+      "Example: hauberk setup db1 db2 db3,10.0.0.3\n");
+  command
+      .add_option("SERVER", setup.servers, "NAME, or NAME,ADDRESS if the others do not reach it by its name")
+      ->required();
+  command.add_option("--dir", setup.folder, "the folder of all these folders")->capture_default_str();
+  command
+      .add_option("--ca-password-file", setup.password_file,
+                  "file whose first line is the passphrase that encrypts the authority's key (AES-256)")
+      ->type_name("FILE");
+}
+
 void describe(CLI::App& command, doctor_request& doctor) {
   command.footer(
       "Checks files and their modes, key, chain, usage, name, strength, dates, serial, revocation lists,\n"
       "versions, ciphers, groups and the clock. Then it connects to the running nodes of gmcast.peers, or\n"
       "to those of --peer, as a member would, and stops just before the link is up: the group notices\n"
-      "nothing.\n"
+      "nothing. With a MariaDB server's my.cnf it also checks that server's own settings.\n"
       "Ends with 0 if nothing is bad, with 3 if something here is bad, and with 5 if only a peer objects.\n"
       "Example: hauberk doctor --config db1.cnf --peer db2:4567\n");
   command.add_option("--options", doctor.options, "the node's options, as 'key=value; key=value'")
@@ -330,6 +348,10 @@ int run(int argc, char** argv) {
   describe(*status_command, status);
   auto* certs_app = app.add_subcommand("certs", "make, renew, revoke and show certificates");
   describe(*certs_app, certs);
+  setup_request setup;
+  auto* setup_command =
+      app.add_subcommand("setup", "make certificates and configuration for a MariaDB cluster");
+  describe(*setup_command, setup);
   doctor_request doctor;
   auto* doctor_command =
       app.add_subcommand("doctor", "before joining: check options, certificates and peers");
@@ -363,7 +385,7 @@ int run(int argc, char** argv) {
     app.parse(argc, argv);
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
-          "a command (node, status, certs, doctor, rotate, links, member, log or options)");
+          "a command (node, status, certs, setup, doctor, rotate, links, member, log or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -378,6 +400,7 @@ int run(int argc, char** argv) {
     return logger("info").said(bad_usage,
                                std::string(problem.what()) + " (see hauberk " + command + "--help)");
   }
+  if (setup_command->parsed()) return run_setup(setup);
   if (doctor_command->parsed()) return run_doctor(doctor);
   if (rotate_command->parsed()) return run_rotate(rotate);
   if (links_command->parsed()) return run_links(links);

@@ -17,10 +17,10 @@ package=${packages[0]}
 [ ${#packages[@]} = 1 ] && [ -f "$package" ] || fail "cpack makes no hauberk-wsrep_*.deb, or several: $(ls "$work")"
 ok "cpack makes ${package##*/}"
 
-path=$(sed -n 's/^wsrep_provider=//p' "$here/../../README.md" | sort -u)
+path=$(sed -n 's/^wsrep_provider=//p' "$here/../../docs/mariadb.md" | sort -u)
 dpkg-deb --extract "$package" "$work/root"
 files=$(cd "$work/root" && find . ! -type d | cut -c 2-)
-[ -n "$path" ] && [ "$files" = "$path" ] || fail "README.md names '$path', and the package has '$files'"
+[ -n "$path" ] && [ "$files" = "$path" ] || fail "docs/mariadb.md names '$path', and the package has '$files'"
 closed=$(dpkg-deb --contents "$package" | grep -v '^\(drwxr-xr-x\|-rw.r-.r-.\) root/root ' || true)
 [ -z "$closed" ] || fail "these are not root's, or the server cannot read them: $closed"
 ok "it has $path, and nothing else"

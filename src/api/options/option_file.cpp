@@ -25,6 +25,8 @@ constexpr std::size_t depth_max = 10;
 
 class reader {
  public:
+  explicit reader(grammar::server_lines wanted) : wanted_(wanted) {}
+
   result<assignments> read(const std::string& path) {
     const auto text = read_text(path);
     if (!text) return text.error();
@@ -60,7 +62,8 @@ class reader {
 
   result<assignments> parse(const std::string& path, const std::string& text) {
     const fs::path folder = fs::path(path).parent_path();
-    auto read = grammar::parse_file(text, [&](const std::string& line) { return include(line, folder); });
+    auto read = grammar::parse_file(
+        text, [&](const std::string& line) { return include(line, folder); }, wanted_);
     if (!read) return error{read.error().code, path + ": " + read.error().text};
     for (grammar::assignment& one : *read)
       if (one.file.empty()) one.file = path;
@@ -98,11 +101,14 @@ class reader {
     return all;
   }
 
+  grammar::server_lines wanted_;
   std::size_t bytes_ = 0, files_ = 0, depth_ = 0;
 };
 
 }  // namespace
 
-result<assignments> read_option_file(const std::string& path) { return reader().read(path); }
+result<assignments> read_option_file(const std::string& path, grammar::server_lines wanted) {
+  return reader(wanted).read(path);
+}
 
 }  // namespace hauberk::options

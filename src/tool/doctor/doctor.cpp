@@ -4,17 +4,20 @@
 
 #include <sys/timex.h>
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "api/options/option_file.hpp"
 #include "api/options/values.hpp"
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
 #include "tool/doctor/own_address.hpp"
+#include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/visit.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
@@ -141,6 +144,17 @@ void examine_here(const config& options, const own_policy& by, std::int64_t now,
   into.add(report::here, examine_clock(now));
 }
 
+/// If the file is one of a MariaDB server. A pipe has nothing left when it is read again.
+void examine_server_file(const config::values& values, const std::string& path, report& into) {
+  if (!values.is_server || values.arbitrator || path.empty()) return;
+  const auto lines = options::read_option_file(path, base::options::server_lines::all);
+  const auto names_provider = [](const base::options::assignment& one) {
+    return one.key == "wsrep_provider";
+  };
+  if (!lines || std::ranges::none_of(*lines, names_provider)) return;
+  for (const finding& one : examine_server(*lines)) into.add(report::here, one);
+}
+
 /// All of gmcast.peers. One that is not there is no fault: the group may be about to start.
 void ask_configured(const config::values& node, visitor who, report& into) {
   who.may_meet_itself = true;
@@ -174,6 +188,7 @@ int run_doctor(const doctor_request& what) {
                             : options;
   examine_options((as_group ? *as_group : *options).inside(), all);
   examine_here(*options, by, now, all);
+  examine_server_file(values, what.config_file, all);
   const std::size_t bad_here = all.bad();
   if (!by.problem) {
     const visitor who = visitor_of(*options, std::move(by), now);

@@ -21,9 +21,8 @@ def follow_readme(site):
     """README.md's steps make a cluster of three stock Debian servers"""
     section = (ROOT / "README.md").read_text().split("\n## MariaDB\n")[1].split("\n## ")[0]
     blocks = re.findall(r"^```\w+\n(.*?)^```", section, re.M | re.S)
-    demand(f"the section has the five steps that this test knows, not {len(blocks)}", len(blocks) == 5)
-    build, install, lines, bootstrap, restart = blocks
-    config_file = re.search(r"lines to `(/etc/\S+)`", section)[1]
+    demand(f"the section has the four steps that this test knows, not {len(blocks)}", len(blocks) == 4)
+    build, install, bootstrap, restart = blocks
     machines = site.servers(3)
     for machine in machines:
         machine.install_data()
@@ -31,18 +30,17 @@ def follow_readme(site):
         machine.write("/usr/local/sbin/sudo", '#!/bin/sh\nexec "$@"\n', 0o755)  # all runs as root
         demand("Debian's bind-address is in force",
                "--bind-address=127.0.0.1" in machine.run("my_print_defaults --mysqld"))
-    with step("1. the package and the certificates are made"):
-        machines[0].run(f"cd '{ROOT}'; rm -rf certs build/release/*.deb\n{build}")
+    with step("1. the package and the servers' folders are made"):
+        machines[0].run(f"cd '{ROOT}'; rm -rf cluster build/release/*.deb\n{build}")
     clone = machines[0].path(ROOT)
-    with step("2. and 3. they are installed, and the servers are configured"):
+    with step("2. they are installed"):
         for machine in machines:
-            pems = [clone / f"certs/{name}.pem" for name in ("ca", machine.name, f"{machine.name}-key")]
-            for file in [*clone.glob("build/release/hauberk-wsrep_*.deb"), *pems]:
+            for file in clone.glob("build/release/hauberk-wsrep_*.deb"):
                 shutil.copy(file, machine.folder)
+            shutil.copytree(clone / "cluster" / machine.name, machine.folder / machine.name)
             machine.run(f"cd '{machine.folder}'\n" + install.replace("db1", machine.name))
-            machine.write(config_file, lines.replace("/db1", f"/{machine.name}"))
     for size, machine in enumerate(machines, 1):
-        with step(f"{4 if size == 1 else 5}. {machine.name} is synced"):
+        with step(f"{3 if size == 1 else 4}. {machine.name} is synced"):
             machine.run("PATH=/usr/local/sbin:$PATH\n" + (bootstrap if size == 1 else restart))
             machine.wait_synced(size)
     with step("rows reach all servers, over TLS"):
@@ -50,3 +48,6 @@ def follow_readme(site):
         for machine in machines:
             options = machine.query("SELECT @@wsrep_provider_options")[0][0]
             demand(f"{machine.name} encrypts", re.search(r"socket\.ssl = yes", options, re.I))
+    with step("hauberk doctor finds nothing to change, but perhaps the clock"):
+        said = machines[0].run(f"'{ROOT}/build/release/bin/hauberk' doctor --config /etc/mysql/my.cnf")
+        demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not re.search(r"^(bad|warning +(?! |clock))", said, re.M))

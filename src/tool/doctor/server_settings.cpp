@@ -1,0 +1,115 @@
+#include "tool/doctor/server_settings.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "base/names.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+using tls::finding;
+using tls::grade;
+
+/// A server's variables, as its files set them: the last line counts.
+class server_variables {
+ public:
+  explicit server_variables(const std::vector<base::options::assignment>& lines) : lines_(lines) {}
+
+  /// In lower case; nothing if no line sets it. `skip_NAME` and the like count as a value.
+  [[nodiscard]] std::optional<std::string> find(const std::string& name) const {
+    for (auto line = lines_.rbegin(); line != lines_.rend(); ++line) {
+      if (line->key == name) return base::options::lower(line->value);
+      if (line->key == "enable_" + name) return "on";
+      if (line->key == "skip_" + name || line->key == "disable_" + name) return "off";
+    }
+    return std::nullopt;
+  }
+  /// Its name alone switches it on.
+  [[nodiscard]] bool is_on(const std::string& name) const {
+    const auto value = find(name);
+    return value && (value->empty() || base::options::parse_boolean(*value).value_or(false));
+  }
+  [[nodiscard]] std::uint64_t number(const std::string& name, std::uint64_t if_unset) const {
+    const auto value = find(name);
+    return value ? base::options::parse_number(*value).value_or(0) : if_unset;
+  }
+
+  /// `how` is the grade if it is not `is_good`; `if_unset` is the server's default, for people.
+  [[nodiscard]] finding judge(const std::string& name, bool is_good, const std::string& expected,
+                              const std::string& if_unset, const std::string& otherwise,
+                              grade how = grade::warning) const {
+    const std::optional<std::string> value = find(name);
+    const std::string got = !value ? "the default, " + if_unset : value->empty() ? "on" : *value;
+    if (is_good) return {grade::good, name, {}, got};
+    return {how, name, expected, got, otherwise + ": set " + name + "=" + expected};
+  }
+
+ private:
+  const std::vector<base::options::assignment>& lines_;
+};
+
+bool is_loopback_host(const std::string& host) {
+  return host == "localhost" || host == "::1" || (host.starts_with("127.") && base::is_ip_address(host));
+}
+
+finding examine_bind_address(const server_variables& set) {
+  const std::string value = set.find("bind_address").value_or("");
+  const std::vector<std::string> hosts = base::options::split_list(value);
+  if (hosts.empty()) return {grade::good, "bind_address", {}, "the default, all addresses"};
+  return {grade::good,
+          "bind_address",
+          {},
+          value,
+          std::ranges::all_of(hosts, is_loopback_host)
+              ? "only clients on this machine can connect; replication does not depend on it"
+              : ""};
+}
+
+/// The provider brings a copy to the script that takes it, so that has to listen on this machine only.
+finding examine_receive_address(const server_variables& set) {
+  const std::string name = "wsrep_sst_receive_address",
+                    method = set.find("wsrep_sst_method").value_or("rsync");
+  const auto address = base::options::parse_address(set.find(name).value_or(""));
+  const bool is_local = address && is_loopback_host(address->host);
+  if (method == "mysqldump")
+    return set.judge(name, is_local && address->port, "127.0.0.1:" + set.find("port").value_or("3306"),
+                     "AUTO", "a dump reaches this server as a client from its own machine");
+  const bool is_known = method.starts_with("rsync") || method == "mariabackup";
+  return set.judge(name, is_local || !is_known, "127.0.0.1:4444", "AUTO",
+                   "other machines can reach the script that takes a full copy");
+}
+
+}  // namespace
+
+std::vector<finding> examine_server(const std::vector<base::options::assignment>& lines) {
+  const server_variables set(lines);
+  const std::optional<std::string> format = set.find("binlog_format");  // else its command line may have it
+  constexpr std::uint64_t waits_before_reads = 1;
+  std::vector<finding> found{
+      set.judge("wsrep_on", set.is_on("wsrep_on"), "ON", "OFF", "the server does not replicate"),
+      set.judge("binlog_format", format == "row" || format == "2", "ROW", "MIXED",
+                "the server does not start", format ? grade::bad : grade::warning),
+      set.judge("innodb_autoinc_lock_mode", set.number("innodb_autoinc_lock_mode", 1) == 2, "2", "1",
+                "inserts from other servers can deadlock"),
+      examine_bind_address(set),
+      examine_receive_address(set),
+      set.judge("innodb_flush_log_at_trx_commit", set.number("innodb_flush_log_at_trx_commit", 1) % 2 == 1,
+                "1", "1",
+                "acknowledged commits are lost if all servers lose power, and with 0 also if all crash"),
+      set.judge("innodb_snapshot_isolation", set.is_on("innodb_snapshot_isolation"), "ON",
+                "OFF before MariaDB 11.6.2",
+                "OFF allows lost updates: a transaction can overwrite a change that it has not seen"),
+      set.judge(
+          "wsrep_sync_wait",
+          (set.number("wsrep_sync_wait", 0) & waits_before_reads) != 0 || set.is_on("wsrep_causal_reads"),
+          "1", "0", "that allows stale reads: a client can miss what was committed at another server")};
+  if (set.find("log_bin").value_or("off") != "off") {
+    found.push_back(set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
+                              "with a binary log, acknowledged commits are lost if all servers lose power"));
+  }
+  return found;
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,142 @@
+#include "tool/setup/servers.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "base/format.hpp"
+#include "base/limits.hpp"
+#include "base/names.hpp"
+#include "base/options.hpp"
+#include "link/greeting.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+constexpr std::size_t server_name_bytes_max = 64;  ///< of a certificate's common name
+constexpr std::size_t host_bytes_max = 253;
+constexpr const char* provider_file = "/usr/lib/hauberk/libhauberk_wsrep.so";
+constexpr const char* certificates_folder = "/etc/mysql/hauberk";
+
+bool is_host_name(std::string_view text, std::size_t bytes_max) {
+  const auto is_letter = [](unsigned char c) { return c < 128 && std::isalnum(c) != 0; };
+  const auto is_allowed = [&](unsigned char c) { return is_letter(c) || c == '-' || c == '.' || c == '_'; };
+  return !text.empty() && text.size() <= bytes_max && is_letter(static_cast<unsigned char>(text.front())) &&
+         std::ranges::all_of(text, is_allowed);
+}
+
+/// A file or folder of the authority has this name, or the key of another server.
+bool is_reserved(const std::string& name) {
+  return name == "authority" || name == "ca" || name == "crl" || name.starts_with("ca-") ||
+         name.ends_with("-key");
+}
+
+result<server> read_server(const std::string& text) {
+  const auto wrong = [&](const std::string& why) {
+    return error(errc::bad_option, "'" + link::printable(text, 255) + "' " + why);
+  };
+  const std::vector<std::string> parts = base::options::split_list(text);
+  if (parts.empty() || parts.size() > 2)
+    return wrong("is no server: write NAME or NAME,ADDRESS, with blanks between the servers");
+  server made{parts.front(), parts.size() == 2 ? parts.back() : ""};
+  if (!is_host_name(made.name, server_name_bytes_max))
+    return wrong(
+        "has no usable name: use up to 64 letters, digits, '-', '.' and '_', and give an IPv6 address as "
+        "NAME,ADDRESS");
+  if (is_reserved(base::options::lower(made.name)))
+    return wrong(
+        "is a name that the folder needs for other files: choose another, and give the host as NAME,ADDRESS");
+  if (made.address.starts_with('[') && made.address.ends_with(']'))
+    made.address = made.address.substr(1, made.address.size() - 2);
+  if (!made.address.empty() && !base::is_ip_address(made.address) &&
+      !is_host_name(made.address, host_bytes_max))
+    return wrong("has no usable address: give a host name or an IP address, without a port");
+  return made;
+}
+
+/// As it stands in a list of addresses.
+std::string host_of(const server& one) {
+  if (one.address.empty()) return one.name;
+  return one.address.find(':') == std::string::npos ? one.address : "[" + one.address + "]";
+}
+
+}  // namespace
+
+result<std::vector<server>> read_servers(const std::vector<std::string>& texts) {
+  if (texts.size() > base::limits::members_max)
+    return error(errc::bad_option,
+                 fmt::format("a cluster has {} servers at most", base::limits::members_max));
+  std::vector<server> all;
+  for (const std::string& text : texts) {
+    auto one = read_server(text);
+    if (!one) return one.error();
+    for (const server& other : all) {
+      if (base::options::lower(other.name) == base::options::lower(one->name))
+        return error(errc::bad_option, "two servers are called " + one->name);
+      if (base::options::lower(host_of(other)) == base::options::lower(host_of(*one)))
+        return error(errc::bad_option,
+                     other.name + " and " + one->name + " have the same address, " + host_of(other));
+    }
+    all.push_back(std::move(*one));
+  }
+  return all;
+}
+
+std::string config_for(const server& one, const std::vector<server>& all) {
+  return fmt::format(
+      R"(# The server {name} of a cluster that replicates with Hauberk. Check it with:
+#   hauberk doctor --config /etc/mysql/my.cnf
+[galera]
+wsrep_on=ON
+wsrep_provider={provider}
+wsrep_provider_options="socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem;socket.ssl_identity=name"
+wsrep_cluster_address=gcomm://{hosts}
+wsrep_node_name={name}
+{address}binlog_format=ROW
+innodb_autoinc_lock_mode=2
+
+# A read sees all that was committed before it, at any server. With 0 reads are faster, and may be stale.
+wsrep_sync_wait=1
+# A transaction fails with error 1020 if it changes a row that another one has changed since its snapshot.
+# With OFF it overwrites that change unseen.
+loose-innodb_snapshot_isolation=ON
+
+# Full copies travel over the provider's encrypted port, so their scripts listen on this machine only.
+wsrep_sst_receive_address=127.0.0.1:4444
+[sst]
+sockopt=bind=127.0.0.1
+)",
+      fmt::arg("name", one.name), fmt::arg("provider", provider_file),
+      fmt::arg("folder", certificates_folder), fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));
+}
+
+std::string installer_for(const server& one) {
+  return fmt::format(R"sh(#!/bin/sh
+# Installs the key, the certificates and the configuration of the server {name}. It restarts nothing.
+set -eu
+cd "$(dirname "$0")"
+fail() {{ echo "install.sh: $*" >&2; exit 1; }}
+[ "$(id -u)" = 0 ] || fail "run this with sudo"
+[ -d /etc/mysql/mariadb.conf.d ] || fail "install the package mariadb-server first"
+id mysql >/dev/null 2>&1 || fail "install the package mariadb-server first"
+[ -e {provider} ] || fail "install the package hauberk-wsrep first"
+
+install -d -m 755 {folder}
+install -m 600 -o mysql -g mysql {name}-key.pem {folder}
+install -m 644 {name}.pem ca.pem {folder}
+echo "installed the key and the certificates of {name} in {folder}"
+
+config=/etc/mysql/mariadb.conf.d/{config}
+if [ -e $config ] && ! cmp -s {config} $config; then
+  echo "kept $config as it is: it differs from {config} in this folder, so compare the two"
+else
+  install -m 644 {config} $config
+  echo "installed $config"
+fi
+echo "remove $PWD now: it holds a private key"
+)sh",
+                     fmt::arg("name", one.name), fmt::arg("provider", provider_file),
+                     fmt::arg("folder", certificates_folder), fmt::arg("config", server_config_name));
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,18 @@
+// `hauberk setup`: for a MariaDB cluster, a folder for each server with all that it needs.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace hauberk::tool {
+
+struct setup_request {
+  std::vector<std::string> servers;  ///< NAME or NAME,ADDRESS
+  std::string folder = "cluster";
+  std::string password_file;  ///< has the passphrase of the authority's key; empty = it is not locked
+};
+
+/// Returns the exit code.
+int run_setup(const setup_request& what);
+
+}  // namespace hauberk::tool
