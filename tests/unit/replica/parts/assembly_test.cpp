@@ -27,7 +27,7 @@ class plan : public testing::Test {
     std::vector<assembly::one> all;
     for (const auto& [its_name, one] : nodes_) all.push_back({one.first, its_name, &one.second});
     const auto me = nodes_.find(std::string(1, name));
-    std::ranges::rotate(all, std::ranges::find(all, me->first, &assembly::one::name));
+    std::iter_swap(all.begin(), std::ranges::find(all, me->first, &assembly::one::name));
     assembly made(std::move(all), me->second.second.known.newest(), me->first);
     EXPECT_TRUE(made.find_base());
     return made;
