@@ -78,16 +78,32 @@ TEST_F(ClusterSetup, CanBeRepeatedForMoreServersAndAfterARenewal) {
   EXPECT_NE(content_of(path("db2/db2-key.pem")), renewed);
   EXPECT_THAT(content_of(path("db1/90-hauberk.cnf")), HasSubstr("gcomm://db1,db2,db3\n"));
 
+  EXPECT_THAT(set_up({"db1", "db2"}, 2), HasSubstr("db3 is missing"));
   tool({"certs", "revoke", "db3", "--dir", path("authority")});
+  EXPECT_THAT(set_up({"db1", "db2"}), HasSubstr("socket.ssl_crl"));
   EXPECT_THAT(set_up({"db1", "db2", "db3"}, 3), HasSubstr("db3 is revoked"));
   std::filesystem::remove(path("authority/ca.pem"));
-  EXPECT_THAT(set_up({"db1", "db2"}, 3), HasSubstr("put it back"));
+  EXPECT_THAT(set_up({"db1", "db2"}, 3), HasSubstr("put the folder of that CA back"));
+  std::filesystem::remove_all(path("authority"));
+  EXPECT_THAT(set_up({"db1", "db2"}, 3), HasSubstr("put the folder of that CA back"));
+  EXPECT_EQ(content_of(path("db1/db1-key.pem")), key);
+}
+
+TEST_F(ClusterSetup, FinishesWhatWasInterrupted) {
+  std::filesystem::create_directories(path("authority"));
+  std::ofstream(path("authority/ca-key.pem")) << "without its certificate";
+  set_up({"db1"});
+  std::ofstream(path("authority/db2-key.pem")) << "without its certificate";
+  std::filesystem::remove(path("authority/ca-index.txt"));
+  set_up({"db1", "db2"});
+  EXPECT_THAT(content_of(path("authority/ca-index.txt")), testing::AllOf(HasSubstr("db1"), HasSubstr("db2")));
 }
 
 TEST_F(ClusterSetup, WritesNothingForANameThatCouldBeTakenForMore) {
   for (const std::string& wrong : std::vector<std::string>{
            "db 2", "../db2", "db2;id", "$(id)", "db2\nx=1", "db2,db3,db4", "db2,host:4567", "db2,a#b", "DB1",
-           "db2,db1", "db1-key", "authority", "ca", "", std::string(65, 'a')}) {
+           "db2,db1", "db2,", "db2,10.0.0.256", "db2,0.0.0.0", "localhost", "db1-key", "authority", "ca", "",
+           std::string(65, 'a')}) {
     const std::string said = set_up({"db1", wrong}, 2);
     EXPECT_EQ(std::ranges::count(said, '\n'), 1) << said;
     EXPECT_FALSE(std::filesystem::exists(path(""))) << wrong;
@@ -98,6 +114,8 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
   set_up({"db1"});
   for (const auto& [lines, check] : std::initializer_list<std::pair<const char*, std::string>>{
            {"wsrep-on = OFF", "wsrep_on"},
+           {"WSREP_ON=yes", "wsrep_on"},
+           {"innodb_flush_log_at_trx=0", "innodb_flush_log_at_trx_commit"},
            {"innodb-autoinc-lock-mode=1 # old", "innodb_autoinc_lock_mode"},
            {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},
            {"wsrep_sst_method=mysqldump\nwsrep_sst_receive_address=127.0.0.1", "wsrep_sst_receive_address"},

@@ -20,16 +20,19 @@ class server_variables {
   /// In lower case; nothing if no line sets it. `skip_NAME` and the like count as a value.
   [[nodiscard]] std::optional<std::string> find(const std::string& name) const {
     for (auto line = lines_.rbegin(); line != lines_.rend(); ++line) {
-      if (line->key == name) return base::options::lower(line->value);
-      if (line->key == "enable_" + name) return "on";
-      if (line->key == "skip_" + name || line->key == "disable_" + name) return "off";
+      const std::string key = base::options::lower(line->key);
+      const bool is_it =
+          name.starts_with(key) && 3 * key.size() > 2 * name.size();  // the server allows a prefix
+      if (is_it) return base::options::lower(line->value);
+      if (key == "enable_" + name) return "on";
+      if (key == "skip_" + name || key == "disable_" + name) return "off";
     }
     return std::nullopt;
   }
-  /// Its name alone switches it on.
+  /// Its name alone switches it on. The server takes "yes" for off.
   [[nodiscard]] bool is_on(const std::string& name) const {
     const auto value = find(name);
-    return value && (value->empty() || base::options::parse_boolean(*value).value_or(false));
+    return value == "" || value == "on" || value == "true" || value == "1";
   }
   [[nodiscard]] std::uint64_t number(const std::string& name, std::uint64_t if_unset) const {
     const auto value = find(name);

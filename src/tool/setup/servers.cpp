@@ -1,6 +1,7 @@
 #include "tool/setup/servers.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 #include "base/format.hpp"
@@ -26,8 +27,16 @@ bool is_host_name(std::string_view text, std::size_t bytes_max) {
 
 /// A file or folder of the authority has this name, or the key of another server.
 bool is_reserved(const std::string& name) {
-  return name == "authority" || name == "ca" || name == "crl" || name.starts_with("ca-") ||
-         name.ends_with("-key");
+  constexpr std::array taken{"authority", "ca", "ca-next", "ca-old", "ca-bundle", "crl"};
+  return std::ranges::find(taken, name) != taken.end() || name.ends_with("-key");
+}
+
+/// Other machines can dial it.
+bool is_usable_address(const std::string& host) {
+  if (base::is_ip_address(host))
+    return host != "0.0.0.0" && host != "::" && host != "::1" && !host.starts_with("127.");
+  const bool is_broken_number = host.find_first_not_of("0123456789.") == std::string::npos;
+  return is_host_name(host, host_bytes_max) && !is_broken_number && base::options::lower(host) != "localhost";
 }
 
 result<server> read_server(const std::string& text) {
@@ -35,8 +44,8 @@ result<server> read_server(const std::string& text) {
     return error(errc::bad_option, "'" + link::printable(text, 255) + "' " + why);
   };
   const std::vector<std::string> parts = base::options::split_list(text);
-  if (parts.empty() || parts.size() > 2)
-    return wrong("is no server: write NAME or NAME,ADDRESS, with blanks between the servers");
+  if (parts.size() > 2 || std::ranges::count(text, ',') + 1 != std::ssize(parts))
+    return wrong("is no server: write NAME or NAME,ADDRESS, with blanks only between the servers");
   server made{parts.front(), parts.size() == 2 ? parts.back() : ""};
   if (!is_host_name(made.name, server_name_bytes_max))
     return wrong(
@@ -47,9 +56,9 @@ result<server> read_server(const std::string& text) {
         "is a name that the folder needs for other files: choose another, and give the host as NAME,ADDRESS");
   if (made.address.starts_with('[') && made.address.ends_with(']'))
     made.address = made.address.substr(1, made.address.size() - 2);
-  if (!made.address.empty() && !base::is_ip_address(made.address) &&
-      !is_host_name(made.address, host_bytes_max))
-    return wrong("has no usable address: give a host name or an IP address, without a port");
+  if (!is_usable_address(made.address.empty() ? made.name : made.address))
+    return wrong(
+        "has no address that other servers can reach: give a host name or an IP address, without a port");
   return made;
 }
 
@@ -120,6 +129,15 @@ fail() {{ echo "install.sh: $*" >&2; exit 1; }}
 [ -d /etc/mysql/mariadb.conf.d ] || fail "install the package mariadb-server first"
 id mysql >/dev/null 2>&1 || fail "install the package mariadb-server first"
 [ -e {provider} ] || fail "install the package hauberk-wsrep first"
+for key in {folder}/*-key.pem; do
+  [ ! -e "$key" ] || [ "$key" = {folder}/{name}-key.pem ] ||
+    fail "this folder is for {name}, and this machine has $key. To rename the server, remove {folder} first"
+done
+# While a CA is replaced, the old and the new file have one certificate in common. Its signature shows that.
+if [ -e {folder}/ca.pem ]; then
+  grep -B 2 'END CERTIFICATE' ca.pem | grep -E '^.{{64}}$' | grep -qFxf - {folder}/ca.pem ||
+    fail "this machine trusts another CA. To move it to another cluster, remove {folder} first"
+fi
 
 install -d -m 755 {folder}
 install -m 600 -o mysql -g mysql {name}-key.pem {folder}

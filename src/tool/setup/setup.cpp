@@ -26,17 +26,51 @@ result<void> make_private_folder(const std::filesystem::path& path) {
   return error(errc::bad_file, "cannot make the folder '" + path.string() + "': " + failure.message());
 }
 
-result<void> provide_authority(const ca_folder& authority, std::int64_t now) {
-  const tls::pair_files files = authority.authority("ca").pair;
-  if (exists(files.cert)) return {};
-  // Servers that trust the lost one would refuse all that a new one signs.
+/// Servers that trust a CA which was moved or lost would refuse all that a new one signs.
+result<void> check_no_other_authority(const std::filesystem::path& folder) {
+  std::error_code none;
+  for (std::filesystem::recursive_directory_iterator at(folder, none), end; !none && at != end;
+       at.increment(none)) {
+    if (at.depth() > 0) at.disable_recursion_pending();
+    const std::string name = at->path().filename();
+    if (!name.ends_with(".pem") || name.ends_with("-key.pem")) continue;
+    return error(errc::bad_file, fmt::format("there is no {}, but there is {}: put the folder of that CA "
+                                             "back, or name an empty folder with --dir to make a new cluster",
+                                             (folder / "authority/ca.pem").string(), at->path().string()));
+  }
+  return {};
+}
+
+/// An interrupted command may have left a key without its certificate.
+void drop_lone_key(const tls::pair_files& files) {
+  std::error_code none;
+  if (!exists(files.cert)) std::filesystem::remove(files.key, none);
+}
+
+/// The configuration of a server that lacks the others would make it a cluster of its own.
+result<void> check_all_are_named(const ca_folder& authority, const std::vector<server>& all) {
   const auto known = authority.nodes();
   if (!known) return known.error();
-  if (!known->empty())
-    return error(errc::bad_file,
-                 files.cert + " is missing, and there are certificates of servers: put it back");
-  const auto made = tls::make_ca({.name = "hauberk-ca"}, files, now);
-  return made ? result<void>() : made.error();
+  for (const node_in_folder& one : *known) {
+    const auto is_revoked = authority.is_revoked(one);
+    if (!is_revoked) return is_revoked.error();
+    if (*is_revoked || std::ranges::find(all, one.name, &server::name) != all.end()) continue;
+    return error(errc::bad_option, fmt::format("name all servers, with their addresses: {0} is missing. If "
+                                               "it is gone, run hauberk certs revoke {0} --dir {1}",
+                                               one.name, authority.path()));
+  }
+  return {};
+}
+
+/// An interrupted command may not have done so, and only what is noted can be revoked by name.
+result<void> note_if_missing(const ca_folder& authority, const node_in_folder& node) {
+  const authority_files ca = authority.authority("ca");
+  const auto is_its = tls::is_issued_by(node.files.cert, ca.pair.cert);
+  if (!is_its) return is_its.error();
+  const auto book = tls::ledger::read(ca.ledger);
+  if (!book) return book.error();
+  if (!*is_its || book->find(tls::canonical_serial(node.card.is.serial)) != nullptr) return {};
+  return authority.note_issued(ca, node.card.is);
 }
 
 /// One that is there already stays, if the other servers would accept it.
@@ -46,17 +80,17 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
   const auto old = std::ranges::find(*known, one.name, &node_in_folder::name);
   if (old == known->end()) {
     const authority_files ca = authority.authority("ca");
+    drop_lone_key(authority.pair(one.name));
     const auto made = tls::make_node({.name = one.name}, ca.pair, authority.pair(one.name), now);
     return made ? authority.note_issued(ca, *made) : made.error();
   }
   const auto is_revoked = authority.is_revoked(*old);
   if (!is_revoked) return is_revoked.error();
-  if (!*is_revoked && old->card.is.not_after > now) return {};
+  if (!*is_revoked && old->card.is.not_after > now) return note_if_missing(authority, *old);
   return error(
       errc::bad_certificate,
-      fmt::format(
-          "the certificate of {0} {1}: leave that server out, or run hauberk certs renew {0} --dir {2}",
-          one.name, *is_revoked ? "is revoked" : "has expired", authority.path()));
+      fmt::format("the certificate of {0} {1}: to let it in again, run hauberk certs renew {0} --dir {2}",
+                  one.name, *is_revoked ? "is revoked" : "has expired", authority.path()));
 }
 
 result<void> write_folder(const std::filesystem::path& into, const ca_folder& authority, const server& one,
@@ -76,7 +110,7 @@ void say_what_follows(const std::filesystem::path& folder, const std::vector<ser
   std::cout << "wrote "
             << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
             << "\nKeep " << (folder / "authority").string()
-            << " safe, and off the servers: its key admits servers to the cluster.\n\n"
+            << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
             << "1. Install the packages mariadb-server and hauberk-wsrep at each server, and open its TCP "
                "port 4567 to the others.\n"
             << "2. Copy each folder to its server, and run its script there. At " << first
@@ -105,16 +139,25 @@ result<void> set_up(const setup_request& what) {
   if (!all) return all.error();
   const std::filesystem::path folder = what.folder;
   ca_folder authority(folder / "authority", what.password_file);
+  const tls::pair_files ca = authority.authority("ca").pair;
+  if (auto good = exists(ca.cert) ? result<void>() : check_no_other_authority(folder); !good) return good;
   if (auto good = make_private_folder(authority.path()); !good) return good;
   if (auto good = authority.lock(); !good) return good;
-  const bool is_new = !exists(authority.authority("ca").pair.cert);
+  const bool is_new = !exists(ca.cert);
   const std::int64_t now = std::time(nullptr);
-  if (auto good = provide_authority(authority, now); !good) return good;
+  if (is_new) {
+    drop_lone_key(ca);
+    if (const auto made = tls::make_ca({.name = "hauberk-ca"}, ca, now); !made) return made.error();
+  }
+  if (auto good = check_all_are_named(authority, *all); !good) return good;
   for (const server& one : *all)
     if (auto good = provide_certificate(authority, one, now); !good) return good;
   for (const server& one : *all)
     if (auto good = write_folder(folder / one.name, authority, one, *all); !good) return good;
   say_what_follows(folder, *all, is_new);
+  if (exists(authority.crl()))
+    std::cout << "\nThese folders do not revoke anything. For that, give " << authority.crl()
+              << " to one server as socket.ssl_crl.\n";
   return {};
 }
 
