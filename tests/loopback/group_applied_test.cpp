@@ -46,9 +46,10 @@ class GroupApplied : public GroupTest {
 TEST_F(GroupApplied, WhoeverDiesAtAnyEventGoesOnWithTheNext) {
   const auto db1 = start("db1"), db2 = start("db2");
   std::atomic<bool> done{false};
+  std::size_t sent = 0;
   std::thread load([&] {
-    for (int i = 0; !done; ++i) {
-      db2->send("message " + std::to_string(i));
+    while (!done) {
+      db2->send("message " + std::to_string(sent++));
       std::this_thread::sleep_for(1ms);  // paces the load: nothing is waited for
     }
   });
@@ -61,6 +62,7 @@ TEST_F(GroupApplied, WhoeverDiesAtAnyEventGoesOnWithTheNext) {
   }
   done = true;
   load.join();
+  ASSERT_TRUE(db1->log().wait_messages(sent));  // a fence does not cover what is still on its way
   const auto last = (*db1)->fence();
   ASSERT_TRUE(last);
   while (kept.at->position < *last) live(kept, *last - kept.at->position);
