@@ -233,7 +233,8 @@ TEST_F(GroupSpool, NothingIsKeptForAJoinerThatIsGone) {
     EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes > 5U << 20U; }));
     return error(errc::refused, "it gives up");
   }));
-  EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes == 0; }));
+  // The donor waits for three inactive timeouts, which are long under a sanitizer.
+  EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes == 0; }, 4 * patience));
 }
 
 }  // namespace
