@@ -50,4 +50,5 @@ def follow_readme(site):
             demand(f"{machine.name} encrypts", re.search(r"socket\.ssl = yes", options, re.I))
     with step("hauberk doctor finds nothing to change, but perhaps the clock"):
         said = machines[0].run(f"'{ROOT}/build/release/bin/hauberk' doctor --config /etc/mysql/my.cnf")
-        demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not re.search(r"^(bad|warning +(?! |clock))", said, re.M))
+        has_warning = re.search(r"^(bad|warning +(?! |clock))", said, re.M)
+        demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not has_warning)
