@@ -233,8 +233,9 @@ TEST_F(GroupSpool, NothingIsKeptForAJoinerThatIsGone) {
     EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes > 5U << 20U; }));
     return error(errc::refused, "it gives up");
   }));
-  // The donor waits for three inactive timeouts, which are long under a sanitizer.
-  EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes == 0; }, 4 * patience));
+  // The donor waits for three inactive timeouts, which under a sanitizer are 45 s.
+  EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes == 0; },
+                         is_slow ? 2 * patience : patience));
 }
 
 }  // namespace

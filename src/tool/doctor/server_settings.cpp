@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "base/names.hpp"
+#include "mesh/address.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -53,10 +53,6 @@ class server_variables {
   const std::vector<base::options::assignment>& lines_;
 };
 
-bool is_loopback_host(const std::string& host) {
-  return host == "localhost" || host == "::1" || (host.starts_with("127.") && base::is_ip_address(host));
-}
-
 finding examine_bind_address(const server_variables& set) {
   const std::string value = set.find("bind_address").value_or("");
   const std::vector<std::string> hosts = base::options::split_list(value);
@@ -65,7 +61,7 @@ finding examine_bind_address(const server_variables& set) {
           "bind_address",
           {},
           value,
-          std::ranges::all_of(hosts, is_loopback_host)
+          std::ranges::all_of(hosts, mesh::is_loopback)
               ? "only clients on this machine can connect; replication does not depend on it"
               : ""};
 }
@@ -75,7 +71,7 @@ finding examine_receive_address(const server_variables& set) {
   const std::string name = "wsrep_sst_receive_address",
                     method = set.find("wsrep_sst_method").value_or("rsync");
   const auto address = base::options::parse_address(set.find(name).value_or(""));
-  const bool is_local = address && is_loopback_host(address->host);
+  const bool is_local = address && mesh::is_loopback(address->host);
   if (method == "mysqldump")
     return set.judge(name, is_local && address->port, "127.0.0.1:" + set.find("port").value_or("3306"),
                      "AUTO", "a dump reaches this server as a client from its own machine");
