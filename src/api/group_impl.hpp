@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <mutex>
 #include <utility>
 
 #include "api/applied_position.hpp"
@@ -11,6 +10,7 @@
 #include "api/events.hpp"
 #include "api/held_engine.hpp"
 #include "api/options/live_options.hpp"
+#include "api/timed_turn.hpp"
 #include "engine/engine.hpp"
 #include "engine/status/latest.hpp"
 #include "hauberk/group.hpp"
@@ -24,7 +24,7 @@ class group::impl {
       : settled(at_start, words), engine_(std::move(inside)), applied_(begins) {}
 
   options::live_options settled;
-  std::timed_mutex one_source;  // held by the thread that broadcasts from one
+  timed_turn one_source;  // held by the thread that broadcasts from one
   hauberk::cookies cookies;
 
   [[nodiscard]] bool is_here() const noexcept { return engine_.is_here(); }
