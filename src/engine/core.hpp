@@ -41,6 +41,7 @@
 #include "engine/status/disputes.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/status/numbers.hpp"
+#include "engine/status/self_report.hpp"
 #include "engine/streams/state_copies.hpp"
 #include "engine/streams/stream_links.hpp"
 
@@ -204,6 +205,7 @@ class core final : private net::handler {
     history_guests guests;
     history_transfer to_replica, to_file;
   } past_;
+  self_report report_{settings_, strand_, numbers_, links_};
   visitors visitors_;
 
   replica::view_ptr named_;  // whose members the mesh knows by name

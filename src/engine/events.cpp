@@ -96,6 +96,7 @@ void core::deliver(replica::view_event& one) {
                  {"members", names_of(one.what->members)},
                  {"primary", one.primary ? "yes" : "no"},
                  {"position", std::to_string(one.position)}});
+  report_.note(one);
   if (one.primary && one.what->find_process(settings_.meshing.self) != nullptr) evict_flapping(*one.what);
   delivery_.stage(std::move(one));
 }

@@ -73,7 +73,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
             history_guests(settings, strand, past_.own),
             history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
             history_transfer(settings, strand, kept_, streams_, sink_of_file())},
-      visitors_(settings, strand, guard, changes_, matrix_,
+      visitors_(settings, strand, guard, changes_, matrix_, report_,
                 [this](bool is_trial) { return files_.load_for_visitor(is_trial); }) {
   strand_.post = [this](task one) { tell(std::move(one)); };
 }

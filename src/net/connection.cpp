@@ -112,6 +112,11 @@ void connection::set_silence() {
   });
 }
 
+std::optional<round_trip_times> connection::round_trip() {
+  const std::lock_guard lock(inbox_mutex_);
+  return descriptor_ < 0 ? std::nullopt : round_trip_of(descriptor_);
+}
+
 void connection::wake() {
   asio::post(socket_.get_executor(), [self = shared_from_this()] { self->look_into_inbox(); });
 }
@@ -324,6 +329,10 @@ void connection::finish() {
   boost::system::error_code ignored;
   timer_.cancel();
   hub_.cut.remove(socket_.native_handle());
+  {
+    const std::lock_guard lock(inbox_mutex_);
+    descriptor_ = -1;
+  }
   socket_.close(ignored);
   release_place(false);
   hub_.remove(id_);

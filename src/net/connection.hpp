@@ -30,6 +30,8 @@ class connection : public std::enable_shared_from_this<connection> {
   void review();
   /// The hub has another `silence_max`.
   void set_silence();
+  /// From any thread. Nothing once the socket is closed.
+  [[nodiscard]] std::optional<round_trip_times> round_trip();
 
  private:
   [[nodiscard]] bool put(std::vector<outgoing> frames);
@@ -78,6 +80,7 @@ class connection : public std::enable_shared_from_this<connection> {
   std::optional<hauberk::error> closing_;
   bool is_reviewed_ = false;  // asked for
   bool is_awake_ = false;
+  int descriptor_ = socket_.native_handle();  // set to -1 just before the socket is closed
 };
 
 }  // namespace hauberk::net

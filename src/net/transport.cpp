@@ -146,6 +146,11 @@ void transport::close(connection_id id, hauberk::error why) {
   if (const auto which = inside_->shared.find(id)) which->close(std::move(why));
 }
 
+std::optional<round_trip_times> transport::round_trip(connection_id id) const {
+  const auto which = inside_->shared.find(id);
+  return which ? which->round_trip() : std::nullopt;
+}
+
 void transport::review() {
   for (const auto& each : inside_->shared.everyone()) each->review();
 }

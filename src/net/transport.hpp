@@ -15,6 +15,7 @@
 #include "base/log.hpp"
 #include "link/link.hpp"
 #include "net/door_rules.hpp"
+#include "net/path.hpp"
 #include "net/threads.hpp"
 
 namespace hauberk::net {
@@ -95,6 +96,8 @@ class transport {
   /// thread is at that connection. What the caller does next may take a while, and the peer waits for them.
   void send_now(connection_id id, std::vector<outgoing> frames);
   void close(connection_id id, hauberk::error why);
+  /// Nothing if that connection has ended.
+  [[nodiscard]] std::optional<round_trip_times> round_trip(connection_id id) const;
   /// Certificates were loaded again: every connection judges its peer anew by what `make_link_settings` says
   /// now. Those that do not pass end.
   void review();

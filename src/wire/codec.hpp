@@ -19,6 +19,7 @@
 #include "hauberk/result.hpp"
 #include "mesh/messages.hpp"
 #include "replica/messages.hpp"
+#include "wire/node_report.hpp"
 
 namespace hauberk::wire {
 
@@ -26,7 +27,7 @@ namespace hauberk::wire {
 using message = std::variant<mesh::hello, mesh::welcome, mesh::goodbye, mesh::peers, mesh::visitor_request,
                              mesh::visitor_answer, mesh::link_report, mesh::member_report, mesh::lists,
                              mesh::list_request, mesh::list_answer, mesh::stream_data, mesh::stream_room,
-                             replica::envelope>;
+                             replica::envelope, node_report>;
 
 enum class algorithm : std::uint8_t { none, lz4, zstd };
 struct compression {

@@ -9,6 +9,7 @@
 #include "wire/codec.hpp"
 #include "wire/compress.hpp"
 #include "wire/mesh_frames.hpp"
+#include "wire/node_report_frame.hpp"
 #include "wire/outline.hpp"
 #include "wire/refused.hpp"
 #include "wire/taker.hpp"
@@ -399,6 +400,8 @@ std::optional<message> take_message(taker& with, const Frame& head, const base::
       return take(with, head.link_report());
     case Frame::kMemberReportFieldNumber:
       return take(with, head.member_report());
+    case Frame::kNodeReportFieldNumber:
+      return take(with, head.node_report());
     case Frame::kListsFieldNumber:
       return take(with, head.lists());
     case Frame::kListRequestFieldNumber:

@@ -10,6 +10,7 @@
 #include "wire/codec.hpp"
 #include "wire/compress.hpp"
 #include "wire/mesh_frames.hpp"
+#include "wire/node_report_frame.hpp"
 #include "wire/putter.hpp"
 #include "wire/varint.hpp"
 #include "wire/views.hpp"

@@ -44,6 +44,8 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
     return strand_.transport->close(
         id, error(errc::refused, "a hauberk command sends one request, and nothing else"));
   who.has_asked = true;
+  if (wanted->asks_links && wanted->options == wire::node_report_wanted)
+    strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(report_.make())), 0}});
   if (wanted->asks_links) return tell_matrix(id);
   if (wanted->reloads) return load_files(id, who, wanted->is_trial);
   if (const auto read = read_wish(wanted->options); read && is_about_member(*read))

@@ -12,6 +12,7 @@
 #include "engine/certificates/guard.hpp"
 #include "engine/inbox.hpp"
 #include "engine/status/matrix.hpp"
+#include "engine/status/self_report.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
@@ -22,12 +23,13 @@ class visitors {
   using loader = std::function<result<std::string>(bool is_trial)>;
 
   visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
-           loader load)
+           const self_report& report, loader load)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
         changes_(changes),
         matrix_(matrix),
+        report_(report),
         load_(std::move(load)) {}
 
   void welcome(const link_up& one);
@@ -62,6 +64,7 @@ class visitors {
   guard& guard_;
   changes& changes_;
   matrix& matrix_;
+  const self_report& report_;
   const loader load_;
   std::map<net::connection_id, visitor> all_;
 };

@@ -30,8 +30,8 @@ error unexpected(const wire::message& got) {
   return {errc::refused, "the peer sent a frame out of turn: is it of this version?"};
 }
 
-/// The peer's name.
-result<std::string> greet(const visitor& who, conversation& with) {
+/// The peer's hello.
+result<mesh::hello> greet(const visitor& who, conversation& with) {
   with.set_patience(who.patience);
   if (auto done = with.secure(); !done) return done.error();
   if (auto done = with.say(who.mine); !done) return done.error();
@@ -46,7 +46,7 @@ result<std::string> greet(const visitor& who, conversation& with) {
   const link::channel through{who.security ? &*who.security : nullptr, peer ? &*peer : nullptr};
   if (const auto why = link::check_hello(who.mine, *theirs, through)) return error(why->code, why->here);
   if (auto done = with.say(mesh::welcome{}); !done) return done.error();
-  return theirs->name;
+  return *theirs;
 }
 
 }  // namespace
@@ -76,12 +76,14 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
     return error(line.error().code, "cannot be reached: " + line.error().text +
                                         " (is that node running? --peer asks another one)");
   conversation open(std::move(*line), with.who.security, with.who.mine);
-  auto name = greet(with.who, open);
-  if (!name) return name.error();
+  auto hello = greet(with.who, open);
+  if (!hello) return hello.error();
   if (auto done = open.say(wish); !done) return done.error();
   open.set_patience(patience);
   answer made;
-  made.name = std::move(*name);
+  made.name = std::move(hello->name);
+  made.process = hello->process;
+  made.clock = hello->clock;
   for (;;) {
     auto said = open.next_message();
     if (!said)
@@ -90,6 +92,8 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
     if (auto* one = std::get_if<mesh::member_report>(&*said);
         one != nullptr && made.members.size() < base::limits::members_max) {
       made.members.push_back(std::move(*one));
+    } else if (auto* report = std::get_if<wire::node_report>(&*said); report != nullptr && !made.report) {
+      made.report = std::move(*report);
     } else if (auto* last = std::get_if<mesh::visitor_answer>(&*said)) {
       made.last = std::move(*last);
       return made;

@@ -8,6 +8,7 @@
 
 #include "hauberk/config.hpp"
 #include "tool/doctor/visit.hpp"
+#include "wire/node_report.hpp"
 
 namespace hauberk::tool {
 
@@ -25,8 +26,11 @@ struct asking {
 
 struct answer {
   mesh::visitor_answer last;
-  std::vector<mesh::member_report> members;  ///< where the link matrix was asked for
-  std::string name;                          ///< of the member that answers
+  std::vector<mesh::member_report> members;   ///< where the link matrix was asked for
+  std::string name;                           ///< of the member that answers
+  uuid process{};                             ///< the same
+  std::int64_t clock = 0;                     ///< its time, in seconds since 1970; 0 = not told
+  std::optional<wire::node_report> report{};  ///< where it was asked for, and the member's version has it
 };
 
 /// Errors: whatever kept it from asking, or from being answered within `patience` of asking.

@@ -241,6 +241,12 @@ TEST(hostile, every_list_and_text_has_its_bound) {
               HasSubstr("the length of a visitor's options"));
   EXPECT_THAT(refusal([&](Frame& f) { times(65, [&] { f.mutable_link_report()->add_mine(); }); }),
               HasSubstr("links in a report is at most 64, got 65"));
+  EXPECT_THAT(refusal([&](Frame& f) { times(33, [&] { f.mutable_node_report()->add_changes(); }); }),
+              HasSubstr("membership changes is at most 32, got 33"));
+  EXPECT_THAT(refusal([&](Frame& f) { times(65, [&] { f.mutable_node_report()->add_round_trips(); }); }),
+              HasSubstr("round trips is at most 64, got 65"));
+  EXPECT_THAT(refusal([&](Frame& f) { times(65, [&] { f.mutable_node_report()->add_commit_buckets(1); }); }),
+              HasSubstr("latency buckets is at most 64, got 65"));
   const auto told = [](auto change) {
     return refusal([&](Frame& f) { change(*f.mutable_link_report()->add_mine()); });
   };

@@ -261,6 +261,27 @@ class message_maker {
   mesh::member_state member_state() {
     return {number(), weight(), weight(), flag(), flag(), flag(), flag(), flag(), number()};
   }
+  node_report report() {
+    const auto change = [&] {
+      const auto kind = static_cast<change_kind>(random_.below(8));
+      return membership_change{small(), id(), number(), kind, name(), text(999)};
+    };
+    return {number(),
+            number(),
+            number(),
+            number(),
+            list(64, [&] { return number(); }),
+            number(),
+            flag(),
+            name(),
+            number(),
+            small(),
+            list(64,
+                 [&] {
+                   return round_trip{id(), small(), small()};
+                 }),
+            list(32, change)};
+  }
   /// Without the characters that only names may have.
   std::string word() {
     std::string made(random_.below(65), 'x');
@@ -274,7 +295,7 @@ class message_maker {
   }
 
   static constexpr std::size_t bodies = std::variant_size_v<replica::body>;
-  static constexpr std::size_t kinds = bodies + 13;
+  static constexpr std::size_t kinds = bodies + 14;
 
   /// One of each kind as `kind` runs from 0 to `kinds` - 1.
   message make(std::size_t kind) {
@@ -313,6 +334,8 @@ class message_maker {
         return mesh::stream_data{payload(random_.below(20'000)), flag()};
       case 12:
         return mesh::stream_room{number(), flag(), {id(), number()}, number(), flag(), flag(), text(999)};
+      case 13:
+        return report();
       default:
         if (random_.percent(20)) return replica::envelope{small(), body(kind), {random_.id(), random_.id()}};
         return replica::envelope{small(), body(kind)};

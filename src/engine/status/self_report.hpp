@@ -1,0 +1,31 @@
+// This node's report for `hauberk monitor`: its numbers, the round trips of its links, and the last changes
+// of membership that it has seen. For the strand only.
+#pragma once
+
+#include <deque>
+
+#include "engine/links/links.hpp"
+#include "engine/status/numbers.hpp"
+#include "engine/strand.hpp"
+#include "wire/node_report.hpp"
+
+namespace hauberk::engine {
+
+class self_report {
+ public:
+  self_report(const settings& settings, const strand& strand, const numbers& numbers, const links& links)
+      : settings_(settings), strand_(strand), numbers_(numbers), links_(links) {}
+
+  /// Remembers the changes of a view that is delivered now.
+  void note(const replica::view_event& event);
+  [[nodiscard]] wire::node_report make() const;
+
+ private:
+  const settings& settings_;
+  const strand& strand_;
+  const numbers& numbers_;
+  const links& links_;
+  std::deque<wire::membership_change> changes_;
+};
+
+}  // namespace hauberk::engine

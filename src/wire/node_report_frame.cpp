@@ -1,0 +1,78 @@
+#include "wire/node_report_frame.hpp"
+
+#include <algorithm>
+
+#include "base/assert.hpp"
+#include "wire/putter.hpp"
+
+namespace hauberk::wire {
+namespace {
+
+constexpr std::int64_t last_second_of_9999 = 253402300799;
+
+membership_change take_change(taker& with, const MembershipChange& from) {
+  const bool is_known = from.kind() <= static_cast<std::uint32_t>(change_kind::quorum_regained);
+  return {std::clamp<std::int64_t>(from.time_ms(), 0, last_second_of_9999 * 1000),
+          with.id(from.history()),
+          from.view_number(),
+          is_known ? static_cast<change_kind>(from.kind()) : change_kind::unknown,
+          with.name(from.member()),
+          with.reason(from.reason())};
+}
+
+}  // namespace
+
+void put(Frame& frame, const node_report& report) {
+  HAUBERK_ASSERT(report.commit_buckets.size() <= latency_buckets_max &&
+                     report.round_trips.size() <= limits::members_max &&
+                     report.changes.size() <= membership_changes_max,
+                 "a node's report is bounded");
+  NodeReport& into = *frame.mutable_node_report();
+  into.set_committed(report.committed);
+  into.set_delivered(report.delivered);
+  into.set_delivered_messages(report.delivered_messages);
+  into.set_delivered_bytes(report.delivered_bytes);
+  for (const std::uint64_t count : report.commit_buckets) into.add_commit_buckets(count);
+  into.set_commit_sum_ns(report.commit_sum_ns);
+  into.set_is_throttled(report.is_throttled);
+  put_name(into.mutable_waits_for(), report.waits_for);
+  into.set_throttled_ns(report.throttled_ns);
+  into.set_anchors_end(report.anchors_end);
+  for (const round_trip& trip : report.round_trips) {
+    RoundTrip& added = *into.add_round_trips();
+    put(added.mutable_process(), trip.process);
+    added.set_least_us(trip.least_us);
+    added.set_smoothed_us(trip.smoothed_us);
+  }
+  for (const membership_change& change : report.changes) {
+    MembershipChange& added = *into.add_changes();
+    added.set_time_ms(change.time_ms);
+    put(added.mutable_history(), change.history);
+    added.set_view_number(change.view_number);
+    added.set_kind(static_cast<std::uint32_t>(change.kind));
+    put_name(added.mutable_member(), change.member);
+    put_text(added.mutable_reason(), change.reason);
+  }
+}
+
+node_report take(taker& with, const NodeReport& from) {
+  return {from.committed(),
+          from.delivered(),
+          from.delivered_messages(),
+          from.delivered_bytes(),
+          with.list("the number of latency buckets", from.commit_buckets(), latency_buckets_max,
+                    [](std::uint64_t count) { return count; }),
+          from.commit_sum_ns(),
+          from.is_throttled(),
+          with.name(from.waits_for()),
+          from.throttled_ns(),
+          std::clamp<std::int64_t>(from.anchors_end(), 0, last_second_of_9999),
+          with.list("the number of round trips", from.round_trips(), limits::members_max,
+                    [&](const RoundTrip& trip) {
+                      return round_trip{with.id(trip.process()), trip.least_us(), trip.smoothed_us()};
+                    }),
+          with.list("the number of membership changes", from.changes(), membership_changes_max,
+                    [&](const MembershipChange& change) { return take_change(with, change); })};
+}
+
+}  // namespace hauberk::wire
