@@ -21,7 +21,7 @@ foreach(room IN LISTS rooms)
   endif()
 endforeach()
 
-foreach(ring simulator scenario loopback wsrep mariadb capi abi tool examples fuzz tidy consumer)
+foreach(ring simulator scenario loopback wsrep mariadb capi abi tool monitor examples fuzz tidy consumer)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${ring}/CMakeLists.txt)
     add_subdirectory(${ring})
   endif()

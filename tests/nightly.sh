@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb chaos (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb chaos (default: all)
 # HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -121,6 +121,15 @@ step_prometheus() {
   HAUBERK=build/release/bin/hauberk tests/prometheus.sh
 }
 
+# The monitor's alert rules, and its page in a browser while a group suffers. One group runs an older commit.
+step_monitor() {
+  local tool=build/release/bin/hauberk old=build/older-tool
+  cmake/build.sh release -- hauberk_tool
+  rm -rf $old && mkdir -p $old && git archive 1f13ede | tar -x -C $old
+  $old/cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool
+  HAUBERK=$tool HAUBERK_OLDER=$PWD/$old/$tool tests/monitor/run.sh
+}
+
 # The version before this protocol's and this one in one group, up and down again under load.
 step_upgrade() {
   cmake/build.sh release -- hauberk_tool
@@ -163,7 +172,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus upgrade mariadb chaos)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb chaos)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

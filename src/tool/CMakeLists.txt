@@ -7,14 +7,16 @@ pkg_check_modules(HAUBERK_HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
+list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one
 target_include_directories(hauberk_tool_parts PUBLIC ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms CLI11::CLI11 nlohmann_json::nlohmann_json
   PkgConfig::HAUBERK_HTTPLIB)
 target_compile_definitions(hauberk_tool_parts PUBLIC HAUBERK_VERSION="${PROJECT_VERSION}")
 hauberk_unite(hauberk_tool_parts)
+add_subdirectory(monitor)
 add_executable(hauberk_tool main.cpp)
-target_link_libraries(hauberk_tool PRIVATE hauberk_tool_parts)
+target_link_libraries(hauberk_tool PRIVATE hauberk_monitor hauberk_tool_parts)
 set_target_properties(hauberk_tool PROPERTIES OUTPUT_NAME hauberk
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 install(TARGETS hauberk_tool DESTINATION ${CMAKE_INSTALL_BINDIR})

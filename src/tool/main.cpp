@@ -17,6 +17,7 @@
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
+#include "tool/monitor/monitor.hpp"
 #include "tool/node/node.hpp"
 #include "tool/setup/setup.hpp"
 
@@ -282,6 +283,37 @@ void describe(CLI::App& command, status_request& status) {
   command.add_flag("--json", status.json, "one JSON object per member, and a summary");
 }
 
+void describe(CLI::App& command, monitor_request& monitor) {
+  command.footer(
+      "Asks all members again and again, and serves a page at /, its data at /status.json, and metrics for\n"
+      "Prometheus at /metrics. It is no member and changes nothing. Any address but loopback needs TLS,\n"
+      "and then every client needs a certificate. It runs until TERM or INT.\n"
+      "Example: hauberk monitor --config db1.cnf --members 3\n");
+  const auto add_list = [&](const char* flag, auto& values, const char* type, const char* meaning) {
+    command.add_option(flag, values, meaning)->type_name(type)->expected(1)->take_all();
+  };
+  const auto add_file = [&](const char* flag, std::string& path, const char* meaning) {
+    return command.add_option(flag, path, meaning)->type_name("FILE");
+  };
+  add_list("--options", monitor.options, "TEXT", "the node's options, as 'key=value; key=value'");
+  add_file("--config", monitor.config_file, "read this option file first; a my.cnf is one, too");
+  add_list("--peer", monitor.peers, "HOST:PORT", "start with this member, not with the node and its peers");
+  command.add_option("--members", monitor.members, "how many members the group should have")
+      ->check(CLI::Range(1, 64));
+  command.add_option("--interval", monitor.interval_seconds, "seconds between two requests to a member")
+      ->check(CLI::Range(0.1, 60.0))
+      ->capture_default_str();
+  command.add_option("--warn-days", monitor.warn_days, "warn so long before a certificate expires")
+      ->check(CLI::Range(0, 3650))
+      ->capture_default_str();
+  command.add_option("--listen", monitor.listen, "serve here")->type_name("HOST:PORT")->capture_default_str();
+  auto* cert = add_file("--tls-cert", monitor.tls_cert, "serve HTTPS with this certificate");
+  cert->needs(add_file("--tls-key", monitor.tls_key, "its key")->needs(cert));
+  cert->needs(
+      add_file("--tls-ca", monitor.tls_ca, "the CA of this certificate and of all clients")->needs(cert));
+  add_file("--tls-crl", monitor.tls_crl, "refuse the clients that this CRL revokes")->needs(cert);
+}
+
 void describe(CLI::App& command, options_request& options) {
   command.footer(
       "CHANGES says when a new value takes effect. 'at the start': only when the node starts. The others\n"
@@ -346,6 +378,9 @@ int run(int argc, char** argv) {
   auto* status_command =
       app.add_subcommand("status", "show whether a running group is primary, and how each member is");
   describe(*status_command, status);
+  monitor_request monitor;
+  auto* monitor_command = app.add_subcommand("monitor", "serve a page and metrics about a running group");
+  describe(*monitor_command, monitor);
   auto* certs_app = app.add_subcommand("certs", "make, renew, revoke and show certificates");
   describe(*certs_app, certs);
   setup_request setup;
@@ -385,12 +420,13 @@ int run(int argc, char** argv) {
     app.parse(argc, argv);
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
-          "a command (node, status, certs, setup, doctor, rotate, links, member, log or options)");
+          "a command (node, status, monitor, certs, setup, doctor, rotate, links, member, log or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
     need_options(links_command, links);
     need_options(status_command, status);
+    need_options(monitor_command, monitor);
     need_options(member_command, member);
   } catch (const CLI::Success& wanted) {  // help or version
     return app.exit(wanted);
@@ -405,6 +441,7 @@ int run(int argc, char** argv) {
   if (rotate_command->parsed()) return run_rotate(rotate);
   if (links_command->parsed()) return run_links(links);
   if (status_command->parsed()) return run_status(status);
+  if (monitor_command->parsed()) return run_monitor(monitor);
   if (options_command->parsed()) return run_options(options);
   if (member_command->parsed()) return run_member(member);
   if (log_command->parsed()) return run_history(log);

@@ -9,6 +9,7 @@
 #include "engine/status/matrix.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
+#include "tool/admin/troubles.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -20,11 +21,6 @@ using json = nlohmann::ordered_json;
 constexpr std::size_t digits_shown = 16;  ///< of a digest, to people
 
 std::string shown(const std::string& text) { return link::printable(text, 255); }
-
-std::string protection_of(const mesh::told_link& what) {
-  if (what.version.empty()) return "plaintext";
-  return what.version + ", " + what.cipher + (what.group.empty() ? "" : ", " + what.group);
-}
 
 class table {
  public:

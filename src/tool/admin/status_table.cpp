@@ -8,6 +8,7 @@
 #include "base/format.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
+#include "tool/admin/troubles.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -26,11 +27,6 @@ std::string fit(const std::string& text) { return link::printable(text, 255); }
 std::size_t width_of(const std::string& text) {
   return static_cast<std::size_t>(
       std::ranges::count_if(text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
-}
-
-std::string mebibytes(std::uint64_t bytes) {
-  const bool has_rest = (bytes & ((1U << 20U) - 1)) != 0;
-  return std::to_string((bytes >> 20U) + (has_rest ? 1 : 0)) + " MiB";
 }
 
 void add(std::string& list, const std::string& word) { list += (list.empty() ? "" : ", ") + word; }
@@ -103,14 +99,7 @@ class group_report {
 
   /// What there is to say against this member; mostly nothing.
   [[nodiscard]] std::string trouble_of(const mesh::member_report& one) const {
-    std::string list;
-    if (one.not_after != 0 && one.not_after <= now_) add(list, "its certificate has ended");
-    if (!one.state) return list;
-    if (one.state->is_silent) add(list, "does not answer");
-    if (one.state->is_catching_up) add(list, "is catching up");
-    if (one.state->is_behind)
-      add(list, "its application is " + mebibytes(one.state->backlog_bytes) + " behind");
-    return list;
+    return base::join(troubles_of(one, now_), ", ", &member_trouble::words);
   }
 
   [[nodiscard]] row row_of(const mesh::member_report& one) const {

@@ -19,6 +19,10 @@ class caller {
   /// `address` is host:port. All addresses of the name are tried within `patience`. Errors: timed_out,
   /// refused, bad_address.
   static result<caller> dial(const std::string& address, std::chrono::milliseconds patience);
+  /// Takes over a connected socket that does not block.
+  static caller adopt(int socket, std::chrono::milliseconds patience) {
+    return {socket, std::chrono::steady_clock::now() + patience};
+  }
   caller(caller&& other) noexcept;
   caller(const caller&) = delete;
   caller& operator=(const caller&) = delete;

@@ -75,8 +75,13 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
   if (!line)
     return error(line.error().code, "cannot be reached: " + line.error().text +
                                         " (is that node running? --peer asks another one)");
-  conversation open(std::move(*line), with.who.security, with.who.mine);
-  auto hello = greet(with.who, open);
+  return ask_over(std::move(*line), with.who, wish, patience);
+}
+
+result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
+                        std::chrono::milliseconds patience) {
+  conversation open(std::move(line), who.security, who.mine);
+  auto hello = greet(who, open);
   if (!hello) return hello.error();
   if (auto done = open.say(wish); !done) return done.error();
   open.set_patience(patience);
@@ -86,6 +91,7 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
   made.clock = hello->clock;
   for (;;) {
     auto said = open.next_message();
+    if (!said && wish.asks_links) return said.error();
     if (!said)
       return error(said.error().code,
                    said.error().text + "; the members' logs say whether the change was made");

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "hauberk/config.hpp"
+#include "tool/client/caller.hpp"
 #include "tool/doctor/visit.hpp"
 #include "wire/node_report.hpp"
 
@@ -36,6 +37,9 @@ struct answer {
 /// Errors: whatever kept it from asking, or from being answered within `patience` of asking.
 [[nodiscard]] result<answer> ask(const asking& with, const mesh::visitor_request& wish,
                                  std::chrono::milliseconds patience);
+/// The same over a connection that the caller has made.
+[[nodiscard]] result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
+                                      std::chrono::milliseconds patience);
 
 /// `key="value"` as a line, in the grammar of options.
 [[nodiscard]] std::string assignment(const std::string& key, const std::string& value);

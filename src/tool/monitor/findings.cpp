@@ -1,0 +1,297 @@
+#include "tool/monitor/findings.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "base/format.hpp"
+#include "tls/trust/validity.hpp"
+#include "tool/admin/troubles.hpp"
+#include "tool/monitor/timeline.hpp"
+
+namespace hauberk::tool::monitor {
+namespace {
+
+constexpr std::int64_t seconds_a_day = 86400;
+
+class examination {
+ public:
+  explicit examination(const snapshot& now) : now_(now), seconds_(now.time_ms / 1000) {}
+
+  std::vector<finding> run() {
+    check_quorum();
+    for (const member_status& member : now_.members) check_member(member);
+    check_size();
+    check_flow();
+    check_links();
+    check_certificates();
+    check_versions();
+    std::ranges::stable_sort(findings_, {}, &finding::level);
+    return std::move(findings_);
+  }
+
+ private:
+  void add(severity level, const char* kind, std::string subject, std::string title, std::string detail,
+           std::string advice) {
+    findings_.push_back(
+        {level, kind, std::move(subject), std::move(title), std::move(detail), std::move(advice)});
+  }
+  [[nodiscard]] const char* log_name() const { return now_.expected.is_mariadb ? "error log" : "log"; }
+
+  template <typename Predicate>
+  [[nodiscard]] std::string names_where(Predicate is_wanted) const {
+    std::vector<std::string> names;
+    for (const member_status& member : now_.members)
+      if (is_wanted(member)) names.push_back(member.name);
+    return base::join(names, ", ");
+  }
+  [[nodiscard]] std::string names_with(standing is) const {
+    return names_where([&](const member_status& member) { return member.is == is; });
+  }
+
+  void check_quorum() {
+    if (now_.answering() == 0) return add_no_answer();
+    if (now_.primaries() == 0) return add_no_quorum();
+    std::vector<std::string> primaries;
+    for (const side& each : now_.sides)
+      if (each.speaker->is_primary()) primaries.push_back(base::join(each.members, ", "));
+    if (primaries.size() > 1)
+      add(severity::critical, "split_brain", "", "There is more than one primary",
+          "These sides commit independently, so their data drift apart: " + base::join(primaries, " | ") +
+              ".",
+          "Stop the writes to all sides but one, and stop the members of the other sides. They need a new "
+          "copy of the data, and lose their own commits. Never bootstrap or force a primary on two sides.");
+  }
+
+  void add_no_answer() {
+    std::vector<std::string> reasons;
+    for (const contact& each : now_.contacts)
+      if (!each.problem.empty() && reasons.size() < 5)
+        reasons.push_back(each.address + ": " + each.problem + ".");
+    add(severity::critical, "no_answer", "", "No member answers",
+        "The group is down, or the monitor cannot reach it. " + base::join(reasons, " "),
+        "Check that the members run, and the network between them and the monitor. If they refuse the "
+        "monitor, run `hauberk doctor` with the monitor's options.");
+  }
+
+  void add_no_quorum() {
+    std::string detail;
+    for (const side& each : now_.sides)
+      detail += fmt::format("The side of {} has {} of {} votes. ", base::join(each.members, ", "),
+                            each.weight, each.view_weight);
+    if (std::ranges::any_of(now_.sides, [](const side& each) { return 2 * each.weight > each.view_weight; }))
+      detail += "A majority has no leader, or has only just lost contact. ";
+    if (const std::string waiting = names_with(standing::waiting); !waiting.empty())
+      detail += "Waiting for the group to form: " + waiting + ". ";
+    const std::string unreachable = names_with(standing::unreachable);
+    const bool is_all_known = unreachable.empty() && !now_.sides.empty();
+    if (!unreachable.empty()) detail += "The monitor cannot reach " + unreachable + ". ";
+    detail += is_all_known
+                  ? "Nothing can be committed."
+                  : "Nothing can be committed, unless members out of the monitor's reach have a quorum.";
+    add(severity::critical, "no_quorum", "", "No member that answers has a quorum", detail,
+        std::string(
+            "Start the missing members or repair the network, and the group continues by itself. Only "
+            "if they are gone for good, force a primary at the member with the newest data: ") +
+            (now_.expected.is_mariadb ? "`SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'`."
+                                      : "send USR2 to `hauberk node`, or call `group::force_primary`."));
+  }
+
+  void check_member(const member_status& member) {
+    const std::string& name = member.name;
+    if (member.is == standing::missing) add_missing(member);
+    if (member.is == standing::no_quorum && now_.primaries() > 0)
+      add(severity::warning, "member_cut_off", name, name + " is cut off from the primary",
+          "It runs, but has no quorum and commits nothing. The others continue without it.",
+          "Repair the network between " + name + " and the others. It then rejoins by itself.");
+    if (member.is == standing::waiting && now_.primaries() > 0)
+      add(severity::warning, "member_waiting", name, name + " runs, but has not joined yet",
+          "It may be receiving a copy of the data, or lack a link to one of the members.",
+          fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
+    if (member.is == standing::member) check_state(member);
+    if (!member.own || member.own->said.clock == 0) return;
+    const std::string skew = mesh::clock_words(member.own->said.clock - member.own->time_ms / 1000);
+    if (!skew.empty())
+      add(severity::warning, "clock", name, "The clock of " + name + " differs from the monitor's",
+          "It is " + skew + ", so the machines may disagree on whether a certificate is valid.",
+          "Run a time service on all machines.");
+  }
+
+  void add_missing(const member_status& member) {
+    const auto last = std::ranges::find(now_.changes, member.name, &wire::membership_change::member);
+    const bool is_evicted = last != now_.changes.end() && last->kind == wire::change_kind::evicted;
+    const std::string why = last == now_.changes.end() ? "" : explanation_of(*last);
+    const std::string advice =
+        is_evicted
+            ? "Remove the cause, lift the ban with `hauberk member allow`, and start it."
+            : fmt::format("Start it. If it is running, read its {} and check the network.", log_name());
+    add(severity::warning, "member_missing", member.name, member.name + " is missing",
+        why.empty() ? "It has gone from the group, and does not answer the monitor." : why,
+        advice + fmt::format(" If it is gone for good, restart the monitor with `--members {}`.",
+                             std::max<std::size_t>(now_.size(), 1)));
+  }
+
+  void check_state(const member_status& member) {
+    using kind = member_trouble::kind;
+    const std::string& name = member.name;
+    bool is_silent = false;
+    for (const member_trouble& trouble : troubles_of(member.report, seconds_)) {
+      is_silent = is_silent || trouble.what == kind::silent;
+      if (trouble.what == kind::silent)
+        add(severity::warning, "member_silent", name, name + " does not answer the other members",
+            "The group removes it if it stays silent.",
+            "Check the load, the disk and the network of its machine.");
+      if (trouble.what == kind::catching_up)
+        add(severity::warning, "member_catching_up", name, name + " is catching up",
+            "It has no vote until it has received what it missed.",
+            "Wait, and do not stop another member meanwhile.");
+      if (trouble.what == kind::application_behind)
+        add(severity::warning, "member_slow", name, name + " applies too slowly",
+            "At " + name + ", " + trouble.words + ", which is more than `gcs.fc_limit` allows.",
+            now_.expected.is_mariadb
+                ? "Look for a long statement, a lock or a backup there, and check `wsrep_slave_threads`."
+                : "Find out what keeps its application from receiving.");
+    }
+    if (const auto& state = member.report.state;
+        state && state->backlog_bytes > 0 && !state->is_behind && !is_silent)
+      add(severity::notice, "member_backlog", name, name + " has not applied all commits yet",
+          "Its queue is full and more data is waiting, so reads there may be out of date.",
+          now_.expected.is_mariadb ? "This is normal while it is desynced, as a donor or for a backup. See "
+                                     "`wsrep_local_state_comment`."
+                                   : "This is normal under a burst of load, or while it is desynced.");
+    if (!member.own && !is_silent && !member.problem.empty())
+      add(severity::warning, "member_unreachable", name, "The monitor cannot ask " + name,
+          "The other members still hear it, so its state is shown as they know it. " + member.problem + ".",
+          "Check the firewall, and that `gmcast.allowed` includes the monitor's machine.");
+  }
+
+  void check_size() {
+    if (now_.primaries() == 0) return;
+    const std::size_t expected = now_.expected.members, size = now_.size();
+    if (size < expected && now_.members.size() < expected)
+      add(severity::warning, "too_few_members", "",
+          fmt::format("The group has {} of {} members", size, expected),
+          "The monitor was started with `--members " + std::to_string(expected) + "`.",
+          "Start the missing members.");
+    const auto peers = static_cast<std::size_t>(std::ranges::count(now_.contacts, true, &contact::is_peer));
+    for (const contact& each : now_.contacts)
+      if (expected == 0 && peers > now_.members.size() && each.is_peer && each.name.empty() &&
+          !each.problem.empty())
+        add(severity::warning, "peer_unreachable", each.address, "No member answers at " + each.address,
+            "The address is one of the configured peers: " + each.problem + ".",
+            "Start the member there. If there is none any more, remove the address from the configuration.");
+
+    const side& primary = now_.sides.front();
+    const std::string vital = names_where([&](const member_status& member) {
+      const auto& state = member.report.state;
+      return member.is == standing::member && state && !state->is_silent && state->weight > 0 &&
+             2 * primary.weight <= primary.view_weight + 2 * state->weight;
+    });
+    if (!vital.empty())
+      add(severity::notice, "no_redundancy", "", "One more failure can stop the group",
+          "The quorum depends on each of these members: " + vital + ".",
+          "Three voting members survive any one failure. The third may be an arbitrator.");
+  }
+
+  void check_flow() {
+    std::set<std::string> awaited;
+    const std::string waiting = names_where([&](const member_status& member) {
+      const wire::node_report* numbers = member.numbers();
+      if (numbers == nullptr || !numbers->is_throttled || member.is != standing::member) return false;
+      if (!numbers->waits_for.empty()) awaited.insert(numbers->waits_for);
+      return true;
+    });
+    if (waiting.empty()) return;
+    add(severity::warning, "throttled", "", "Flow control holds back commits",
+        "Commits at " + waiting + " wait for " +
+            (awaited.empty() ? "room in the history" : base::join(awaited, ", ")) + ".",
+        "Short waits are normal under heavy load. If this lasts, relieve the member that is furthest "
+        "behind.");
+  }
+
+  void check_links() {
+    const auto is_heard = [](const member_status& member) {
+      return member.is == standing::member && member.report.state && !member.report.state->is_silent;
+    };
+    std::size_t encrypted = 0, plaintext = 0;
+    for (const link_status& link : now_.links) {
+      if (link.protection) ++(link.protection->version.empty() ? plaintext : encrypted);
+      const member_status &from = now_.members[link.from], &to = now_.members[link.to];
+      if (!is_heard(from) || !is_heard(to) || now_.primaries() > 1) continue;
+      const std::string pair = from.name + " and " + to.name;
+      if (link.state == link_state::down || link.state == link_state::silent)
+        add(severity::warning, "link_down", pair, pair + " have no link",
+            "Another member relays their messages. Neither of the two could rejoin after a restart.",
+            "Repair the network or the firewall between them before you restart any member.");
+      if (link.state == link_state::one_sided || link.state == link_state::disputed)
+        add(severity::warning, "link_disputed", pair, pair + " disagree about their link",
+            link.state == link_state::one_sided ? "Only one of them reports it."
+                                                : "They report different encryption.",
+            "This is normal for a moment while a link is made or ends. If it lasts, run `hauberk links`.");
+    }
+    if (plaintext > 0)
+      add(encrypted > 0 ? severity::warning : severity::notice, "plaintext", "",
+          encrypted > 0 ? "Only some links are encrypted" : "The links are not encrypted",
+          "Anybody on the network can read the group's data, and join the group.",
+          "Give every member a certificate, and run `hauberk rotate socket.ssl=yes`.");
+  }
+
+  void check_end(const char* kind, const std::string& subject, const std::string& whose, std::int64_t ends,
+                 const char* consequence, const char* advice) {
+    const auto level = urgency_of(ends, now_);
+    if (!level) return;
+    add(*level, kind, subject,
+        whose + (ends <= seconds_ ? " has expired" : " expires in " + tls::span_words(ends - seconds_)),
+        "It is valid until " + tls::date_words(ends) + ". " + consequence, advice);
+  }
+
+  void check_certificates() {
+    const char* renew = "Run `hauberk certs renew`, and replace the files. The monitor loads them by itself.";
+    const own_certificates& own = now_.own_files;
+    bool is_own_listed = false;
+    for (const member_status& member : now_.members) {
+      is_own_listed = is_own_listed || (own.node && own.node->fingerprint == member.report.fingerprint);
+      check_end(
+          "certificate", member.name, "The certificate of " + member.name, member.report.not_after,
+          "Without a valid one, the member loses all its links.",
+          "Run `hauberk certs renew`, copy the new files to the member, and run `hauberk rotate --leaves`.");
+    }
+    check_end("ca_certificate", "", "The certificate of the CA", now_.ca_ends,
+              "All certificates that it has signed end with it.",
+              "Replace the CA with `hauberk certs rotate-ca`.");
+    if (own.node && !is_own_listed)
+      check_end("monitor_certificate", "node", "The monitor's certificate", own.node->not_after,
+                "The members then refuse the monitor.", renew);
+    if (own.web)
+      check_end("monitor_certificate", "web", "The certificate of this page", own.web->not_after,
+                "Browsers and Prometheus then refuse the monitor.", renew);
+    if (!own.problem.empty())
+      add(severity::warning, "monitor_files", "", "The monitor cannot load its certificate files",
+          "It still uses the previous ones. " + own.problem + ".",
+          "Correct the files. No restart is needed.");
+  }
+
+  void check_versions() {
+    const std::string older =
+        names_where([](const member_status& member) { return member.own && member.numbers() == nullptr; });
+    if (!older.empty())
+      add(severity::notice, "older_version", "", "An older version runs at " + older,
+          "It does not report commit latency, round trips or the reasons for changes of membership.",
+          "Upgrade the members one at a time.");
+  }
+
+  const snapshot& now_;
+  const std::int64_t seconds_;
+  std::vector<finding> findings_;
+};
+
+}  // namespace
+
+std::optional<severity> urgency_of(std::int64_t ends, const snapshot& now) {
+  const std::int64_t left = ends - now.time_ms / 1000, warning_span = now.expected.warn_days * seconds_a_day;
+  if (ends == 0 || left > warning_span) return std::nullopt;
+  return left <= warning_span / 4 ? severity::critical : severity::warning;
+}
+
+std::vector<finding> findings_of(const snapshot& now) { return examination(now).run(); }
+
+}  // namespace hauberk::tool::monitor

@@ -1,0 +1,78 @@
+// The top of the page, with the verdict, the findings and the main figures, and the list of changes.
+import { badge, html, muted } from "./dom.js";
+import * as format from "./format.js";
+import { expiry } from "./members.js";
+
+// Returns a tone and a few words.
+export function verdictOf(status) {
+  if (status.primary === null) return ["critical", "No member answers"];
+  if (!status.primary) return ["critical", "Not primary"];
+  if (status.sides.filter((side) => side.primary).length > 1) return ["critical", "More than one primary"];
+  const problems = status.findings.filter((finding) => finding.severity !== "notice").length;
+  if (problems === 0) return ["well", "Primary, all well"];
+  return [status.health, `Primary, ${problems} problem${problems === 1 ? "" : "s"}`];
+}
+
+const withCode = (text) =>
+  text.split(/`([\w.:=' -]+)`/).map((part, i) => (i % 2 === 1 ? html("code", {}, part) : part));
+
+export function findingList(status) {
+  const isOld = status.primary === null && status.answered_ms !== null;
+  return status.findings.map((finding) =>
+    html("article", { class: `finding ${finding.severity}`, "data-kind": finding.kind },
+      html("h2", {}, badge(finding.severity, finding.severity), " ", finding.title),
+      html("p", {}, withCode(finding.detail)),
+      isOld && finding.kind === "no_answer" && html("p", {},
+        `The last answer came at ${format.clock(status.answered_ms)}, `,
+        `${format.span((status.time_ms - status.answered_ms) / 1000)} ago. Everything below is at least that old.`),
+      html("p", {}, html("b", {}, "What to do: "), withCode(finding.advice))));
+}
+
+const figure = (title, value, note) => html("div", { class: "card figure" },
+  html("h2", {}, title), html("p", { class: "value" }, value), html("p", { class: "muted" }, note));
+
+function certificateFigure(status) {
+  const owners = [...status.members, { name: "the CA", certificate: status.ca }].filter((each) => each.certificate);
+  if (owners.length === 0) return figure("Next certificate expires", "–", "none is known");
+  const { name, certificate } = owners.reduce((a, b) => (b.certificate.not_after < a.certificate.not_after ? b : a));
+  return figure("Next certificate expires", expiry(certificate, status.time_ms),
+    `${name}, on ${format.date(certificate.not_after * 1000)}`);
+}
+
+export function figureList(status) {
+  const expected = Math.max(status.expected_size ?? 0, status.members.length);
+  const leader = status.members.find((member) => member.leader);
+  const last = status.samples.at(-1) ?? {};
+  const [rate, median] = [last.commits_per_second ?? null, last.latency_median_seconds ?? null];
+  return [
+    status.primary
+      ? figure("Members", `${status.sides[0].members.length} of ${expected}`, `view ${status.sides[0].view}${leader ? `, led by ${leader.name}` : ""}`)
+      : figure("Members", "–", `${status.members.filter((member) => member.answers).length} answering the monitor`),
+    figure("Commits per second", rate === null ? "–" : format.count(rate),
+      status.position === null ? "unknown" : `position ${status.position.toLocaleString("en-US")}`),
+    median === null
+      ? figure("Commit latency", "–", rate === 0 ? "no commits now" : "none is reported")
+      : figure("Commit latency", format.latency(median), `median; 99% within ${format.latency(last.latency_99_seconds)}`),
+    certificateFigure(status),
+  ];
+}
+
+const CHANGES = {
+  joined: ["well", "joined"],
+  left: ["unknown", "left"],
+  gone: ["warning", "gone"],
+  lost: ["critical", "lost"],
+  evicted: ["critical", "evicted"],
+  quorum_lost: ["critical", "lost the quorum"],
+  quorum_regained: ["well", "regained the quorum"],
+};
+
+export function changeList(status) {
+  if (status.changes.length === 0) return html("p", { class: "muted" }, "No change is known.");
+  const day = (timeMs) => (format.date(timeMs) === format.date(status.time_ms) ? "" : `${format.date(timeMs)} `);
+  return html("ol", {}, status.changes.map((change) => html("li", {},
+    html("time", {}, day(change.time_ms), format.clock(change.time_ms)),
+    html("div", {},
+      html("bdi", { class: "name" }, change.member), " ", badge(...CHANGES[change.kind]), " ", muted(`view ${change.view}`),
+      change.reason && html("p", { class: "muted" }, change.reason)))));
+}

@@ -1,0 +1,158 @@
+// Everything that the monitor knows about a group at one moment. The page, the JSON and the metrics are all
+// made from it. Times that end in _ms are milliseconds since 1970, and other dates are seconds.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tool/client/request.hpp"
+
+namespace hauberk::tool::monitor {
+
+inline std::int64_t unix_milliseconds() {
+  using namespace std::chrono;
+  return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+}
+
+/// One answer of one member.
+struct reading {
+  answer said;
+  std::int64_t time_ms = 0;
+  std::chrono::steady_clock::time_point received;
+
+  [[nodiscard]] bool is_primary() const { return said.last.group && said.last.group->is_primary; }
+  /// Null if the member's view has no such name.
+  [[nodiscard]] const mesh::member_report* find(const std::string& name) const {
+    for (const mesh::member_report& member : said.members)
+      if (member.name == name) return &member;
+    return nullptr;
+  }
+};
+using reading_ptr = std::shared_ptr<const reading>;
+
+/// An address that the monitor asks.
+struct contact {
+  std::string address;
+  std::string name;       ///< of the member there; empty = not known
+  bool is_peer = false;   ///< it is in gmcast.peers or --peer
+  reading_ptr last;       ///< null = the last request has failed, or there was none
+  bool is_fresh = false;  ///< `last` came in this round
+  std::string problem;    ///< why the last request has failed
+};
+
+/// Members that reach each other. A group in good order has one side, and a partition has more.
+struct side {
+  reading_ptr speaker;               ///< the member of this side that knows most
+  std::vector<std::string> members;  ///< those that the speaker hears
+  unsigned weight = 0, view_weight = 0;
+};
+
+enum class standing : std::uint8_t {
+  member,      ///< it is in a primary view
+  no_quorum,   ///< it is on a side without a quorum
+  waiting,     ///< it runs, and is in no view yet
+  missing,     ///< the primary view does not have it, and it does not answer
+  unreachable  ///< neither it nor any primary member answers
+};
+
+struct member_status {
+  std::string name, address;
+  standing is = standing::unreachable;
+  mesh::member_report report;  ///< the newest that is known; it has a state only while that is current
+  reading_ptr own;             ///< its own answer, or null
+  std::string problem;         ///< why it gives none
+  std::optional<std::uint64_t> behind;  ///< positions that it lacks
+
+  /// Null if it does not answer, or its version is too old.
+  [[nodiscard]] const wire::node_report* numbers() const {
+    return own && own->said.report ? &*own->said.report : nullptr;
+  }
+};
+
+/// `silent`: the connection is still open, but one end does not hear the other.
+enum class link_state : std::uint8_t { up, silent, one_sided, disputed, down, unknown };
+
+struct link_status {
+  std::size_t from = 0, to = 0;  ///< indices of members; from < to
+  link_state state = link_state::unknown;
+  std::optional<mesh::told_link> protection;
+  std::optional<wire::round_trip> round_trip;  ///< the shorter one of the two ends
+};
+
+/// The traffic since the sample before. Latencies are in seconds.
+struct sample {
+  std::int64_t time_ms = 0;
+  std::optional<double> commits_per_second, latency_median, latency_99;
+};
+
+enum class severity : std::uint8_t { critical, warning, notice };
+
+struct finding {
+  severity level = severity::warning;
+  std::string kind;     ///< a stable word for programs
+  std::string subject;  ///< the member, link or address; empty = the group
+  std::string title, detail, advice;
+};
+
+struct own_certificates {
+  std::optional<tls::certificate> node, web;
+  std::string problem;  ///< why changed files are not in use
+};
+
+struct expectations {
+  std::string group;
+  bool is_mariadb = false;
+  std::size_t members = 0;  ///< 0 = not given
+  int warn_days = 0;
+  std::int64_t interval_ms = 0;
+};
+
+struct snapshot {
+  expectations expected;
+  std::int64_t time_ms = 0;
+  std::int64_t answered_ms = 0;        ///< when a member last answered; 0 = never
+  std::vector<side> sides;             ///< primary ones first
+  std::vector<member_status> members;  ///< by name
+  std::vector<link_status> links;
+  std::vector<contact> contacts;
+  std::vector<wire::membership_change> changes;  ///< newest first
+  std::vector<sample> samples;                   ///< oldest first
+  std::optional<position_t> position;            ///< the newest of the primary side
+  std::int64_t ca_ends = 0;                      ///< 0 = not known
+  own_certificates own_files;
+  std::vector<finding> findings;  ///< the worst first
+
+  [[nodiscard]] std::size_t primaries() const {
+    std::size_t count = 0;
+    for (const side& each : sides) count += each.speaker->is_primary() ? 1U : 0U;
+    return count;
+  }
+  /// The members of the primary view; 0 without one.
+  [[nodiscard]] std::size_t size() const {
+    return primaries() == 0 ? 0 : sides.front().speaker->said.members.size();
+  }
+  [[nodiscard]] std::size_t answering() const {
+    std::size_t count = 0;
+    for (const member_status& member : members) count += member.own ? 1U : 0U;
+    return count;
+  }
+};
+
+// The words of the JSON and the metrics.
+inline const char* name_of(standing is) {
+  return std::array{"member", "no_quorum", "waiting", "missing", "unreachable"}[static_cast<std::size_t>(is)];
+}
+inline const char* name_of(link_state state) {
+  return std::array{
+      "up", "silent", "one_sided", "disputed", "down", "unknown"}[static_cast<std::size_t>(state)];
+}
+inline const char* name_of(severity level) {
+  return std::array{"critical", "warning", "notice"}[static_cast<std::size_t>(level)];
+}
+
+}  // namespace hauberk::tool::monitor

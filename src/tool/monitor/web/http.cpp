@@ -1,0 +1,119 @@
+#include "tool/monitor/web/http.hpp"
+
+#include <httplib.h>
+
+#include <utility>
+
+#include "base/options.hpp"
+#include "mesh/address.hpp"
+
+namespace hauberk::tool::monitor {
+namespace {
+
+constexpr const char* content_policy =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
+
+class memory_stream final : public httplib::Stream {
+ public:
+  explicit memory_stream(std::string_view input) : input_(input) {}
+
+  [[nodiscard]] bool is_readable() const override { return true; }
+  [[nodiscard]] bool is_writable() const override { return true; }
+  ssize_t read(char* into, std::size_t size) override {
+    const std::size_t count = input_.copy(into, size);
+    input_.remove_prefix(count);
+    return static_cast<ssize_t>(count);
+  }
+  ssize_t write(const char* bytes, std::size_t size) override {
+    output.append(bytes, size);
+    return static_cast<ssize_t>(size);
+  }
+  void get_remote_ip_and_port(std::string&, int&) const override {}
+  void get_local_ip_and_port(std::string&, int&) const override {}
+  [[nodiscard]] socket_t socket() const override { return INVALID_SOCKET; }
+
+  std::string output;
+
+ private:
+  std::string_view input_;
+};
+
+/// Any port will do, since a tunnel may have another one.
+bool names_loopback(const httplib::Request& request) {
+  if (request.get_header_value_count("Host") != 1) return false;
+  const auto host = base::options::parse_address(request.get_header_value("Host"));
+  return host && host->scheme.empty() && mesh::is_loopback(base::options::lower(host->host));
+}
+
+/// Many ranges would multiply the size of a response, and Brotli takes much longer than gzip.
+void drop_costly_wishes(httplib::Request& request) {
+  request.ranges.clear();
+  const bool takes_gzip = request.get_header_value("Accept-Encoding").find("gzip") != std::string::npos;
+  request.headers.erase("Accept-Encoding");
+  request.headers.erase("Expect");
+  if (takes_gzip) request.set_header("Accept-Encoding", "gzip");
+}
+
+}  // namespace
+
+class http_responder::parser : public httplib::Server {
+ public:
+  parser(site documents, bool is_local_only)
+      : documents_(std::move(documents)), is_local_only_(is_local_only) {
+    set_default_headers({{"Content-Security-Policy", content_policy},
+                         {"X-Content-Type-Options", "nosniff"},
+                         {"Cross-Origin-Resource-Policy", "same-origin"},
+                         {"Referrer-Policy", "no-referrer"},
+                         {"Cache-Control", "no-store"}});
+    set_pre_routing_handler([this](const httplib::Request& request, httplib::Response& response) {
+      route(request, response);
+      return HandlerResponse::Handled;
+    });
+  }
+
+  /// A template, because newer versions of cpp-httplib also want the addresses of both ends.
+  template <typename Stream>
+  void process(Stream& stream) {
+    bool is_closed = false;
+    if constexpr (requires { process_request(stream, true, is_closed, drop_costly_wishes); })
+      process_request(stream, true, is_closed, drop_costly_wishes);
+    else
+      process_request(stream, "", 0, "", 0, true, is_closed, drop_costly_wishes);
+  }
+
+ private:
+  void route(const httplib::Request& request, httplib::Response& response) const {
+    const auto refuse = [&](int status, const char* reason) {
+      response.status = status;
+      response.set_content(reason, "text/plain");
+    };
+    if (is_local_only_ && !names_loopback(request))
+      return refuse(403,
+                    "Without TLS, the monitor answers only to the names localhost, 127.0.0.1 and [::1].\n");
+    if (request.method != "GET" && request.method != "HEAD") {
+      response.set_header("Allow", "GET, HEAD");
+      return refuse(405, "The monitor changes nothing, so it accepts only GET and HEAD.\n");
+    }
+    const auto found = documents_(request.path);
+    if (!found) return refuse(404, "The monitor serves /, /status.json and /metrics.\n");
+    response.status = 200;
+    response.set_content(found->content, found->type);
+  }
+
+  const site documents_;
+  const bool is_local_only_;
+};
+
+http_responder::http_responder(site documents, bool is_local_only)
+    : parser_(std::make_unique<parser>(std::move(documents), is_local_only)) {}
+
+http_responder::~http_responder() = default;
+
+std::string http_responder::respond(const std::string& head) const {
+  memory_stream stream(head);
+  parser_->process(stream);
+  return std::move(stream.output);
+}
+
+}  // namespace hauberk::tool::monitor

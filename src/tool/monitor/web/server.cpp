@@ -1,0 +1,216 @@
+#include "tool/monitor/web/server.hpp"
+
+#include <netdb.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <thread>
+#include <utility>
+
+#include "base/options.hpp"
+#include "mesh/address.hpp"
+#include "tls/connection/pipe.hpp"
+#include "tool/client/caller.hpp"
+#include "tool/log.hpp"
+
+namespace hauberk::tool::monitor {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr unsigned connections_max = 64, connections_per_address_max = 16;
+constexpr std::size_t head_bytes_max = 16 * 1024;
+constexpr std::size_t received_bytes_max = 256 * 1024;  // with the TLS handshake, and all that is discarded
+constexpr auto request_patience = 5s, response_patience = 10s, linger_patience = 1s;
+constexpr std::string_view head_too_large =
+    "HTTP/1.1 431 Request Header Fields Too Large\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+
+mesh::host_port numeric_address(const void* address, socklen_t size) {
+  std::array<char, NI_MAXHOST> host{};
+  std::array<char, NI_MAXSERV> port{};
+  if (::getnameinfo(static_cast<const sockaddr*>(address), size, host.data(), host.size(), port.data(),
+                    port.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0)
+    return {};
+  return {host.data(), static_cast<std::uint16_t>(std::stoul(port.data()))};
+}
+
+/// One request and its response on an accepted socket, which it closes.
+class exchange {
+ public:
+  exchange(int socket, const std::optional<tls::context>& security)
+      : socket_(socket), line_(caller::adopt(socket, request_patience)) {
+    if (security) pipe_.emplace(*security, tls::role::server);
+  }
+
+  /// An error is the reason why TLS has refused the client.
+  result<void> run(const http_responder& responder) {
+    result<void> outcome;
+    if (read_head(outcome)) {
+      const std::size_t end = head_.find("\r\n\r\n");
+      const std::string response =
+          end < head_bytes_max ? responder.respond(head_.substr(0, end + 4)) : std::string(head_too_large);
+      line_.set_patience(response_patience);
+      write(std::as_bytes(std::span(response)));
+    }
+    // Closing with unread input would reset the connection, and the client could lose the response.
+    ::shutdown(socket_, SHUT_WR);
+    line_.set_patience(linger_patience);
+    while (receive(buffer_) != 0) continue;
+    return outcome;
+  }
+
+ private:
+  /// 0 at the end of the input, of the time or of the allowed bytes.
+  std::size_t receive(std::span<std::byte> into) {
+    if (received_ >= received_bytes_max) return 0;
+    const auto count = line_.receive(into);
+    received_ += count ? *count : 0;
+    return count ? *count : 0;
+  }
+
+  bool flush() {
+    while (pipe_->output_size() > 0) {
+      const auto bytes = pipe_->output();
+      if (!line_.send(bytes)) return false;
+      pipe_->output_consumed(bytes.size());
+    }
+    return true;
+  }
+
+  /// Puts some plaintext into `buffer_`; 0 = there will be none.
+  std::size_t read_some(result<void>& refusal) {
+    if (!pipe_) return receive(buffer_);
+    for (;;) {
+      const auto is_ready = pipe_->handshake();
+      if (!is_ready) refusal = is_ready.error();
+      if (!flush() || !is_ready) return 0;
+      if (*is_ready) {
+        const auto count = pipe_->read(buffer_);
+        if (!count || *count != 0) return count ? *count : 0;
+      }
+      const std::size_t count = receive(pipe_->input_space());
+      if (count == 0) return 0;
+      pipe_->input_filled(count);
+    }
+  }
+
+  /// True when the head is complete, or too large.
+  bool read_head(result<void>& refusal) {
+    while (head_.size() <= head_bytes_max && head_.find("\r\n\r\n") == std::string::npos) {
+      const std::size_t count = read_some(refusal);
+      if (count == 0) return false;
+      head_.append(reinterpret_cast<const char*>(buffer_.data()), count);
+    }
+    return true;
+  }
+
+  void write(std::span<const std::byte> bytes) {
+    if (!pipe_) return void(line_.send(bytes));
+    if (!pipe_->write(bytes)) return;
+    pipe_->shut_down();
+    flush();
+  }
+
+  const int socket_;
+  caller line_;
+  std::optional<tls::pipe> pipe_;
+  std::array<std::byte, 4096> buffer_{};
+  std::string head_;
+  std::size_t received_ = 0;
+};
+
+}  // namespace
+
+result<void> server::listen(const std::string& address, bool has_tls) {
+  const auto where = base::options::parse_address(address);
+  if (!where || !where->scheme.empty() || !where->port || where->host.empty())
+    return error(errc::bad_option, "--listen: '" + address + "' is no address: expected host:port");
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (const int why =
+          ::getaddrinfo(where->host.c_str(), std::to_string(*where->port).c_str(), &wanted, &found);
+      why != 0)
+    return error(errc::bad_address, "--listen: '" + where->host + "': " + ::gai_strerror(why));
+  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, &::freeaddrinfo);
+  if (!has_tls && !mesh::is_loopback(numeric_address(found->ai_addr, found->ai_addrlen).host))
+    return error(errc::bad_option,
+                 "--listen: other machines can reach " + address +
+                     ", so the monitor needs TLS and client certificates there: add --tls-cert, "
+                     "--tls-key and --tls-ca, or listen at 127.0.0.1 and use an SSH tunnel");
+
+  const int yes = 1;
+  sockaddr_storage bound{};
+  socklen_t size = sizeof bound;
+  socket_ = ::socket(found->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (socket_ < 0 || ::setsockopt(socket_, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0 ||
+      ::bind(socket_, found->ai_addr, found->ai_addrlen) != 0 || ::listen(socket_, connections_max) != 0 ||
+      ::getsockname(socket_, reinterpret_cast<sockaddr*>(&bound), &size) != 0)
+    return error(errc::bad_address, "--listen: cannot listen at " + address + ": " + std::strerror(errno));
+  has_tls_ = has_tls;
+  const mesh::host_port local = numeric_address(&bound, size);
+  url_ = (has_tls ? "https://" : "http://") +
+         base::options::join_address(has_tls ? where->host : local.host, local.port) + "/";
+  return {};
+}
+
+void server::serve(site documents, tls_source security) {
+  responder_ = std::make_unique<http_responder>(std::move(documents), !has_tls_);
+  security_ = std::move(security);
+  for (unsigned i = 0; i < connections_max; ++i) std::thread([this] { work(); }).detach();
+}
+
+// Each thread serves one connection at a time. Further connections wait in the kernel's queue.
+void server::work() {
+  for (;;) {
+    sockaddr_storage peer{};
+    socklen_t size = sizeof peer;
+    const int accepted =
+        ::accept4(socket_, reinterpret_cast<sockaddr*>(&peer), &size, SOCK_CLOEXEC | SOCK_NONBLOCK);
+    if (accepted < 0) {
+      std::this_thread::sleep_for(100ms);  // the process may be out of file descriptors
+      continue;
+    }
+    const std::string client = numeric_address(&peer, size).host;
+    if (!admit(client)) {
+      ::close(accepted);
+      continue;
+    }
+    try {
+      if (const auto served = exchange(accepted, security_()).run(*responder_); !served)
+        log_refusal(client, served.error().text);
+    } catch (const std::exception& problem) {
+      log_refusal(client, problem.what());
+    }
+    release(client);
+  }
+}
+
+// Without TLS all clients are on this machine, so their address does not tell them apart.
+bool server::admit(const std::string& client) {
+  const std::lock_guard lock(mutex_);
+  unsigned& count = connections_[client];
+  if (has_tls_ && count >= connections_per_address_max) return false;
+  ++count;
+  return true;
+}
+
+void server::release(const std::string& client) {
+  const std::lock_guard lock(mutex_);
+  if (--connections_[client] == 0) connections_.erase(client);
+}
+
+void server::log_refusal(const std::string& client, const std::string& reason) {
+  {
+    const std::lock_guard lock(mutex_);
+    const auto now = std::chrono::steady_clock::now();
+    if (now < next_refusal_line_) return;
+    next_refusal_line_ = now + 10s;
+  }
+  logger("info")(log_level::warning, "refused a web client at " + client + ": " + reason);
+}
+
+}  // namespace hauberk::tool::monitor
