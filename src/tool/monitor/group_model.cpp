@@ -182,6 +182,18 @@ std::vector<link_status> links_of(const std::vector<member_status>& members,
   return links;
 }
 
+// The others take a moment to suspect a member that has died. Its lost links are no network fault meanwhile.
+void mark_dead_members(snapshot& now) {
+  std::vector<bool> is_linked(now.members.size());
+  for (const link_status& link : now.links)
+    if (link.protection) is_linked[link.from] = is_linked[link.to] = true;
+  for (std::size_t i = 0; i < now.members.size(); ++i) {
+    member_status& member = now.members[i];
+    if (!is_linked[i] && !member.problem.empty() && member.report.state)
+      member.report.state->is_silent = true;
+  }
+}
+
 }  // namespace
 
 void group_model::remember(const snapshot& now, const std::vector<reading_ptr>& readings) {
@@ -251,6 +263,7 @@ snapshot group_model::update(std::vector<contact> contacts, std::int64_t now_ms)
   now.answered_ms = answered_ms_;
   add_lags(now);
   now.links = links_of(now.members, readings);
+  mark_dead_members(now);
   return now;
 }
 

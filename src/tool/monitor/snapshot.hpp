@@ -15,8 +15,7 @@
 namespace hauberk::tool::monitor {
 
 inline std::int64_t unix_milliseconds() {
-  using namespace std::chrono;
-  return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
+  return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1);
 }
 
 /// One answer of one member.
