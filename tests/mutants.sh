@@ -115,8 +115,9 @@ for name in "${names[@]}"; do
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((10 * seeds)) || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
-      look "$directed" --mutant "$name" --seeds "$timings" ||
+      look "$directed" --mutant "$name" --seeds 1 ||
       look env HAUBERK_MUTANT="$name" "$unit" ||
+      look "$directed" --mutant "$name" --from 2 --seeds $((timings - 1)) ||
       look "$sim" --mutant "$name" --from 11 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
   fi
   printf '%-26s %-40.40s %-36s %6.1f\n' "$name" "$oracle" "$where" "$cpu"
