@@ -18,7 +18,7 @@ install(CODE "foreach(file${files})
     execute_process(COMMAND \"${CMAKE_COMMAND}\" --build \"${PROJECT_BINARY_DIR}\" --target${targets} COMMAND_ERROR_IS_FATAL ANY)
     break()
   endif()
-endforeach()")
+endforeach()" ALL_COMPONENTS)
 
 include(CMakePackageConfigHelpers)
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/hauberk)
@@ -27,11 +27,13 @@ set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/hauberk)
 foreach(kind static shared)
   if(TARGET hauberk_${kind})
     install(TARGETS hauberk_${kind} EXPORT hauberk_${kind}
-      ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR})
-    install(EXPORT hauberk_${kind} NAMESPACE hauberk:: FILE hauberk-${kind}.cmake DESTINATION ${package_folder})
+      ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development
+      LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT library NAMELINK_COMPONENT development)
+    install(EXPORT hauberk_${kind} NAMESPACE hauberk:: FILE hauberk-${kind}.cmake DESTINATION ${package_folder}
+      COMPONENT development)
   endif()
 endforeach()
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/hauberk DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/hauberk DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/hauberkConfig.cmake.in
   ${PROJECT_BINARY_DIR}/package/hauberkConfig.cmake INSTALL_DESTINATION ${package_folder})
@@ -39,9 +41,15 @@ configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/hauberkConfig.cmake.in
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/package/hauberkConfigVersion.cmake
   COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/package/hauberkConfig.cmake
-  ${PROJECT_BINARY_DIR}/package/hauberkConfigVersion.cmake DESTINATION ${package_folder})
+  ${PROJECT_BINARY_DIR}/package/hauberkConfigVersion.cmake DESTINATION ${package_folder} COMPONENT development)
 
 # From the folder of hauberk.pc back to the prefix, one `..` for each part of the way.
 string(REGEX REPLACE "[^/]+" ".." up "${CMAKE_INSTALL_LIBDIR}/pkgconfig")
+set(pc_prefix "\${pcfiledir}/${up}")
+set(pc_run_path " -Wl,-rpath,\${libdir}")  # the loader finds the library wherever it was when the program was linked
+if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")
+  set(pc_prefix /usr)
+  set(pc_run_path "")
+endif()
 configure_file(${CMAKE_CURRENT_LIST_DIR}/hauberk.pc.in ${PROJECT_BINARY_DIR}/package/hauberk.pc @ONLY)
-install(FILES ${PROJECT_BINARY_DIR}/package/hauberk.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
+install(FILES ${PROJECT_BINARY_DIR}/package/hauberk.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig COMPONENT development)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb chaos (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos (default: all)
 # HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -158,6 +158,13 @@ step_mariadb() {
   [ ${#failed[@]} -eq 0 ] || { printf 'FAILED: %s\n' "${failed[@]}"; return 1; }
 }
 
+# The packages, installed as the manual says on machines that run systemd.
+step_booted() {
+  local failed=0
+  for debian in 12 13; do tests/mariadb/run.sh booted $debian || failed=1; done
+  return $failed
+}
+
 # Random faults on real servers, with a fresh seed.
 step_chaos() {
   cmake/build.sh release -- hauberk_wsrep hauberk_tool
@@ -172,7 +179,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb chaos)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

@@ -1,4 +1,5 @@
-// A lock with a timeout. `std::timed_mutex` would do, but ThreadSanitizer does not see it being locked that way.
+// A lock with a timeout. `std::timed_mutex` would do, but ThreadSanitizer does not see it being locked that
+// way.
 #pragma once
 
 #include <chrono>

@@ -174,7 +174,9 @@ class scanner {
     if (!is_wanted || !std::ranges::all_of(key, is_key_character)) return false;
     std::ranges::replace(key, '-', '_');
     const bool has_value = line.substr(end).starts_with('=');
-    found_.push_back({std::move(key), has_value ? value_of_variable(line.substr(end + 1)) : "", line_, true});
+    const char* name_alone = wanted_ == server_lines::all ? "on" : "";  // `NAME=` switches nothing on
+    found_.push_back(
+        {std::move(key), has_value ? value_of_variable(line.substr(end + 1)) : name_alone, line_, true});
     skip_line();
     return true;
   }

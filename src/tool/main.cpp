@@ -5,7 +5,6 @@
 #include <iostream>
 #include <string>
 
-#include "authority/ledger.hpp"
 #include "net/standard_files.hpp"
 #include "tool/admin/history.hpp"
 #include "tool/admin/links.hpp"
@@ -13,13 +12,15 @@
 #include "tool/admin/option_list.hpp"
 #include "tool/admin/rotate.hpp"
 #include "tool/admin/status.hpp"
-#include "tool/certs/certs.hpp"
+#include "tool/arbitrator/arbitrator.hpp"
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/monitor.hpp"
 #include "tool/node/node.hpp"
 #include "tool/setup/setup.hpp"
+#include "tool/usage/certs_usage.hpp"
+#include "tool/usage/documents.hpp"
 
 namespace {
 
@@ -41,6 +42,14 @@ constexpr const char* node_footer =
     "Example, the first of three nodes:\n"
     "  hauberk node --bootstrap --options 'group.name=ledger; node.name=db1; gmcast.peers=db2,db3;\n"
     "    socket.ssl_cert=db1.pem; socket.ssl_key=db1-key.pem; socket.ssl_ca=ca.pem'\n";
+
+template <typename Request>
+void describe_log(CLI::App& command, Request& request) {
+  command.add_flag("--log-json", request.log_json, "one JSON object per line of the log, with fields");
+  command.add_option("--log-level", request.log_level, "error, warning, info or debug")
+      ->check(CLI::IsMember({"error", "warning", "info", "debug"}))
+      ->capture_default_str();
+}
 
 void describe(CLI::App& command, node_request& node) {
   command.footer(node_footer);
@@ -77,94 +86,26 @@ void describe(CLI::App& command, node_request& node) {
           "--metrics", node.metrics,
           "serve metrics for Prometheus here, at /metrics: plain HTTP, open to everybody who reaches it")
       ->type_name("HOST:PORT");
-  command.add_flag("--log-json", node.log_json, "one JSON object per line of the log, with fields");
-  command.add_option("--log-level", node.log_level, "error, warning, info or debug")
-      ->check(CLI::IsMember({"error", "warning", "info", "debug"}))
-      ->capture_default_str();
+  describe_log(command, node);
 }
 
-struct certs_command {
-  certs_request where;
-  renew_request renewal;
-  revoke_request revocation;
-  show_request shown;
-  std::string step;
-  CLI::App *renew = nullptr, *revoke = nullptr, *rotate = nullptr, *show = nullptr;
-};
-
-void describe_making(CLI::App& command, certs_request& where) {
+void describe(CLI::App& command, arbitrator_request& arbitrator) {
   command.footer(
-      "Writes ca.pem and ca-key.pem, and for each node NAME.pem and NAME-key.pem. Keys are EC P-256,\n"
-      "unless --key says otherwise, and have mode 0600. Certificates have the names as SAN, both extended\n"
-      "key usages and random serials. Files are written whole or not at all. Only renew, revoke and\n"
-      "rotate-ca replace files. ca-index.txt lists what was issued and revoked, in the format of openssl\n"
-      "ca.\n"
-      "Example: hauberk certs --ca --node db1,10.0.0.1 db2 db3 --dir certs\n");
-  command.add_flag("--ca", where.ca, "make a certificate authority");
-  command.add_option("--ca-name", where.ca_name,
-                     "its common name (default hauberk-ca; rotate-ca numbers new ones)");
+      "The service hauberk-arbitrator runs this command. Without options it reads\n"
+      "/etc/hauberk/arbitrator.cnf, or else /etc/default/garb. It keeps its state in /var/lib/hauberk, "
+      "unless\n"
+      "node.state_dir names another folder. TERM and INT make it leave, and HUP loads the certificates "
+      "again.\n"
+      "Example: hauberk arbitrator --config /etc/default/garb\n");
+  command.add_option("--options", arbitrator.options, "options, as 'key=value; key=value'")
+      ->type_name("TEXT")
+      ->expected(1)
+      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   command
-      .add_option("--node", where.nodes,
-                  "make certificates for these nodes: NAME or NAME,OTHER-NAME,ADDRESS,URI")
-      ->type_name("NAME...");
-  command.add_option("--dir", where.folder, "the folder of all these files")->capture_default_str();
-  command
-      .add_option("--days", where.days,
-                  "how long they are valid (default 3650 for an authority, 825 for a node)")
-      ->check(CLI::Range(1, 365000));
-  command
-      .add_option("--ca-password-file", where.password_file,
-                  "file whose first line is the passphrase that encrypts the authority's key (AES-256)")
+      .add_option("--config", arbitrator.config_file,
+                  "read this file first: an option file, a my.cnf, or the settings of garbd")
       ->type_name("FILE");
-  command.add_option("--key", where.key, "kind of new keys: p256 (default), p384 or rsa (3072 bits)")
-      ->check(CLI::IsMember({"p256", "p384", "rsa"}));
-}
-
-void describe(CLI::App& command, certs_command& certs) {
-  describe_making(command, certs.where);
-  certs.renew =
-      command.add_subcommand("renew", "replace keys and certificates by new ones with the same names");
-  certs.renew->footer(
-      "The old certificate stays valid until it expires or is revoked. Example:\n"
-      "  hauberk certs renew db1 --dir certs\n");
-  certs.renew->add_option("NAME", certs.renewal.nodes, "the nodes");
-  certs.renew->add_flag("--all", certs.renewal.all, "all nodes in the folder, except those that are revoked");
-  certs.renew->add_flag("--keep-key", certs.renewal.keeps_key, "make a new certificate for the old key");
-
-  certs.revoke = command.add_subcommand("revoke", "put certificates on the revocation list crl.pem");
-  certs.revoke->add_option(
-      "WHAT", certs.revocation.what,
-      "a node's NAME (all its certificates), a certificate's FILE, or serial:HEX; none = renew "
-      "the list before it expires");
-  certs.revoke->footer(
-      "Each authority in the folder signs its own list, and crl.pem has all of them. Give the file to one\n"
-      "member as socket.ssl_crl: within seconds the revoked nodes lose all their links. Example:\n"
-      "  hauberk certs revoke db2 --reason keyCompromise --dir certs\n");
-  std::vector<std::string> reasons;
-  for (const auto& one : hauberk::tls::revocation_reasons) reasons.emplace_back(one);
-  certs.revoke->add_option("--reason", certs.revocation.reason, "why, for those who read the list")
-      ->check(CLI::IsMember(reasons));
-  certs.revoke->add_option("--crl-days", certs.revocation.crl_days, "when the next list is due")
-      ->check(CLI::Range(1, 36500))
-      ->capture_default_str();
-
-  certs.rotate = command.add_subcommand("rotate-ca", "replace the authority by a new one without an outage");
-  certs.rotate->footer(
-      "begin   makes ca-next.pem, and ca-bundle.pem with both: give the bundle to all nodes\n"
-      "switch  the new authority becomes ca.pem and signs from now on: renew all nodes\n"
-      "end     ca-bundle.pem has only the new one: give the bundle to all nodes\n"
-      "Each step says what to do before the next. To finish a step that was interrupted, repeat it.\n");
-  certs.rotate->add_option("STEP", certs.step, "begin, switch or end")
-      ->required()
-      ->check(CLI::IsMember({"begin", "switch", "end"}));
-
-  certs.show = command.add_subcommand("show", "show certificates and revocation lists");
-  certs.show->footer(
-      "Also says which are revoked (by the lists shown), and which share a serial. Keys are not shown.\n");
-  certs.show->add_option("FILE", certs.shown.files, "PEM files; none = all of the folder");
-  certs.show->add_flag("--json", certs.shown.json, "one JSON object per certificate and list");
-  for (auto* one : {certs.renew, certs.revoke, certs.rotate, certs.show}) one->fallthrough();
-  command.require_subcommand(0, 1);
+  describe_log(command, arbitrator);
 }
 
 void describe(CLI::App& command, setup_request& setup) {
@@ -177,6 +118,12 @@ void describe(CLI::App& command, setup_request& setup) {
   command
       .add_option("SERVER", setup.servers, "NAME, or NAME,ADDRESS if the others do not reach it by its name")
       ->required();
+  command
+      .add_option("--arbitrator", setup.arbitrators, "also a folder for an arbitrator, named like a SERVER")
+      ->type_name("NAME")
+      ->expected(1)
+      ->allow_extra_args(false)
+      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   command.add_option("--dir", setup.folder, "the folder of all these folders")->capture_default_str();
   command
       .add_option("--ca-password-file", setup.password_file,
@@ -354,14 +301,6 @@ void describe(CLI::App& command, history_request& log) {
   command.add_flag("--json", log.json, "one JSON object");
 }
 
-int run(const certs_command& certs) {
-  if (certs.renew->parsed()) return run_renew(certs.where, certs.renewal);
-  if (certs.revoke->parsed()) return run_revoke(certs.where, certs.revocation);
-  if (certs.rotate->parsed()) return run_rotate_ca(certs.where, certs.step);
-  if (certs.show->parsed()) return run_show(certs.where, certs.shown);
-  return run_certs(certs.where);
-}
-
 int run(int argc, char** argv) {
   CLI::App app(
       "Runs a member of a Hauberk group, makes certificates, checks a node before it joins, and shows and\n"
@@ -387,6 +326,9 @@ int run(int argc, char** argv) {
   auto* setup_command =
       app.add_subcommand("setup", "make certificates and configuration for a MariaDB cluster");
   describe(*setup_command, setup);
+  arbitrator_request arbitrator;
+  auto* arbitrator_command = app.add_subcommand("arbitrator", "run a member that votes and stores no data");
+  describe(*arbitrator_command, arbitrator);
   doctor_request doctor;
   auto* doctor_command =
       app.add_subcommand("doctor", "before joining: check options, certificates and peers");
@@ -416,11 +358,20 @@ int run(int argc, char** argv) {
   auto* log_command = app.add_subcommand("log", "show what a node's history file has");
   describe(*log_command, log);
 
+  // For the installation; the empty group hides them.
+  const auto* wants_manual = app.add_flag("--manual-page")->group("");
+  const auto* wants_completion = app.add_flag("--bash-completion")->group("");
+
   try {
     app.parse(argc, argv);
+    if (*wants_manual || *wants_completion) {
+      std::cout << (*wants_manual ? manual_page(app) : bash_completion(app));
+      return done;
+    }
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
-          "a command (node, status, monitor, certs, setup, doctor, rotate, links, member, log or options)");
+          "a command (node, status, monitor, certs, setup, arbitrator, doctor, rotate, links, member, "
+          "log or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -437,6 +388,7 @@ int run(int argc, char** argv) {
                                std::string(problem.what()) + " (see hauberk " + command + "--help)");
   }
   if (setup_command->parsed()) return run_setup(setup);
+  if (arbitrator_command->parsed()) return run_arbitrator(arbitrator);
   if (doctor_command->parsed()) return run_doctor(doctor);
   if (rotate_command->parsed()) return run_rotate(rotate);
   if (links_command->parsed()) return run_links(links);
@@ -445,7 +397,7 @@ int run(int argc, char** argv) {
   if (options_command->parsed()) return run_options(options);
   if (member_command->parsed()) return run_member(member);
   if (log_command->parsed()) return run_history(log);
-  return node_command->parsed() ? run_node(node) : run(certs);
+  return node_command->parsed() ? run_node(node) : hauberk::tool::run(certs);
 }
 
 /// An answer that could not be written, as on a full disk, is none.

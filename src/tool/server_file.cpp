@@ -20,10 +20,7 @@ std::string last_value(const std::vector<file_line>& lines, std::string_view key
 /// Ours may have any file name. A program's file that still names Galera's keeps the program's defaults.
 bool loads_our_provider(const std::vector<file_line>& lines) {
   const std::string named = last_value(lines, "wsrep_provider");
-  if (named.empty() || base::options::lower(named) == "none") return false;
-  std::error_code missing;
-  const fs::path target = fs::canonical(named, missing);
-  return (missing ? fs::path(named) : target).filename().string().find("galera_smm") == std::string::npos;
+  return !named.empty() && base::options::lower(named) != "none" && !loads_galera(lines);
 }
 
 std::string data_folder_of(const std::vector<file_line>& lines) {
@@ -53,13 +50,23 @@ bool holds_database(const std::string& folder) {
 
 }  // namespace
 
+bool loads_galera(const std::vector<file_line>& lines) {
+  const fs::path named = last_value(lines, "wsrep_provider");
+  std::error_code missing;
+  const fs::path target = fs::canonical(named, missing);
+  return (missing ? named : target).filename().string().find("galera_smm") != std::string::npos;
+}
+
 void adapt_server_file(std::vector<file_line>& lines, purpose use) {
-  if (!loads_our_provider(lines)) return;
+  const bool arbitrates = use == purpose::arbitrate && !last_value(lines, "wsrep_cluster_address").empty();
+  if (!arbitrates && !loads_our_provider(lines)) return;
   const std::string data_folder = data_folder_of(lines);
   std::erase_if(lines, is_void);
   std::ranges::stable_sort(lines, {}, rank_of);
-  if (use == purpose::run)
-    lines.insert(std::ranges::find(lines, 2, rank_of), {{"node.state_dir", ""}, {"gcache.dir", ""}});
+  if (use != purpose::look)
+    lines.insert(
+        std::ranges::find(lines, 2, rank_of),
+        {{"node.state_dir", use == purpose::arbitrate ? arbitrator_folder : ""}, {"gcache.dir", ""}});
   else
     lines.insert(lines.begin(), {"node.state_dir", data_folder});
   lines.insert(lines.begin(), {std::string(options::profile_key), std::string(options::server_profile)});

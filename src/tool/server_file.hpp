@@ -11,9 +11,16 @@ namespace hauberk::tool {
 
 /// What a command does with the options.
 enum class purpose {
-  look,  ///< it speaks in the place of their node, and only reads that node's files
-  run    ///< it is a node of its own, and writes files
+  look,      ///< it speaks in the place of their node, and only reads that node's files
+  run,       ///< it is a node of its own, and writes files
+  arbitrate  ///< as `run`; any file with a server's variables is a server's, and the state has a default
+             ///< folder
 };
+
+inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
+
+/// Its `wsrep_provider` is Galera's library.
+[[nodiscard]] bool loads_galera(const std::vector<base::options::assignment>& lines);
 
 /// If these lines of a file load our provider (`wsrep_provider`), they get its defaults. For `look` the state
 /// folder is the server's data folder; for `run` no folder of the server is used. Other files stay as they

@@ -15,4 +15,7 @@ target_link_options(hauberk_wsrep PRIVATE -Wl,--version-script=${CMAKE_CURRENT_S
 if(NOT HAUBERK_SANITIZE)  # whose runtime is the program's
   target_link_options(hauberk_wsrep PRIVATE -Wl,-z,defs)
 endif()
-install(TARGETS hauberk_wsrep LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/hauberk COMPONENT provider)
+if(NOT HAUBERK_PROVIDER_DIR)
+  set(HAUBERK_PROVIDER_DIR ${CMAKE_INSTALL_LIBDIR}/hauberk)
+endif()
+install(TARGETS hauberk_wsrep LIBRARY DESTINATION ${HAUBERK_PROVIDER_DIR} COMPONENT provider)

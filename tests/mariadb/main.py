@@ -7,6 +7,7 @@ import faults.donors
 import faults.gtids
 import faults.positions
 import faults.settings
+from booted import command as booted
 from chaos import command as chaos, cuts
 import faults.standing_still
 from chaos import command as chaos
@@ -48,6 +49,7 @@ def options():
     chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
     cuts.add_arguments(commands.add_parser("cuts", help="hiccups of the network, and halves that go on"))
     machines.add_arguments(commands.add_parser("machines", help="how a cluster comes up on Debian machines in network namespaces"))
+    booted.add_arguments(commands.add_parser("booted", help="the packages on Debian machines that run systemd"))
     return parser.parse_args()
 
 
@@ -87,6 +89,8 @@ def main():
     if given.command == "chaos": sys.exit(chaos.main(given))
     if given.command == "cuts": sys.exit(cuts.main(given))
     if given.command == "machines": return machines.main(given)
+    if given.command == "booted":
+        return booted.main(given)
     if given.command == "story": return run(given, tell_story)
     if given.command == "switch": return run(given, lambda cluster: tell_switch(cluster, given.galera))
     if given.command == "tools": return run(given, check_tools)

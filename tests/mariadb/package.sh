@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Makes the provider's Debian package from a finished build, and checks it without installing it.
+# Makes the Debian packages from a finished build, and checks them without installing them. `run.sh booted` installs them.
 #   tests/mariadb/package.sh BUILD_FOLDER
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -12,24 +12,27 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 (cd "$work" && cpack --config "$build/CPackConfig.cmake" -B "$work") >"$work/log" 2>&1 || fail "cpack: $(cat "$work/log")"
-packages=("$work"/hauberk-wsrep_*.deb)
-package=${packages[0]}
-[ ${#packages[@]} = 1 ] && [ -f "$package" ] || fail "cpack makes no hauberk-wsrep_*.deb, or several: $(ls "$work")"
-ok "cpack makes ${package##*/}"
+for name in libhauberk1 libhauberk-dev hauberk hauberk-arbitrator hauberk-wsrep; do
+  package=$(compgen -G "$work/${name}_*.deb") || fail "cpack makes no package $name: $(ls "$work")"
+  dpkg-deb --extract "$package" "$work/root"
+  closed=$(dpkg-deb --contents "$package" | grep -v '^\(drwxr-xr-x\|-rw.r-.r-.\|lrwxrwxrwx\) root/root ' || true)
+  [ -z "$closed" ] || fail "these are not root's, or others cannot read them: $closed"
+done
+ok "cpack makes five packages"
 
 path=$(sed -n 's/^wsrep_provider=//p' "$here/../../docs/mariadb.md" | sort -u)
-dpkg-deb --extract "$package" "$work/root"
-files=$(cd "$work/root" && find . ! -type d | cut -c 2-)
-[ -n "$path" ] && [ "$files" = "$path" ] || fail "docs/mariadb.md names '$path', and the package has '$files'"
-closed=$(dpkg-deb --contents "$package" | grep -v '^\(drwxr-xr-x\|-rw.r-.r-.\) root/root ' || true)
-[ -z "$closed" ] || fail "these are not root's, or the server cannot read them: $closed"
-ok "it has $path, and nothing else"
+[ -f "$work/root$path" ] || fail "docs/mariadb.md names '$path', and no package has it"
+settings=$(grep -v '^\(#\|\[\|$\)' "$work"/root/etc/mysql/mariadb.conf.d/*.cnf) || [ $? = 1 ]
+[ -z "$settings" ] || fail "the provider's package changes a server's settings: $settings"
+zgrep -q 'hauberk certs renew' "$work/root/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a command"
+bash -n "$work/root/usr/share/bash-completion/completions/hauberk" || fail "the completion is no script"
+ok "they have $path, a manual page and a completion, and change no setting"
 
-depends=$(dpkg-deb --field "$package" Depends)
-[[ $depends = *libssl* ]] || fail "it does not depend on OpenSSL: '$depends'"
-apt-get --simulate --no-remove install "$package" >"$work/log" 2>&1 || fail "apt cannot install it: $(cat "$work/log")"
-ok "apt can meet its dependencies: $depends"
+depends=$(dpkg-deb --field "$work"/hauberk-wsrep_*.deb Depends)
+[[ $depends = *libssl* ]] || fail "the provider does not depend on OpenSSL: '$depends'"
+apt-get --simulate --no-remove install "$work"/*.deb >"$work/log" 2>&1 || fail "apt cannot install them: $(cat "$work/log")"
+ok "apt can meet their dependencies"
 
 printf 'take\t-\tgcache.size=128M\n' >"$work/lines"
 "$here/run.sh" options "$work/root$path" "$work/lines" >"$work/log" 2>&1 || fail "a server does not work with it: $(cat "$work/log")"
-ok "a server starts with it, commits and stops"
+ok "a server starts with the provider, commits and stops"

@@ -2,11 +2,16 @@
 # Three MariaDB servers with a wsrep provider, ours or another one: README.md has the commands.
 #   tests/mariadb/run.sh story PROVIDER
 set -euo pipefail
+if [[ " $* " == *" booted "* ]]; then  # its machines have their own MariaDB
+  [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"
+  "$(dirname "$0")/../../cmake/install-deps.sh" --only debootstrap iproute2 python3
+  exec python3 -B "$(dirname "$0")/main.py" "$@"
+fi
 packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
 if [[ " $* " == *" chaos "* || " $* " == *" cuts "* || " $* " == *" machines "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
-  "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4 dpkg-dev file
+  "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4
 fi
 "$(dirname "$0")/../../cmake/install-deps.sh" "${packages[@]}"
 exec python3 -B "$(dirname "$0")/main.py" "$@"

@@ -65,6 +65,16 @@ TEST_F(ServerFile, OfAProgramKeepsTheStricterDefaults) {
   }
 }
 
+TEST_F(ServerFile, WithGalerasProviderIsAServersOnlyForAnArbitrator) {
+  const std::string lines =
+      "wsrep_provider=/nowhere/libgalera_smm.so\nwsrep_cluster_address=gcomm://a\n"
+      "wsrep_provider_options='base_dir=/var/lib/mysql'\n";
+  EXPECT_THAT(value_of(read(lines), "group.name"), HasSubstr("add --options node.profile=mariadb"));
+  EXPECT_EQ(value_of(read(lines, {}, purpose::arbitrate), "group.name"), "my_wsrep_cluster");
+  EXPECT_EQ(value_of(read(lines, {}, purpose::arbitrate), "node.state_dir"), "/var/lib/hauberk");
+  EXPECT_EQ(value_of(read(lines, "node.state_dir=/srv", purpose::arbitrate), "node.state_dir"), "/srv");
+}
+
 TEST_F(ServerFile, IsReadAsTheServerReadsIt) {
   write("conf.d/50-server.cnf", "[mysqld]\r\ndatadir = '/srv/my data'  # moved\r\nskip-name-resolve\r\n");
   write("conf.d/60-galera.cnf",

@@ -89,6 +89,27 @@ TEST_F(ClusterSetup, CanBeRepeatedForMoreServersAndAfterARenewal) {
   EXPECT_EQ(content_of(path("db1/db1-key.pem")), key);
 }
 
+TEST_F(ClusterSetup, GivesAnArbitratorItsOwnKindOfFile) {
+  EXPECT_THAT(set_up({"--arbitrator", "arb,10.0.0.3", "db1", "db2"}),
+              testing::AllOf(HasSubstr("one by one: db2."), HasSubstr("enable --now hauberk-arbitrator")));
+  EXPECT_THAT(content_of(path("db1/90-hauberk.cnf")), HasSubstr("gcomm://db1,db2,10.0.0.3\n"));
+  EXPECT_THAT(content_of(path("arb/arbitrator.cnf")), HasSubstr("\npc.arbitrator = yes\n"));
+  EXPECT_THAT(content_of(path("arb/install.sh")), testing::Not(HasSubstr("mysql")));
+  EXPECT_THAT(set_up({"db1", "db2"}, 2), HasSubstr("arb is missing"));
+  EXPECT_THAT(set_up({"db1", "db2", "--arbitrator", "db2"}, 2), HasSubstr("called db2"));
+}
+
+TEST_F(ClusterSetup, DoctorNamesAFileThatTheServerDoesNotRead) {
+  set_up({"db1"});
+  const std::string more = folder_ / "more.cnf";
+  std::ofstream(more) << "\xef\xbb\xbf[mysqld]\nport=3306\n";
+  EXPECT_EQ(doctor_says("!include " + more, 3), "bad:my.cnf ");
+  std::ofstream(more) << "[mysqld]\nport=3306\n";
+  EXPECT_EQ(doctor_says("!include " + more), "");
+  std::filesystem::permissions(more, std::filesystem::perms::all);
+  EXPECT_EQ(doctor_says("!include " + more, 3), "bad:my.cnf ");
+}
+
 TEST_F(ClusterSetup, FinishesWhatWasInterrupted) {
   std::filesystem::create_directories(path("authority"));
   std::ofstream(path("authority/ca-key.pem")) << "without its certificate";
@@ -115,6 +136,7 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
   for (const auto& [lines, check] : std::initializer_list<std::pair<const char*, std::string>>{
            {"wsrep-on = OFF", "wsrep_on"},
            {"WSREP_ON=yes", "wsrep_on"},
+           {"wsrep_on=", "wsrep_on"},
            {"innodb_flush_log_at_trx=0", "innodb_flush_log_at_trx_commit"},
            {"innodb-autoinc-lock-mode=1 # old", "innodb_autoinc_lock_mode"},
            {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},

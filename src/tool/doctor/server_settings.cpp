@@ -1,7 +1,10 @@
 #include "tool/doctor/server_settings.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <fstream>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "mesh/address.hpp"
@@ -29,10 +32,10 @@ class server_variables {
     }
     return std::nullopt;
   }
-  /// Its name alone switches it on. The server takes "yes" for off.
+  /// The server takes "yes" for off.
   [[nodiscard]] bool is_on(const std::string& name) const {
     const auto value = find(name);
-    return value == "" || value == "on" || value == "true" || value == "1";
+    return value == "on" || value == "true" || value == "1";
   }
   [[nodiscard]] std::uint64_t number(const std::string& name, std::uint64_t if_unset) const {
     const auto value = find(name);
@@ -44,7 +47,7 @@ class server_variables {
                               const std::string& if_unset, const std::string& otherwise,
                               grade how = grade::warning) const {
     const std::optional<std::string> value = find(name);
-    const std::string got = !value ? "the default, " + if_unset : value->empty() ? "on" : *value;
+    const std::string got = !value ? "the default, " + if_unset : value->empty() ? "an empty value" : *value;
     if (is_good) return {grade::good, name, {}, got};
     return {how, name, expected, got, otherwise + ": set " + name + "=" + expected};
   }
@@ -80,6 +83,25 @@ finding examine_receive_address(const server_variables& set) {
                    "other machines can reach the script that takes a full copy");
 }
 
+/// Files that this tool reads, and a server does not.
+void examine_files(const std::vector<base::options::assignment>& lines, std::vector<finding>& found) {
+  namespace fs = std::filesystem;
+  std::set<std::string> files;
+  for (const auto& line : lines) files.insert(line.file);
+  for (const std::string& file : files) {
+    std::error_code unknown;
+    const fs::file_status about = fs::status(file, unknown);
+    if (!fs::is_regular_file(about)) continue;
+    if ((about.permissions() & fs::perms::others_write) != fs::perms::none)
+      found.push_back({grade::bad, "my.cnf", "a file that only its owner can write", file + ", which all can",
+                       "the server ignores it: run chmod o-w on it"});
+    std::string beginning(3, '\0');
+    if (std::ifstream(file).read(beginning.data(), 3) && beginning == "\xef\xbb\xbf")
+      found.push_back({grade::bad, "my.cnf", "a file without a byte-order mark", file + ", which has one",
+                       "the server cannot read it: save it as UTF-8 without BOM"});
+  }
+}
+
 }  // namespace
 
 std::vector<finding> examine_server(const std::vector<base::options::assignment>& lines) {
@@ -108,6 +130,7 @@ std::vector<finding> examine_server(const std::vector<base::options::assignment>
     found.push_back(set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
                               "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  examine_files(lines, found);
   return found;
 }
 

@@ -9,7 +9,6 @@
 #include <atomic>
 #include <cerrno>
 #include <cstring>
-#include <future>
 #include <memory>
 #include <thread>
 #include <utility>
@@ -22,6 +21,7 @@
 #include "tool/node/exporter.hpp"
 #include "tool/node/feed.hpp"
 #include "tool/node/printer.hpp"
+#include "tool/node/reloader.hpp"
 #include "tool/node/sender.hpp"
 #include "tool/node/signals.hpp"
 #include "tool/node/source.hpp"
@@ -145,7 +145,7 @@ class node {
         if (!next && had_left) return log_.said(broken, "left, but without a farewell");
       }
       if (state_.wants_digest.exchange(false)) print_digest();
-      if (state_.wants_reload.exchange(false)) reload(seat);
+      if (state_.wants_reload.exchange(false) && !files_.begin(seat)) state_.wants_reload = true;
       if (state_.wants_force.exchange(false)) force(seat);
       if (!next) continue;
       if (const auto* last = std::get_if<farewell>(&*next)) return finish(*last);
@@ -162,33 +162,15 @@ class node {
     }
   }
 
-  /// Beside the events: the group may have to agree. What is wrong with a file the node itself logs.
-  void reload(group& seat) {
-    using namespace std::chrono_literals;
-    if (reloading_.valid() && reloading_.wait_for(0s) != std::future_status::ready) {
-      state_.wants_reload = true;  // once more, when that is done
-      return;
-    }
-    reloading_ = std::async(std::launch::async, [&] {
-      if (!what_.config_file.empty()) take_files(seat);
-      const auto done = seat.set_option("socket.ssl_reload", "1");
-      if (!done && done.error().code == errc::refused) log_(log_level::warning, done.error().text);
-    });
-  }
-
   /// The engine answers at once: nothing has to be agreed on.
   void force(group& seat) {
     if (const auto done = seat.force_primary(); !done)
       log_(log_level::warning, waiting_force::cannot_force + done.error().text);
   }
 
-  /// The option file may name other files by now.
-  void take_files(group& seat) {
-    const auto now = read_options(what_.config_file, what_.options);
-    if (!now) return log_(log_level::warning, "the option file is not read again: " + now.error().text);
-    for (const char* key : {"socket.ssl_cert", "socket.ssl_key", "socket.ssl_ca", "socket.ssl_crl"})
-      if (const auto done = seat.set_option(key, now->get(key).value()); !done)
-        log_(log_level::warning, done.error().text);
+  [[nodiscard]] std::function<result<config>()> file_reader() const {
+    if (what_.config_file.empty()) return {};
+    return [this] { return read_options(what_.config_file, what_.options); };
   }
 
   int finish(const farewell& last) {
@@ -229,7 +211,7 @@ class node {
   feed feed_{state_.leave};
   std::atomic<int> send_failure_ = done;
   bool is_output_lost_ = false;
-  std::future<void> reloading_;  // its end is waited for
+  reloader files_{file_reader(), log_};
 };
 
 }  // namespace

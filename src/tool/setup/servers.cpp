@@ -9,6 +9,7 @@
 #include "base/names.hpp"
 #include "base/options.hpp"
 #include "link/greeting.hpp"
+#include "tool/server_file.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -16,7 +17,16 @@ namespace {
 constexpr std::size_t server_name_bytes_max = 64;  ///< of a certificate's common name
 constexpr std::size_t host_bytes_max = 253;
 constexpr const char* provider_file = "/usr/lib/hauberk/libhauberk_wsrep.so";
-constexpr const char* certificates_folder = "/etc/mysql/hauberk";
+
+/// Where the files of a member go, and what must be there before.
+struct destination {
+  const char *certificates, *config_folder, *config, *owner, *package;
+};
+constexpr destination of_server{"/etc/mysql/hauberk", "/etc/mysql/mariadb.conf.d", "90-hauberk.cnf", "mysql",
+                                "mariadb-server"};
+constexpr destination of_arbitrator{"/etc/hauberk/certificates", "/etc/hauberk", "arbitrator.cnf", "hauberk",
+                                    "hauberk-arbitrator"};
+const destination& destination_of(const server& one) { return one.is_arbitrator ? of_arbitrator : of_server; }
 
 bool is_host_name(std::string_view text, std::size_t bytes_max) {
   const auto is_letter = [](unsigned char c) { return c < 128 && std::isalnum(c) != 0; };
@@ -68,9 +78,33 @@ std::string host_of(const server& one) {
   return one.address.find(':') == std::string::npos ? one.address : "[" + one.address + "]";
 }
 
+std::string config_for_arbitrator(const server& one, const std::vector<server>& all) {
+  return fmt::format(
+      R"(# The arbitrator {name} of a MariaDB cluster that replicates with Hauberk. Check it with:
+#   hauberk doctor --config /etc/hauberk/arbitrator.cnf
+node.profile = mariadb
+pc.arbitrator = yes
+node.name = {name}
+node.state_dir = {state}
+{address}gmcast.peers = {hosts}
+socket.ssl_cert = {folder}/{name}.pem
+socket.ssl_key = {folder}/{name}-key.pem
+socket.ssl_ca = {folder}/ca.pem
+socket.ssl_identity = name
+# The servers' wsrep_cluster_name.
+group.name = my_wsrep_cluster
+)",
+      fmt::arg("name", one.name), fmt::arg("state", arbitrator_folder),
+      fmt::arg("folder", of_arbitrator.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("address", one.address.empty() ? "" : "node.address = " + host_of(one) + "\n"));
+}
+
 }  // namespace
 
-result<std::vector<server>> read_servers(const std::vector<std::string>& texts) {
+result<std::vector<server>> read_servers(const std::vector<std::string>& servers,
+                                         const std::vector<std::string>& arbitrators) {
+  std::vector<std::string> texts = servers;
+  texts.insert(texts.end(), arbitrators.begin(), arbitrators.end());
   if (texts.size() > base::limits::members_max)
     return error(errc::bad_option,
                  fmt::format("a cluster has {} servers at most", base::limits::members_max));
@@ -85,12 +119,16 @@ result<std::vector<server>> read_servers(const std::vector<std::string>& texts) 
         return error(errc::bad_option,
                      other.name + " and " + one->name + " have the same address, " + host_of(other));
     }
+    one->is_arbitrator = all.size() >= servers.size();
     all.push_back(std::move(*one));
   }
   return all;
 }
 
+const char* config_name_for(const server& one) { return destination_of(one).config; }
+
 std::string config_for(const server& one, const std::vector<server>& all) {
+  if (one.is_arbitrator) return config_for_arbitrator(one, all);
   return fmt::format(
       R"(# The server {name} of a cluster that replicates with Hauberk. Check it with:
 #   hauberk doctor --config /etc/mysql/my.cnf
@@ -115,21 +153,22 @@ wsrep_sst_receive_address=127.0.0.1:4444
 sockopt=bind=127.0.0.1
 )",
       fmt::arg("name", one.name), fmt::arg("provider", provider_file),
-      fmt::arg("folder", certificates_folder), fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("folder", of_server.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));
 }
 
 std::string installer_for(const server& one) {
+  const destination& to = destination_of(one);
+  const std::string provider_check =
+      fmt::format("[ -e {} ] || fail \"install the package hauberk-wsrep first\"\n", provider_file);
   return fmt::format(R"sh(#!/bin/sh
-# Installs the key, the certificates and the configuration of the server {name}. It restarts nothing.
+# Installs the key, the certificates and the configuration of {name}. It restarts nothing.
 set -eu
 cd "$(dirname "$0")"
 fail() {{ echo "install.sh: $*" >&2; exit 1; }}
 [ "$(id -u)" = 0 ] || fail "run this with sudo"
-[ -d /etc/mysql/mariadb.conf.d ] || fail "install the package mariadb-server first"
-id mysql >/dev/null 2>&1 || fail "install the package mariadb-server first"
-[ -e {provider} ] || fail "install the package hauberk-wsrep first"
-for key in {folder}/*-key.pem; do
+[ -d {config_folder} ] && id {owner} >/dev/null 2>&1 || fail "install the package {package} first"
+{provider_check}for key in {folder}/*-key.pem; do
   [ ! -e "$key" ] || [ "$key" = {folder}/{name}-key.pem ] ||
     fail "this folder is for {name}, and this machine has $key. To rename the server, remove {folder} first"
 done
@@ -140,11 +179,11 @@ if [ -e {folder}/ca.pem ]; then
 fi
 
 install -d -m 755 {folder}
-install -m 600 -o mysql -g mysql {name}-key.pem {folder}
+install -m 600 -o {owner} -g {owner} {name}-key.pem {folder}
 install -m 644 {name}.pem ca.pem {folder}
 echo "installed the key and the certificates of {name} in {folder}"
 
-config=/etc/mysql/mariadb.conf.d/{config}
+config={config_folder}/{config}
 if [ -e $config ] && ! cmp -s {config} $config; then
   echo "kept $config as it is: it differs from {config} in this folder, so compare the two"
 else
@@ -153,8 +192,11 @@ else
 fi
 echo "remove $PWD now: it holds a private key"
 )sh",
-                     fmt::arg("name", one.name), fmt::arg("provider", provider_file),
-                     fmt::arg("folder", certificates_folder), fmt::arg("config", server_config_name));
+                     fmt::arg("name", one.name),
+                     fmt::arg("provider_check", one.is_arbitrator ? "" : provider_check),
+                     fmt::arg("folder", to.certificates), fmt::arg("config", to.config),
+                     fmt::arg("config_folder", to.config_folder), fmt::arg("owner", to.owner),
+                     fmt::arg("package", to.package));
 }
 
 }  // namespace hauberk::tool

@@ -12,13 +12,15 @@ namespace hauberk::tool {
 struct server {
   std::string name;
   std::string address;  ///< a host name or an IP address; empty = others reach it by its name
+  bool is_arbitrator = false;
 };
 
-/// Each text is NAME or NAME,ADDRESS. Errors: bad_option.
-[[nodiscard]] result<std::vector<server>> read_servers(const std::vector<std::string>& texts);
+/// Each text is NAME or NAME,ADDRESS. The arbitrators come last. Errors: bad_option.
+[[nodiscard]] result<std::vector<server>> read_servers(const std::vector<std::string>& servers,
+                                                       const std::vector<std::string>& arbitrators);
 
-inline constexpr const char* server_config_name = "90-hauberk.cnf";
-/// The lines for MariaDB's configuration.
+[[nodiscard]] const char* config_name_for(const server& one);
+/// The lines for MariaDB's configuration, or the arbitrator's.
 [[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all);
 /// A script that puts the files beside it in their places.
 [[nodiscard]] std::string installer_for(const server& one);

@@ -100,19 +100,23 @@ result<void> write_folder(const std::filesystem::path& into, const ca_folder& au
   if (good) good = tls::replace_by_copy(authority.anchors(), into / "ca.pem", 0644);
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
-  if (good) good = tls::replace_by_text(config_for(one, all), into / server_config_name, 0644);
+  if (good) good = tls::replace_by_text(config_for(one, all), into / config_name_for(one), 0644);
   if (good) good = tls::replace_by_text(installer_for(one), into / "install.sh", 0755);
   return good;
 }
 
 void say_what_follows(const std::filesystem::path& folder, const std::vector<server>& all, bool is_new) {
   const std::string& first = all.front().name;
+  const auto end_of_servers = std::ranges::find(all, true, &server::is_arbitrator);
+  const std::span<const server> others(all.begin() + 1, end_of_servers);
+  const std::string arbitrators = base::join(std::span(end_of_servers, all.end()), ", ", &server::name);
   std::cout << "wrote "
             << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
             << "\nKeep " << (folder / "authority").string()
             << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
             << "1. Install the packages mariadb-server and hauberk-wsrep at each server, and open its TCP "
                "port 4567 to the others.\n"
+            << (arbitrators.empty() ? "" : "   At " + arbitrators + ", install hauberk-arbitrator instead.\n")
             << "2. Copy each folder to its server, and run its script there. At " << first
             << ":\n     sudo sh " << first << "/install.sh\n";
   if (!is_new) {
@@ -121,21 +125,24 @@ void say_what_follows(const std::filesystem::path& folder, const std::vector<ser
            "3. A new server joins a running cluster, and REPLACES ITS OWN DATA with the cluster's, after:\n"
            "     sudo systemctl restart mariadb\n"
            "   Only if the cluster has never run, begin it first, at one server: sudo galera_new_cluster\n";
-    return;
+  } else {
+    std::cout << "3. At " << first
+              << " only, begin the cluster with the data of that server:\n     sudo galera_new_cluster\n";
   }
-  std::cout << "3. At " << first
-            << " only, begin the cluster with the data of that server:\n     sudo galera_new_cluster\n";
-  if (all.size() > 1) {
-    std::cout << "4. Restart the others one by one: "
-              << base::join(std::span(all).subspan(1), ", ", &server::name)
+  if (is_new && !others.empty()) {
+    std::cout << "4. Restart the others one by one: " << base::join(others, ", ", &server::name)
               << ". Each REPLACES ITS OWN DATA with the cluster's:\n     sudo systemctl restart mariadb\n";
   }
+  if (!arbitrators.empty())
+    std::cout << "Then start the arbitrator at " << arbitrators
+              << ":\n     sudo systemctl enable --now hauberk-arbitrator\n";
   if (all.size() < 3)
-    std::cout << "\nA cluster needs three members to go on when one fails: add a server or an arbitrator.\n";
+    std::cout
+        << "\nA cluster needs three members to go on when one fails: add a server, or --arbitrator NAME.\n";
 }
 
 result<void> set_up(const setup_request& what) {
-  const auto all = read_servers(what.servers);
+  const auto all = read_servers(what.servers, what.arbitrators);
   if (!all) return all.error();
   const std::filesystem::path folder = what.folder;
   ca_folder authority(folder / "authority", what.password_file);

@@ -7,7 +7,8 @@
 namespace hauberk::tool {
 
 struct setup_request {
-  std::vector<std::string> servers;  ///< NAME or NAME,ADDRESS
+  std::vector<std::string> servers;      ///< NAME or NAME,ADDRESS
+  std::vector<std::string> arbitrators;  ///< the same
   std::string folder = "cluster";
   std::string password_file;  ///< has the passphrase of the authority's key; empty = it is not locked
 };

@@ -8,16 +8,15 @@ from steps import Failed
 
 from . import addresses, waiting
 from .machine import Site
-from .readme import follow_readme
 
-TESTS = {"readme": follow_readme, "loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
+TESTS = {"loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
          "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
          "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
          "cut-off": waiting.cut_off, "galera": waiting.galera, "upgrade": addresses.upgrade}
 
 
 def add_arguments(parser):
-    parser.add_argument("provider", help="`readme` builds its own")
+    parser.add_argument("provider")
     parser.add_argument("--older", help="an older provider, for `upgrade`")
     parser.add_argument("--only", nargs="+", choices=TESTS, default=list(TESTS))
 

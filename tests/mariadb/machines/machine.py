@@ -10,13 +10,12 @@ from chaos.system import call, inside, processes_in
 from client import Client, Lost, SqlError
 from steps import demand, wait
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-# $1: the machine's folder, $2: its host name, $3: the clone. It lasts until its input ends.
+# $1: the machine's folder, $2: its host name. It lasts until its input ends.
 BOOT = """
 hostname "$2"
 mount -t tmpfs changes "$1/changes"
 number=0
-for tree in /etc /usr /var "$3"; do
+for tree in /etc /usr /var; do
   changes=$1/changes/$((number += 1))
   mkdir -p "$changes/upper" "$changes/work"
   mount -t overlay overlay -o "lowerdir=$tree,upperdir=$changes/upper,workdir=$changes/work" "$tree"
@@ -42,7 +41,7 @@ class Machine:
         call("ip", "netns", "add", name)
         with inside(name):
             self.keeper = subprocess.Popen(
-                ["unshare", "--mount", "--uts", "sh", "-ec", BOOT, "boot", self.folder, host_name, ROOT],
+                ["unshare", "--mount", "--uts", "sh", "-ec", BOOT, "boot", self.folder, host_name],
                 stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         demand(f"{name} has its own files", self.keeper.stdout.readline() == b"up\n")
         self.run("rm -f /etc/hosts /etc/resolv.conf; ip link set lo up")

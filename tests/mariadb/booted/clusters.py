@@ -1,0 +1,241 @@
+# Clusters that are made as the manual says, and what they survive without an administrator.
+import contextlib
+import json
+import re
+
+from steps import demand, step, wait
+
+from . import pages
+from .load import Load
+
+ARBITRATOR = "hauberk-arbitrator"
+TOOL = "hauberk {} --config /etc/mysql/my.cnf"
+
+
+def start_servers(servers, first_size=1):
+    bootstrap, restart = pages.readme()[3:]
+    for size, server in enumerate(servers, first_size):
+        server.run(bootstrap if server is servers[0] else restart)
+        server.wait_synced(size)
+
+
+def install_server(site, server):
+    site.hand_out(server)
+    server.run(pages.readme()[2].replace("db1", server.name))
+
+
+@contextlib.contextmanager
+def survives(name, load):
+    """Afterwards all three members are back, and no row is lost."""
+    with step(name) as result:
+        yield
+        for server in load.servers:
+            server.wait_synced(3)
+        result.note(f"{load.check()} rows")
+
+
+def kill(machines, unit):
+    pids = [machine.unit(unit, "MainPID") for machine in machines]
+    for machine, pid in zip(machines, pids):
+        machine.run(f"kill -KILL {pid}")
+    for machine, pid in zip(machines, pids):
+        wait(f"systemd restarts {unit}", lambda: machine.unit(unit, "MainPID") not in ("0", pid), every=0.5)
+
+
+def reboot(machines, end, is_staggered=False):
+    for machine in machines:
+        getattr(machine, end)()
+        if is_staggered:
+            machine.wait_off()
+    for machine in machines:
+        if machine.keeper:
+            machine.wait_off()
+    for machine in machines:
+        machine.boot()
+
+
+def certificates(server):
+    """The fingerprints that the members show. The command fails unless all links are there, and alike."""
+    said = server.run(TOOL.format("links --json") + " || true")
+    return set(re.findall(r'"sha256":"(\w+)"', said))
+
+
+def check_encrypted(server):
+    def summary():
+        said = server.run(TOOL.format("links") + " || true")
+        return "3 links of 3 members, all TLSv1.3" in said
+    wait("all three links are encrypted", summary, every=0.5)
+
+
+def go_through_faults(site, load, setup):
+    machines = site.machines
+    with survives("a server is killed", load):
+        kill(load.servers[1:2], "mariadb")
+    with survives("all servers are killed", load):
+        kill(load.servers, "mariadb")
+    with survives("all machines are rebooted at once", load):
+        reboot(machines, "shut_down")
+    with survives("all machines are shut down one by one, and booted", load):
+        reboot(machines, "shut_down", is_staggered=True)
+    with survives("all machines crash", load):
+        reboot(machines, "crash")
+    with survives("all certificates are renewed", load):
+        check_encrypted(machines[0])
+        old = certificates(machines[0])
+        demand(f"three certificates are shown: {old}", len(old) == 3)
+        renew, install, reload = pages.installing("Renew the certificates", 3)
+        site.administer(renew.replace(pages.readme()[1], setup))
+        for machine in machines:
+            site.hand_out(machine)
+            machine.run(install.replace("db1", machine.name))
+        machines[0].run(reload)
+        wait("all show new certificates", lambda: len(certificates(machines[0]) - old) == 3, every=0.5)
+        check_encrypted(machines[0])
+
+
+def check_purge(machine, kept):
+    listing = f"find {kept} -type f -exec sha256sum {{}} + | sort"
+    before = machine.run(listing)
+    machine.run("apt purge --yes 'hauberk*'")
+    demand(f"{kept} are as they were", ".pem" in before and machine.run(listing) == before)
+
+
+def three_servers(site):
+    """README.md's steps make an encrypted cluster of three servers"""
+    servers, setup = site.boot(3), pages.readme()[1]
+    with step("the README's steps"):
+        site.administer(f"rm -rf cluster\n{setup}")
+        for server in servers:
+            install_server(site, server)
+        start_servers(servers)
+        check_encrypted(servers[0])
+    with step("hauberk doctor finds nothing to change, but perhaps the clock"):
+        said = servers[0].run(TOOL.format("doctor"))
+        has_warning = re.search(r"^(bad|warning +(?! |clock))", said, re.M)
+        demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not has_warning)
+    with Load(servers) as load:
+        go_through_faults(site, load, setup)
+    with step("a purge leaves data, certificates and configuration"):
+        servers[2].run("systemctl stop mariadb")
+        check_purge(servers[2], "/var/lib/mysql /etc/mysql/hauberk /etc/mysql/mariadb.conf.d/90-hauberk.cnf")
+
+
+def wait_for_vote(arbitrator):
+    wait("the arbitrator votes", lambda: arbitrator.unit(ARBITRATOR, "StatusText").startswith("votes"),
+         every=0.3)
+
+
+def two_servers_and_arbitrator(site):
+    """two servers and an arbitrator go on when any one fails"""
+    *servers, arbitrator = site.boot(3)
+    setup, install, start = pages.installing("Two servers and an arbitrator", 3)
+    with step("the manual's steps"):
+        arbitrator.run("systemctl disable --now mariadb")
+        site.administer(f"rm -rf cluster\n{setup}")
+        for server in servers:
+            install_server(site, server)
+        site.hand_out(arbitrator)
+        arbitrator.run(install)
+        demand("the package starts nothing", arbitrator.unit(ARBITRATOR, "ActiveState") == "inactive")
+        start_servers(servers)
+        arbitrator.run(start)
+        demand("it votes when systemctl returns", arbitrator.unit(ARBITRATOR, "StatusText").startswith("votes"))
+        check_encrypted(servers[0])
+    with step("the service has its own account, and few rights") as result:
+        pid = arbitrator.unit(ARBITRATOR, "MainPID")
+        demand("hauberk runs it", arbitrator.run(f"stat -c %U /proc/{pid}") == "hauberk\n")
+        exposure = re.search(r"service: ([\d.]+)", arbitrator.run(f"systemd-analyze security {ARBITRATOR}"))[1]
+        result.note(f"systemd-analyze rates its exposure {exposure} of 10")
+        demand("that is below 2.5", float(exposure) < 2.5)
+        arbitrator.run("hauberk doctor --config /etc/hauberk/arbitrator.cnf\n"
+                       "hauberk status --members 3 --config /etc/hauberk/arbitrator.cnf\n"
+                       f"systemctl reload {ARBITRATOR}")
+    with Load(servers) as load:
+        with survives("one server goes on with the arbitrator", load):
+            servers[0].crash()
+            servers[0].wait_off()
+            load.check(servers[1:])
+            servers[0].boot()
+        demand("a reload does not end the arbitrator", arbitrator.unit(ARBITRATOR, "MainPID") == pid)
+        with survives("the arbitrator is killed", load):
+            kill([arbitrator], ARBITRATOR)
+        with survives("its packages are installed again, which restarts it", load):
+            wait_for_vote(arbitrator)
+            pid = arbitrator.unit(ARBITRATOR, "MainPID")
+            arbitrator.run("apt reinstall --yes ./packages/hauberk_*.deb ./packages/hauberk-arbitrator_*.deb")
+            demand("it is a new process", arbitrator.unit(ARBITRATOR, "MainPID") not in ("0", pid))
+        go_through_faults(site, load, setup)
+        with step("a purge stops it, and leaves certificates and configuration"):
+            check_purge(arbitrator, "/etc/hauberk")
+            links = arbitrator.run("ls /etc/systemd/system/multi-user.target.wants")
+            demand("it is not enabled any more", ARBITRATOR not in links)
+            servers[0].wait_synced(2)
+            load.check()
+
+
+def upgrade(site):
+    """servers with the package of version 0.1 are upgraded under load"""
+    servers = site.boot(3)
+    with step("a cluster of version 0.1"):
+        site.administer(f"rm -rf cluster\n{pages.readme()[1]}")
+        for server in servers:
+            site.hand_out(server)
+            server.run(f"apt install --yes ./older/*.deb; sh {server.name}/install.sh")
+        start_servers(servers)
+
+    def version(server):
+        return server.query("SHOW STATUS LIKE 'wsrep_provider_version'")[0][1]
+    with Load(servers) as load:
+        for server in servers:
+            with survives(f"{server.name} is upgraded", load):
+                old = version(server)
+                server.run(pages.installing("Upgrade", 1)[0])
+                demand(f"its version is no longer {old}", version(server) != old)
+        with survives("all machines crash", load):
+            reboot(servers, "crash")
+    check_encrypted(servers[0])
+
+
+GALERA = """[galera]
+wsrep_on=ON
+wsrep_provider=/usr/lib/galera/libgalera_smm.so
+wsrep_cluster_name="my shop"
+wsrep_cluster_address=gcomm://db1,db2,db3
+wsrep_node_address={name}
+bind-address=0.0.0.0
+binlog_format=ROW
+"""
+GARB = 'GALERA_NODES="db1:4567 db2:4567"\nGALERA_GROUP="my shop"\nWORK_DIR="/tmp"\n'
+
+
+def from_galera(site):
+    """two servers with Galera and garbd change over"""
+    *servers, arbitrator = site.boot(3)
+    install, replace_garbd = pages.blocks("docs/galera.md", "Change a cluster over, and back", 2)
+    with step("Galera's cluster works with our package installed"):
+        for server in servers:
+            server.path("/etc/mysql/mariadb.conf.d/60-galera.cnf").write_text(GALERA.format(name=server.name))
+            before = server.run("my_print_defaults --mysqld sst")
+            server.run(install)
+            demand("the package changes no setting", server.run("my_print_defaults --mysqld sst") == before)
+        start_servers(servers)
+        arbitrator.run("systemctl disable --now mariadb; apt install --yes galera-arbitrator-4\n"
+                       f"printf %s '{GARB}' >>/etc/default/garb; systemctl enable garb; systemctl restart garb")
+        servers[0].wait_synced(3)
+    with Load(servers) as load:
+        load.check()
+        with survives("the manual's steps", load):
+            for server in reversed(servers):
+                server.run("systemctl stop mariadb\n"
+                           "sed -i 's/^#wsrep_provider =/wsrep_provider =/' /etc/mysql/*/70-hauberk.cnf")
+            start_servers(servers)
+            arbitrator.run(replace_garbd)
+        members = json.loads(servers[0].run(TOOL.format("status --json")).splitlines()[-1])
+        demand(f"Hauberk's tool sees a primary group: {members}", members["primary"])
+        with survives("one server goes on with the arbitrator", load):
+            servers[1].crash()
+            servers[1].wait_off()
+            load.check(servers[:1])
+            servers[1].boot()
+        with survives("all machines are rebooted", load):
+            reboot(site.machines, "shut_down")
