@@ -24,7 +24,7 @@ path=$(sed -n 's/^wsrep_provider=//p' "$here/../../docs/mariadb.md" | sort -u)
 [ -f "$work/root$path" ] || fail "docs/mariadb.md names '$path', and no package has it"
 settings=$(grep -v '^\(#\|\[\|$\)' "$work"/root/etc/mysql/mariadb.conf.d/*.cnf) || [ $? = 1 ]
 [ -z "$settings" ] || fail "the provider's package changes a server's settings: $settings"
-zgrep -q 'hauberk certs renew' "$work/root/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a command"
+zgrep -q 'keep.*key' "$work/root/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a flag"
 bash -n "$work/root/usr/share/bash-completion/completions/hauberk" || fail "the completion is no script"
 ok "they have $path, a manual page and a completion, and change no setting"
 

@@ -34,7 +34,8 @@ std::vector<named_command> commands_of(const CLI::App& tool) {
 std::string value_name(const CLI::Option& option) {
   const std::string type = option.get_type_name();
   const std::size_t choices = type.find('{');
-  return choices != std::string::npos ? type.substr(choices) : type.substr(0, type.find(':'));
+  if (choices != std::string::npos) return type.substr(choices);
+  return type.starts_with("HOST:PORT") ? "HOST:PORT" : type.substr(0, type.find(':'));
 }
 
 std::string roff(std::string_view text) {
@@ -71,7 +72,7 @@ std::string roff_of_options(const named_command& command) {
   for (const CLI::Option* one : command.flags) {
     if (one == command.is->get_help_ptr() && command.is->get_parent() != nullptr) continue;
     const std::string value = one->nonpositional() ? value_name(*one) : "";
-    made += ".TP\n.B " + roff(one->get_name(true) + (value.empty() ? "" : " " + value));
+    made += ".TP\n.B " + roff(one->get_name(!one->nonpositional()) + (value.empty() ? "" : " " + value));
     made += roff(one->get_description() +
                  (one->get_default_str().empty() ? "" : " (default " + one->get_default_str() + ")"));
   }
@@ -113,7 +114,8 @@ std::string bash_completion(const CLI::App& tool) {
                                           [](const CLI::App*one) { return one->get_name(); });
     std::vector<const CLI::Option*> usable = command.flags;
     if (command.is->get_fallthrough())
-      for (const CLI::Option* one : options_of(*command.is->get_parent())) usable.push_back(one);
+      for (const CLI::Option* one : options_of(*command.is->get_parent()))
+        if (one != command.is->get_parent()->get_help_ptr()) usable.push_back(one);
     for (const CLI::Option* one : usable) {
       if (!one->nonpositional()) {
         words += choices_of(*one);

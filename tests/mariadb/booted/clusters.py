@@ -120,9 +120,8 @@ def three_servers(site):
         check_purge(servers[2], "/var/lib/mysql /etc/mysql/hauberk /etc/mysql/mariadb.conf.d/90-hauberk.cnf")
 
 
-def wait_for_vote(arbitrator):
-    wait("the arbitrator votes", lambda: arbitrator.unit(ARBITRATOR, "StatusText").startswith("votes"),
-         every=0.3)
+def votes(arbitrator):
+    return arbitrator.unit(ARBITRATOR, "StatusText").startswith("votes")
 
 
 def two_servers_and_arbitrator(site):
@@ -139,12 +138,13 @@ def two_servers_and_arbitrator(site):
         demand("the package starts nothing", arbitrator.unit(ARBITRATOR, "ActiveState") == "inactive")
         start_servers(servers)
         arbitrator.run(start)
-        demand("it votes when systemctl returns", arbitrator.unit(ARBITRATOR, "StatusText").startswith("votes"))
+        demand("it votes when systemctl returns", votes(arbitrator))
         check_encrypted(servers[0])
     with step("the service has its own account, and few rights") as result:
         pid = arbitrator.unit(ARBITRATOR, "MainPID")
         demand("hauberk runs it", arbitrator.run(f"stat -c %U /proc/{pid}") == "hauberk\n")
-        exposure = re.search(r"service: ([\d.]+)", arbitrator.run(f"systemd-analyze security {ARBITRATOR}"))[1]
+        analysis = arbitrator.run(f"systemd-analyze security {ARBITRATOR}")
+        exposure = re.search(r"service: ([\d.]+)", analysis)[1]
         result.note(f"systemd-analyze rates its exposure {exposure} of 10")
         demand("that is below 2.5", float(exposure) < 2.5)
         arbitrator.run("hauberk doctor --config /etc/hauberk/arbitrator.cnf\n"
@@ -160,7 +160,7 @@ def two_servers_and_arbitrator(site):
         with survives("the arbitrator is killed", load):
             kill([arbitrator], ARBITRATOR)
         with survives("its packages are installed again, which restarts it", load):
-            wait_for_vote(arbitrator)
+            wait("the arbitrator votes", lambda: votes(arbitrator), every=0.3)
             pid = arbitrator.unit(ARBITRATOR, "MainPID")
             arbitrator.run("apt reinstall --yes ./packages/hauberk_*.deb ./packages/hauberk-arbitrator_*.deb")
             demand("it is a new process", arbitrator.unit(ARBITRATOR, "MainPID") not in ("0", pid))
@@ -220,7 +220,8 @@ def from_galera(site):
             demand("the package changes no setting", server.run("my_print_defaults --mysqld sst") == before)
         start_servers(servers)
         arbitrator.run("systemctl disable --now mariadb; apt install --yes galera-arbitrator-4\n"
-                       f"printf %s '{GARB}' >>/etc/default/garb; systemctl enable garb; systemctl restart garb")
+                       f"printf %s '{GARB}' >>/etc/default/garb\n"
+                       "systemctl enable garb; systemctl restart garb")
         servers[0].wait_synced(3)
     with Load(servers) as load:
         load.check()

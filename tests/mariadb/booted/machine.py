@@ -23,12 +23,15 @@ mount --bind -o ro proc/sys proc/sys
 mount -t sysfs -o ro sysfs sys
 mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755 dev dev
-for device in null zero full random urandom tty; do touch dev/$device; mount --bind /dev/$device dev/$device; done
+for device in null zero full random urandom tty; do
+  touch dev/$device
+  mount --bind /dev/$device dev/$device
+done
 mkdir -p old
 pivot_root . old
 umount --lazy /old
-exec env -i container=other setpriv --bounding-set -sys_module,-sys_time,-sys_rawio,-sys_boot,-mknod,-syslog \\
-  /lib/systemd/systemd
+exec env -i container=other setpriv \\
+  --bounding-set -sys_module,-sys_time,-sys_rawio,-sys_boot,-mknod,-syslog /lib/systemd/systemd
 """
 SMALL = "[mariadbd]\ninnodb_buffer_pool_size=32M\ninnodb_log_file_size=16M\n"
 
@@ -122,7 +125,7 @@ class Machine:
         wait(f"{self.name} is synced in a cluster of {size}", is_synced, 180, every=0.3)
 
     def log(self):
-        return self.run("journalctl --no-pager --unit=mariadb --unit=hauberk-arbitrator") if self.keeper else ""
+        return self.run("journalctl --no-pager -u mariadb -u hauberk-arbitrator") if self.keeper else ""
 
     def close(self):
         if self.keeper:
