@@ -14,18 +14,18 @@ trap 'rm -rf "$work"' EXIT
 (cd "$work" && cpack --config "$build/CPackConfig.cmake" -B "$work") >"$work/log" 2>&1 || fail "cpack: $(cat "$work/log")"
 for name in libhauberk1 libhauberk-dev hauberk hauberk-arbitrator hauberk-wsrep; do
   package=$(compgen -G "$work/${name}_*.deb") || fail "cpack makes no package $name: $(ls "$work")"
-  dpkg-deb --extract "$package" "$work/root"
+  dpkg-deb --extract "$package" "$work/all"
   closed=$(dpkg-deb --contents "$package" | grep -v '^\(drwxr-xr-x\|-rw.r-.r-.\|lrwxrwxrwx\) root/root ' || true)
   [ -z "$closed" ] || fail "these are not root's, or others cannot read them: $closed"
 done
 ok "cpack makes five packages"
 
 path=$(sed -n 's/^wsrep_provider=//p' "$here/../../docs/mariadb.md" | sort -u)
-[ -f "$work/root$path" ] || fail "docs/mariadb.md names '$path', and no package has it"
-settings=$(grep -v '^\(#\|\[\|$\)' "$work"/root/etc/mysql/mariadb.conf.d/*.cnf) || [ $? = 1 ]
+[ -f "$work/all$path" ] || fail "docs/mariadb.md names '$path', and no package has it"
+settings=$(grep -v '^\(#\|\[\|$\)' "$work"/all/etc/mysql/mariadb.conf.d/*.cnf) || [ $? = 1 ]
 [ -z "$settings" ] || fail "the provider's package changes a server's settings: $settings"
-zgrep -q 'keep.*key' "$work/root/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a flag"
-bash -n "$work/root/usr/share/bash-completion/completions/hauberk" || fail "the completion is no script"
+zgrep -q 'keep.*key' "$work/all/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a flag"
+bash -n "$work/all/usr/share/bash-completion/completions/hauberk" || fail "the completion is no script"
 ok "they have $path, a manual page and a completion, and change no setting"
 
 depends=$(dpkg-deb --field "$work"/hauberk-wsrep_*.deb Depends)
@@ -34,5 +34,5 @@ apt-get --simulate --no-remove install "$work"/*.deb >"$work/log" 2>&1 || fail "
 ok "apt can meet their dependencies"
 
 printf 'take\t-\tgcache.size=128M\n' >"$work/lines"
-"$here/run.sh" options "$work/root$path" "$work/lines" >"$work/log" 2>&1 || fail "a server does not work with it: $(cat "$work/log")"
+"$here/run.sh" options "$work/all$path" "$work/lines" >"$work/log" 2>&1 || fail "a server does not work with it: $(cat "$work/log")"
 ok "a server starts with the provider, commits and stops"

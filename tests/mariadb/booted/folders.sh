@@ -35,18 +35,18 @@ check_out() {  # COMMIT FOLDER: what was built there stays
   git -C "$2" fetch --quiet "$source" HEAD
   git -C "$2" reset --quiet --hard "$(git -C "$source" rev-parse "$1")"
 }
-check_out HEAD "$folder/builder/root/hauberk"
-within builder "cd /root/hauberk; rm -rf cluster; $commands"
-if ! compgen -G "$folder/builder/root/older/build/release/*.deb" >/dev/null; then
-  check_out $older "$folder/builder/root/older"
-  within builder 'cd /root/older; cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_wsrep
+check_out HEAD "$folder/builder/checkout"
+within builder "cd /checkout; rm -rf cluster; $commands"
+if ! compgen -G "$folder/builder/older/build/release/*.deb" >/dev/null; then
+  check_out $older "$folder/builder/older"
+  within builder 'cd /older; cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_wsrep
     cd build/release; cpack'
 fi
-within builder 'cd /root/hauberk; cmake/install-deps.sh --only lintian
-  lintian --allow-root --fail-on none build/packages/*.deb >/root/lintian.txt'
+within builder 'cd /checkout; cmake/install-deps.sh --only lintian
+  lintian --allow-root --fail-on none build/packages/*.deb >/lintian.txt'
 
 rm -rf "$folder/server/srv/packages" "$folder/server/srv/older"
-cp -r "$folder/builder/root/hauberk/build/packages" "$folder/server/srv/packages"
-install -D -t "$folder/server/srv/older" "$folder"/builder/root/older/build/release/*.deb
+cp -r "$folder/builder/checkout/build/packages" "$folder/server/srv/packages"
+install -D -t "$folder/server/srv/older" "$folder"/builder/older/build/release/*.deb
 within server 'apt-get update
   apt-get install --yes --download-only /srv/packages/*.deb galera-arbitrator-4 cmake make man-db bash-completion'

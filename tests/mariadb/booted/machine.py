@@ -140,7 +140,7 @@ class Site:
 
     def __init__(self, folders, keep):
         self.image, self.builder, self.keep, self.machines = folders / "server", folders / "builder", keep, []
-        self.clone = self.builder / "root/hauberk"
+        self.clone = self.builder / "checkout"
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="hauberk-booted."))
         call("ip", "link", "add", "switch", "up", "type", "bridge")
 
@@ -154,7 +154,7 @@ class Site:
 
     def administer(self, script):
         """In the clone, where the tool is installed."""
-        return call("chroot", self.builder, "bash", "-ec", f"cd /root/hauberk\n{script}")
+        return call("chroot", self.builder, "bash", "-ec", f"cd /checkout\n{script}")
 
     def hand_out(self, machine):
         """Copies its folder of `hauberk setup`."""

@@ -36,7 +36,7 @@ for pid in $pids; do wait "$pid"; done
 def contents(site):
     """lintian, the manual page, the completion, and programs built with the development package alone"""
     with step("lintian finds no error") as result:
-        said = (site.builder / "root/lintian.txt").read_text()
+        said = (site.builder / "lintian.txt").read_text()
         errors = re.findall(r"^E: [\w-]+: (\S+)", said, re.M)
         demand(f"lintian has looked: {said}", "no-copyright-file" in errors)
         demand(f"no other error in: {said}", set(errors) <= set(ALLOWED_ERRORS))
