@@ -65,9 +65,12 @@ class running_context {
 
 /// The threads of this process.
 inline std::set<std::string> threads() {
+  // ThreadSanitizer starts a thread of its own beside the first one, so there has to be a first one.
+  static const pid_t first = std::async(std::launch::async, ::gettid).get();
   std::set<std::string> all;
   for (const auto& one : std::filesystem::directory_iterator("/proc/self/task"))
     all.insert(one.path().filename());
+  all.erase(std::to_string(first));  // the kernel may not have forgotten it yet
   return all;
 }
 

@@ -38,6 +38,9 @@ struct slow_end {
 #if defined(HAUBERK_SANITIZED)
 /// A child does not know where the other threads of its parent kept things.
 extern "C" int __lsan_is_turned_off() { return is_child ? 1 : 0; }  // NOLINT(bugprone-reserved-identifier)
+/// A process that ends from one of a group's threads joins none of them.
+// NOLINTNEXTLINE(bugprone-reserved-identifier, readability-identifier-naming)
+extern "C" const char* __tsan_default_options() { return "report_thread_leaks=0"; }
 #endif
 
 namespace hauberk::test {
