@@ -45,6 +45,8 @@ std::string roff(std::string_view text) {
       made += "\\e";
     else if (one == '\'')
       made += "\\(aq";
+    else if (one == ',')
+      made += ",\\:";  // a long list of choices may be broken here
     else if (one == '-')
       made += "\\-";
     else
