@@ -116,7 +116,7 @@ def three_servers(site):
     with Load(servers) as load:
         go_through_faults(site, load, setup)
     with step("a purge leaves data, certificates and configuration"):
-        servers[2].run("systemctl stop mariadb")
+        servers[2].run("systemctl disable --now mariadb")  # or its package would start it
         check_purge(servers[2], "/var/lib/mysql /etc/mysql/hauberk /etc/mysql/mariadb.conf.d/90-hauberk.cnf")
 
 
