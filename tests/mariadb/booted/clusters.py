@@ -177,7 +177,8 @@ def upgrade(site):
     """servers with the package of version 0.1 are upgraded under load"""
     servers = site.boot(3)
     with step("a cluster of version 0.1"):
-        site.administer(f"rm -rf cluster\n{pages.readme()[1]}")
+        # That version has to be told its address.
+        site.administer("rm -rf cluster; hauberk setup db1,10.7.0.1 db2,10.7.0.2 db3,10.7.0.3")
         for server in servers:
             site.hand_out(server)
             server.run(f"apt install --yes ./older/*.deb; sh {server.name}/install.sh")

@@ -27,7 +27,9 @@ for device in null zero full random urandom tty; do
   touch dev/$device
   mount --bind /dev/$device dev/$device
 done
-mkdir -p old
+mkdir -p old dev/pts dev/shm
+mount -t devpts -o newinstance,ptmxmode=666 devpts dev/pts
+ln -s pts/ptmx dev/ptmx
 pivot_root . old
 umount --lazy /old
 exec env -i container=other setpriv \\
@@ -95,7 +97,7 @@ class Machine:
 
     def run(self, script):
         return call("nsenter", f"--target={self.pid}", "--all", "env", "-i", "HOME=/root", "LANG=C.UTF-8",
-                    "PATH=/usr/sbin:/usr/bin", "bash", "-ec", f"cd /srv\n{script}")
+                    "PATH=/usr/sbin:/usr/bin", "timeout", "120", "bash", "-ec", f"cd /srv\n{script}")
 
     def path(self, path):
         """How this process reaches a file of the machine."""
