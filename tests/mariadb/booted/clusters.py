@@ -212,7 +212,7 @@ GARB = 'GALERA_NODES="db1:4567 db2:4567"\nGALERA_GROUP="my shop"\nWORK_DIR="/tmp
 def from_galera(site):
     """two servers with Galera and garbd change over"""
     *servers, arbitrator = site.boot(3)
-    install, replace_garbd = pages.blocks("docs/galera.md", "Change a cluster over, and back", 2)
+    install, stop_garbd, replace_garbd = pages.blocks("docs/galera.md", "Change a cluster over, and back", 3)
     with step("Galera's cluster works with our package installed"):
         for server in servers:
             server.path("/etc/mysql/mariadb.conf.d/60-galera.cnf").write_text(GALERA.format(name=server.name))
@@ -227,6 +227,7 @@ def from_galera(site):
     with Load(servers) as load:
         load.check()
         with survives("the manual's steps", load):
+            arbitrator.run(stop_garbd)
             for server in reversed(servers):
                 server.run("systemctl stop mariadb\n"
                            "sed -i 's/^#wsrep_provider =/wsrep_provider =/' /etc/mysql/*/70-hauberk.cnf")
