@@ -33,3 +33,4 @@ install(CODE "
 install(FILES ${made}/hauberk.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT tool)
 install(FILES ${made}/completion DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME hauberk
   COMPONENT tool)
+install(FILES monitor/alerts.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/hauberk COMPONENT tool)
