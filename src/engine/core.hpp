@@ -205,7 +205,7 @@ class core final : private net::handler {
     history_guests guests;
     history_transfer to_replica, to_file;
   } past_;
-  self_report report_{settings_, strand_, numbers_, links_};
+  self_report report_{settings_, strand_, numbers_, links_, spool_};
   visitors visitors_;
 
   replica::view_ptr named_;  // whose members the mesh knows by name

@@ -61,6 +61,7 @@ struct node_report {
   std::int64_t anchors_end = 0;  ///< when the first CA in use expires: seconds since 1970, 0 = not known
   std::vector<round_trip> round_trips;
   std::vector<membership_change> changes;  ///< the newest ones, oldest first
+  bool is_desynced = false;                ///< see `group::set_desynced`
 
   bool operator==(const node_report&) const = default;
 };

@@ -37,6 +37,7 @@ void put(Frame& frame, const node_report& report) {
   into.set_is_throttled(report.is_throttled);
   put_name(into.mutable_waits_for(), report.waits_for);
   into.set_throttled_ns(report.throttled_ns);
+  into.set_is_desynced(report.is_desynced);
   into.set_anchors_end(report.anchors_end);
   for (const round_trip& trip : report.round_trips) {
     RoundTrip& added = *into.add_round_trips();
@@ -72,7 +73,8 @@ node_report take(taker& with, const NodeReport& from) {
                       return round_trip{with.id(trip.process()), trip.least_us(), trip.smoothed_us()};
                     }),
           with.list("the number of membership changes", from.changes(), membership_changes_max,
-                    [&](const MembershipChange& change) { return take_change(with, change); })};
+                    [&](const MembershipChange& change) { return take_change(with, change); }),
+          from.is_desynced()};
 }
 
 }  // namespace hauberk::wire

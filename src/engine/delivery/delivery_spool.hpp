@@ -38,6 +38,7 @@ class delivery_spool {
 
   /// See `group::set_desynced`.
   void set_desynced(bool is_desynced) { is_desynced_ = is_desynced; }
+  [[nodiscard]] bool is_desynced() const { return is_desynced_; }
   void use(replica::flow_policy policy) { policy_ = policy; }
 
   /// For more staged items.

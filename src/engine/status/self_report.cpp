@@ -41,6 +41,7 @@ wire::node_report self_report::make() const {
   report.waits_for = counted.waits_for;
   report.throttled_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(counted.throttled_time).count());
   report.anchors_end = counted.anchors_end;
+  report.is_desynced = spool_.is_desynced();
   report.changes.assign(changes_.begin(), changes_.end());
   const replica::view_ptr view = strand_.replica->current_view();
   if (!view) return report;

@@ -4,6 +4,7 @@
 
 #include <deque>
 
+#include "engine/delivery/delivery_spool.hpp"
 #include "engine/links/links.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
@@ -13,8 +14,9 @@ namespace hauberk::engine {
 
 class self_report {
  public:
-  self_report(const settings& settings, const strand& strand, const numbers& numbers, const links& links)
-      : settings_(settings), strand_(strand), numbers_(numbers), links_(links) {}
+  self_report(const settings& settings, const strand& strand, const numbers& numbers, const links& links,
+              const delivery_spool& spool)
+      : settings_(settings), strand_(strand), numbers_(numbers), links_(links), spool_(spool) {}
 
   /// Remembers the changes of a view that is delivered now.
   void note(const replica::view_event& event);
@@ -25,6 +27,7 @@ class self_report {
   const strand& strand_;
   const numbers& numbers_;
   const links& links_;
+  const delivery_spool& spool_;
   std::deque<wire::membership_change> changes_;
 };
 

@@ -151,13 +151,19 @@ class examination {
                 ? "Look for a long statement, a lock or a backup there, and check `wsrep_slave_threads`."
                 : "Find out what keeps its application from receiving.");
     }
-    if (const auto& state = member.report.state;
-        state && state->backlog_bytes > 0 && !state->is_behind && !is_silent)
+    if (member.is_desynced())
+      add(severity::notice, "member_desynced", name, name + " is desynced",
+          "It keeps its vote, but may not apply new commits, so reads there may be out of date.",
+          now_.expected.is_mariadb
+              ? "This is normal while it is a donor, or during a backup. Otherwise look for `wsrep_desync` "
+                "or "
+                "`FLUSH TABLES WITH READ LOCK` there."
+              : "This is normal during a backup. Its program ends it with `group::set_desynced(false)`.");
+    else if (const auto& state = member.report.state;
+             state && state->backlog_bytes > 0 && !state->is_behind && !is_silent)
       add(severity::notice, "member_backlog", name, name + " has not applied all commits yet",
           "Its queue is full and more data is waiting, so reads there may be out of date.",
-          now_.expected.is_mariadb ? "This is normal while it is desynced, as a donor or for a backup. See "
-                                     "`wsrep_local_state_comment`."
-                                   : "This is normal under a burst of load, or while it is desynced.");
+          "This is normal under a burst of load.");
     if (!member.own && !is_silent && !member.problem.empty())
       add(severity::warning, "member_unreachable", name, "The monitor cannot ask " + name,
           "The other members still hear it, so its state is shown as they know it. " + member.problem + ".",

@@ -71,6 +71,7 @@ struct member_status {
   [[nodiscard]] const wire::node_report* numbers() const {
     return own && own->said.report ? &*own->said.report : nullptr;
   }
+  [[nodiscard]] bool is_desynced() const { return numbers() != nullptr && numbers()->is_desynced; }
 };
 
 /// `silent`: the connection is still open, but one end does not hear the other.

@@ -1,8 +1,10 @@
 # Clusters that are made as the manual says, and what they survive without an administrator.
 import contextlib
+import http.client
 import json
 import re
 
+from chaos.system import inside
 from steps import demand, step, wait
 
 from . import pages
@@ -93,6 +95,22 @@ def go_through_faults(site, load, setup):
         check_encrypted(machines[0])
 
 
+def check_monitor(servers):
+    def members():
+        with inside(servers[0].name), contextlib.suppress(OSError):
+            connection = http.client.HTTPConnection("127.0.0.1", 9568, timeout=10)
+            connection.request("GET", "/status.json")
+            status = json.load(connection.getresponse())
+            return status["health"] == "well" and [one["desynced"] for one in status["members"]]
+    with step("the monitor shows the cluster, and a server under a read lock"):
+        servers[0].run("systemd-run --uid=mysql " + TOOL.format("monitor"))
+        wait("all is well", lambda: members() == [False, False, False], every=0.3)
+        with servers[1].connect() as backup:
+            backup.query("FLUSH TABLES WITH READ LOCK")
+            wait("db2 is desynced", lambda: members() == [False, True, False], every=0.3)
+        wait("db2 is synced", lambda: members() == [False, False, False], every=0.3)
+
+
 def check_purge(machine, kept):
     listing = f"find {kept} -type f -exec sha256sum {{}} + | sort"
     before = machine.run(listing)
@@ -114,6 +132,7 @@ def three_servers(site):
         has_warning = re.search(r"^(bad|warning +(?! |clock))", said, re.M)
         demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not has_warning)
     with Load(servers) as load:
+        check_monitor(servers)
         go_through_faults(site, load, setup)
     with step("a purge leaves data, certificates and configuration"):
         servers[2].run("systemctl disable --now mariadb")  # or its package would start it

@@ -280,7 +280,8 @@ class message_maker {
                  [&] {
                    return round_trip{id(), small(), small()};
                  }),
-            list(32, change)};
+            list(32, change),
+            flag()};
   }
   /// Without the characters that only names may have.
   std::string word() {

@@ -111,6 +111,10 @@ class exposition {
               &state::is_behind);
     of_states("hauberk_member_backlog_bytes", "Committed data that is waiting for the member's application.",
               &state::backlog_bytes);
+    of_members("hauberk_member_desynced", "1 while the member is desynced, as a donor or for a backup.",
+               [](const member_status& member) {
+                 return known_if(member.numbers() != nullptr, member.is_desynced());
+               });
     of_members("hauberk_member_lag_positions", "How many positions of the log the member has not received.",
                [](const member_status& member) {
                  return known_if(member.behind.has_value(), member.behind.value_or(0));
