@@ -76,7 +76,7 @@ class shell_reader {
         quote = take();
       } else if (quote == '\'') {
         one.value += take();
-      } else if (const auto good = read_piece(one.value, quote == '"'); !good) {
+      } else if (auto good = read_piece(one.value, quote == '"'); !good) {
         return good;
       }
     }
