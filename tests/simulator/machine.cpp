@@ -548,7 +548,8 @@ void machine::set_timer(time_point now) {
   if (next == base::never) return;
   // A deadline that has passed comes again a little later: time must not stand still. One that stays is a
   // process that does nothing else.
-  process_->haste = next > now ? 0 : process_->haste + 1;
+  if (next > now) process_->haste = 0;
+  if (std::exchange(process_->looked_at, now) != now && next <= now) ++process_->haste;
   if (process_->haste > haste_max) throw violation("bounds", name_ + " wakes without end");
   const time_point when = next > now ? from_local(next) : around_.time.now() + 10us;
   if (process_->wake > around_.time.now() && process_->wake <= when) return;  // that one looks again

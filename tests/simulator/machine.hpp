@@ -132,7 +132,8 @@ class machine {
     std::deque<input> inbox = {};
     bool is_paused = false, is_step_due = false;
     time_point wake = base::never;  // of the earliest wake-up that is scheduled, in world time
-    int haste = 0;                  // so many times in a row its deadline had passed
+    int haste = 0;                  // at so many moments in a row its deadline had passed
+    time_point looked_at{};         // the last of these
     std::uint64_t fence_id = 0, change_id = 0;
   };
 

@@ -132,7 +132,8 @@ bool rolling_stop::play(action_list& actions) {
     for (const machine_index each : silent_) group_.at(each).pause();
     // Who answered the leader just before counts for it until the others have answered, too.
     wait((drawn_.calm.delay_max + drawn_.calm.jitter) * 4 + drawn_.settings.keepalive_period * 3 / 2 + 10ms);
-    if (is_let_go()) {
+    const auto is_paused = [&](machine_index each) { return group_.at(each).is_paused(); };
+    if (is_let_go() || !std::ranges::all_of(silent_, is_paused)) {  // one had ended, and was started again
       for (const machine_index each : silent_) group_.at(each).resume();
       return false;
     }

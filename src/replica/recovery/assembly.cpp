@@ -190,10 +190,23 @@ std::pair<uuid, position_t> assembly::beyond(position_t position) const {
   for (const auto* some : {&all_, &strays_}) {
     for (const one& c : *some) {
       const bool founds = is_needed(c) && !is_bereft(*c.said);
-      if (!founds && brings(c) > best.second) best = {c.process, brings(c)};
+      if (!founds && !c.said->is_alive && has(c) > best.second) best = {c.process, has(c)};
     }
   }
   return best;
+}
+
+std::vector<assembly::one> assembly::left_out() const {
+  std::vector<one> found;
+  const auto founder = std::ranges::find(all_, founder_, &one::process);
+  if (founder == all_.end() || founder->said->is_alive) return found;
+  for (const one& c : all_) {
+    const view_ptr& last = c.said->known.decided;
+    if (!c.said->is_alive || !last || is_needed(c) || base_->find_process(c.process) != nullptr) continue;
+    const bool has_more = base_->shares({last->history, c.said->committed}) > has(*founder);
+    if (has_more && last->number < base_->number) found.push_back(c);
+  }
+  return found;
 }
 
 bool assembly::is_of(const one& c, const seat_id& seat) {

@@ -27,6 +27,7 @@ struct reform_plan {
   position_t fork = 0;  ///< the founder's alone: the last position that both histories share
   uuid donor;           ///< a node outside the view that has more than the founder; mostly nil
   position_t donor_has = 0;
+  bool is_left_out = false;  ///< this node is one of `assembly::left_out`: nothing else counts
 };
 
 /// The claims that a re-formation may rest on, and what they say together.
@@ -64,6 +65,9 @@ class assembly {
   [[nodiscard]] std::vector<one> present() const;
   /// A node that does not found and has more of this history than `position`; nil if there is none.
   [[nodiscard]] std::pair<uuid, position_t> beyond(position_t position) const;
+  /// Live members that the base has removed, and that have more than the founder. Once they have given up
+  /// their seats, their applications have it, too.
+  [[nodiscard]] std::vector<one> left_out() const;
   /// No quorum of the views that count can ever come back by itself.
   [[nodiscard]] bool is_dead() const { return dead_; }
   [[nodiscard]] const view_ptr& base() const { return base_; }

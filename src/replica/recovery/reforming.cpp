@@ -37,6 +37,7 @@ bool reforming::is_agreed(const reform_plan& plan) {
 }
 
 reforming::decision reforming::act_on(const reform_plan& plan) {
+  if (plan.is_left_out) return {.instead = step::end_seat{}};
   if (plan.leader != my_.self.process) {
     follow(plan);
     return {};
@@ -118,6 +119,14 @@ std::optional<reform_plan> reforming::make_plan() {
   const bool is_mine = std::any_of(present.begin(), present.end(),
                                    [&](const auto& c) { return c.process == my_.self.process; });
   if (!those.is_dead()) return std::nullopt;
+  if (const auto left_out = those.left_out(); !left_out.empty()) {
+    reform_plan plan;
+    plan.is_left_out = std::ranges::find(left_out, my_.self.process, &assembly::one::process) != left_out.end();
+    if (plan.is_left_out) return plan;
+    out_.say_late(waits + std::string(left_out.front().name) +
+                  " has newer data, and does not know that the group has removed it: restart it");
+    return std::nullopt;
+  }
   if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
       !why.empty()) {
     out_.say_often(waits + why + std::string(how_to_force));
@@ -176,8 +185,7 @@ position_t reforming::state_of_group(const reform_plan& plan) const {
 
 position_t reforming::recovered_of(const view& base) const {
   const recovered_position& has = joining_.recovered();
-  if (base.continues(has)) return has.position;
-  return my_.identity.needs_copy ? base.shares(has) : 0;
+  return base.continues(has) ? has.position : base.shares(has);
 }
 
 /// No live group can have gone on without the end of the file any more. So the application gets it, as the
@@ -203,7 +211,7 @@ result<reform_plan> reforming::force_plan() {
   if (!mine.is_open || !those.find_base())
     return refused("this node has only just started: try again in a moment");
   reform_plan plan = plan_of(those);
-  const position_t recovered = plan.base->continues(claims_.reach()) ? claims_.reach().position : 0;
+  const position_t recovered = plan.base->shares(claims_.reach());
   const uuid better = plan.leader == my_.self.process ? those.beyond(recovered).first : plan.leader;
   if (const peer* p = my_.find_peer(better))
     return refused(p->name + " is in reach and has a newer state: do it there, this one follows");

@@ -154,6 +154,7 @@ constexpr scenario all[] = {
     {"removed_one_remembers_what_it_held", removed_one_remembers_what_it_held, plain<2>},
     {"few_files_are_lost", few_files_are_lost, three_or_five},
     {"most_files_are_lost", most_files_are_lost, plain<3>},
+    {"founder_has_less_than_one_outside", founder_has_less_than_one_outside, plain<2>},
     {"forced_while_they_wait", forced_while_they_wait, plain<3>},
     {"living_founder_is_replaced", living_founder_is_replaced, plain<4>},
     {"departed_has_most", departed_has_most, plain<5>},

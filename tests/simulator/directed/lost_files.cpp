@@ -58,6 +58,35 @@ void most_files_are_lost(stage& s) {
     throw violation("reform", "a group is re-formed by one who does not know how it went on");
 }
 
+// The heavier of two members removes the other, which lives on, and then comes back with nothing. It may have
+// re-formed the group from less in between, so that the other one has positions beyond a fork.
+void founder_has_less_than_one_outside(stage& s) {
+  s.start(1, 3);
+  s.bootstrap(0);
+  s.expect([&] { return s.weight(1, 0) == 3 && s.status(1).primary; });
+  s.broadcast_some(0, 10);
+  s.settle();
+  const position_t newest = s.delivered(0);
+  s.split({0}, {1});
+  s.expect([&] { return s.at(1).core()->current_view()->members.size() == 1; });
+  s.crash(1);
+  if (s.chance().percent(50)) {
+    s.restart(1, {s.status(0).history, newest - 2});
+    s.expect([&] { return s.status(1).primary; });
+    s.crash(1);
+  }
+  s.release({0, 1}, {0, 1});
+  s.restart(1, {});
+  s.arrive();
+  s.demand([&] { return !s.at(1).is_running() || s.status(1).primary; }, "it asks for a copy");
+  if (s.at(1).is_running() || !s.at(1).farewell()->text.ends_with("from n1"))
+    throw violation("reform", "a group is re-formed from less than a node in reach has");
+  s.restart(1, s.at(0).state());
+  s.settle();
+  if (s.at(1).core()->current_view()->forks.back().position != newest)
+    throw violation("reform", "the group does not go on from the copy");
+}
+
 // One of three machines is gone for a while. The others wait for it, until the operator says at one of them
 // that they shall not: where another has more, that one is the right place.
 void forced_while_they_wait(stage& s) {

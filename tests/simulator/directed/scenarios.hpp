@@ -43,6 +43,7 @@ void removed_one_remembers_what_it_held(stage& s);
 // lost_files.cpp
 void few_files_are_lost(stage& s);
 void most_files_are_lost(stage& s);
+void founder_has_less_than_one_outside(stage& s);
 void forced_while_they_wait(stage& s);
 void living_founder_is_replaced(stage& s);
 
