@@ -216,6 +216,8 @@
   M(provider_fork_has_nothing, "counts data that go beyond a fork as none")                                 \
   M(provider_founder_doubted, "waits for a founder that is back with its file and its data")                \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
+  M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
+  M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")
