@@ -1,0 +1,31 @@
+// A store that can promise what it has after a power cut (src/replica/durable/README.md).
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "history/store.hpp"
+
+namespace hauberk::history {
+
+/// After a power cut it has all that was synced, and perhaps more of what was appended since: whole records,
+/// without a gap. What a synced `cut` or `clear` has dropped never comes back.
+class durable_store : public store {
+ public:
+  static constexpr std::size_t label_bytes_max = 64U << 10U;
+
+  /// Errors: of the disk. After one it fails for good, since the kernel may have dropped the pages.
+  virtual result<void> sync() = 0;
+  /// Bytes of its owner, which outlast `cut` and `clear`. Empty in a new store, and if a part that was synced
+  /// is found damaged when it is opened.
+  [[nodiscard]] virtual const std::string& label() const = 0;
+  /// Synced by the next `sync`. A power cut before that leaves this label or the last synced one. Errors: of
+  /// the disk.
+  virtual result<void> relabel(std::string_view bytes) = 0;
+  /// Entries from `first` on are never overwritten: the store grows for them, and `append` fails if the
+  /// volume has no room. 0 retains nothing, as in a store that was just opened.
+  virtual void retain_from(position_t first) = 0;
+};
+
+}  // namespace hauberk::history
