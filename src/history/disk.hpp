@@ -6,6 +6,7 @@
 #include <span>
 
 #include "hauberk/result.hpp"
+#include "history/cipher.hpp"
 
 namespace hauberk::history {
 
@@ -22,6 +23,18 @@ class disk {
   virtual result<void> write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) = 0;
   /// What was written before is there also after a power failure.
   virtual result<void> sync() = 0;
+  /// Nothing was written behind it.
+  [[nodiscard]] virtual std::uint64_t size() const = 0;
+  virtual result<void> shorten(std::uint64_t bytes) = 0;
+
+  /// Of a ring of version 2: a power of two, of at least 64 KiB. 0 = it is of version 1.
+  [[nodiscard]] virtual std::uint64_t segment_bytes() const = 0;
+  /// Marks it as version 2, which older releases refuse. That is synced, and a power cut cannot tear it.
+  virtual result<void> upgrade(std::uint64_t segment_bytes) = 0;
+  /// A number that it has never given before, also not as a copy of itself.
+  [[nodiscard]] virtual std::uint64_t seed() = 0;
+  /// Null: it is not encrypted. An encrypted disk has never had a ring in clear.
+  [[nodiscard]] virtual cipher* encryption() = 0;
 };
 
 }  // namespace hauberk::history

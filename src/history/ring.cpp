@@ -3,53 +3,24 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <cstring>
 #include <utility>
 #include <vector>
 
 #include "base/assert.hpp"
-#include "wire/checksum.hpp"
 
 namespace hauberk::history {
 namespace {
 
-constexpr std::uint64_t version = 1;
-constexpr std::array<char, 8> magic{'H', 'B', 'K', 'H', 'I', 'S', 'T', '1'};
-constexpr std::size_t header_bytes = 72, summed_at = magic.size() + 4;
 constexpr std::size_t slots_least = 64, slots_most = 1024;
 /// Of a large file: one segment is read when it is opened.
 constexpr std::uint64_t segment_bytes_usual = 32U << 20U;
 /// Each takes some memory. A ring has 128 segments at most, unless it is larger than 4 GiB.
 constexpr std::size_t spooled_most = 256U << 10U;
 
-/// Numbers one behind the other.
-class fields {
- public:
-  explicit fields(std::span<std::byte> in) : rest_(in) {}
-  void put(std::uint64_t value, std::size_t bytes = 8) {
-    for (std::size_t i = 0; i < bytes; ++i, value >>= 8U) rest_[i] = static_cast<std::byte>(value);
-    rest_ = rest_.subspan(bytes);
-  }
-  std::uint64_t take(std::size_t bytes = 8) {
-    std::uint64_t value = 0;
-    for (std::size_t i = bytes; i-- > 0;) value = value << 8U | std::to_integer<std::uint64_t>(rest_[i]);
-    rest_ = rest_.subspan(bytes);
-    return value;
-  }
-
- private:
-  std::span<std::byte> rest_;
-};
-
-error damaged() {
-  return {errc::refused, "the history file is damaged there, or was overwritten while it was read"};
-}
-
 }  // namespace
 
-ring::ring(disk& on, std::uint64_t bytes) : disk_(on) {
-  HAUBERK_ASSERT(bytes >= bytes_min, "a ring has room for some segments");
-  open(bytes);
+error ring::damaged_ring() {
+  return {errc::refused, "the history file is damaged there, or was overwritten while it was read"};
 }
 
 position_t ring::first() const {
@@ -59,6 +30,10 @@ position_t ring::first() const {
 // ---- writing ----
 
 result<void> ring::append(past what) {
+  if (failure_) return *failure_;
+  if (has_partial_record_) {
+    if (auto done = drop_partial_record(); !done) return done;
+  }
   if (first() != 0) what.what.previous_epoch = epoch_;  // by which older bytes behind it are known
   const auto frames = frames_of({what.what, std::move(what.payloads)});
   std::vector<std::span<const std::byte>> pieces;
@@ -69,48 +44,41 @@ result<void> ring::append(past what) {
     for (const base::buffer& piece : frame->payload) pieces.push_back(piece.bytes());
   }
   const uuid history = what.history_after(history_);
-  if (kept_from_ == 0 && bytes > (slots_ - 2) * (segment_bytes_ - header_bytes)) {
+  const std::uint64_t room =
+      is_version_2_ ? (usable_slots() - 1) * (segment_bytes_ - 2 * sector_bytes - block_overhead(disk_))
+                    : (slots_ - 2) * (segment_bytes_ - header_bytes);
+  if (kept_from_ == 0 && (retained_from_ == 0 || !is_version_2_) && bytes > room) {
     clear(history);
     last_ = what.last();
-    return {};
+    return failure_ ? *failure_ : result<void>();
   }
   if (first() != 0) HAUBERK_ASSERT(what.first() == last_ + 1, "the history has no gap");
-  if (segments_.empty() || used_ == segment_bytes_) {
-    auto begun = begin_segment({0, header_bytes, what.first(), what.what.previous_epoch, history_});
-    if (!begun) return begun;
-  }
-  if (auto done = put(pieces, bytes, {0, 0, what.last() + 1, what.what.entry_epoch, history}); !done)
-    return done;
-  note(what);
-  return {};
+  const segment before{0, is_version_2_ ? sector_bytes : header_bytes, what.first(), what.what.previous_epoch,
+                       history_};
+  const segment after{0, 0, what.last() + 1, what.what.entry_epoch, history};
+  auto done = is_version_2_ ? put_blocks(pieces, bytes, before, after) : put(pieces, bytes, before, after);
+  has_partial_record_ = is_version_2_ && !done;
+  if (done) note(what);
+  return done;
 }
 
-/// `after`: what the header of a segment says that these bytes run on into.
-result<void> ring::put(std::span<const std::span<const std::byte>> pieces, std::uint64_t bytes,
-                       const segment& after) {
-  std::size_t taken = 0;  // of the first piece
-  std::vector<std::span<const std::byte>> now;
+/// `before` and `after`: what the header of a segment says that begins with these bytes, or within them.
+result<void> ring::put(byte_pieces pieces, std::uint64_t bytes, const segment& before, const segment& after) {
+  if (segments_.empty() || used_ == segment_bytes_) {
+    if (auto begun = begin_segment(before); !begun) return begun;
+  }
+  piece_cutter rest(pieces);
   while (bytes > 0) {
     if (used_ == segment_bytes_) {
       segment next = after;
       next.begins_at = std::min(header_bytes + bytes, segment_bytes_);
       if (auto begun = begin_segment(next); !begun) return begun;
     }
-    now.clear();
-    std::uint64_t room = std::min(segment_bytes_ - used_, bytes);
+    const std::uint64_t room = std::min(segment_bytes_ - used_, bytes);
     const std::uint64_t at = segments_.back().slot * segment_bytes_ + used_;
     used_ += room;
     bytes -= room;
-    while (room > 0) {
-      const std::size_t count = std::min<std::uint64_t>(pieces.front().size() - taken, room);
-      if (count > 0) now.push_back(pieces.front().subspan(taken, count));
-      room -= count;
-      taken += count;
-      if (taken < pieces.front().size()) continue;
-      pieces = pieces.subspan(1);
-      taken = 0;
-    }
-    if (auto written = disk_.write(at, now); !written) return written;
+    if (auto written = disk_.write(at, rest.take(room)); !written) return written;
   }
   return {};
 }
@@ -119,15 +87,18 @@ result<void> ring::put(std::span<const std::span<const std::byte>> pieces, std::
 result<void> ring::begin_segment(segment made) {
   made.number = segments_.empty() ? 1 : segments_.back().number + 1;
   made.slot = segments_.size() - spooled_ == slots_ ? vacate_slot() : free_slot();
-  if (auto synced = disk_.sync(); !synced) return synced;
+  made.previous_end = segment_bytes_;
+  if (auto synced = sync_disk(); !synced) return synced;
   segments_.push_back(made);
   used_ = header_bytes;
-  return write_header(made);
+  return write_header(disk_, made, segment_bytes_);
 }
 
 std::size_t ring::free_slot() const {
-  std::vector<bool> is_taken(slots_);
-  for (std::size_t i = spooled_; i < segments_.size(); ++i) is_taken[segments_[i].slot] = true;
+  std::vector<bool> is_taken(label_slots(), true);
+  is_taken.resize(label_slots() + segments_.size() - spooled_ + 1);
+  for (std::size_t i = spooled_; i < segments_.size(); ++i)
+    if (segments_[i].slot < is_taken.size()) is_taken[segments_[i].slot] = true;
   return static_cast<std::size_t>(std::ranges::find(is_taken, false) - is_taken.begin());
 }
 
@@ -140,17 +111,19 @@ void ring::note(const past& what) {
 
 result<void> ring::cut(position_t upto) {
   if (upto >= last_) return {};
+  if (failure_) return *failure_;
   drop_spooled(spooled_);
   if (first() == 0 || upto < first()) {
     clear(history_);
-    return {};
+    return failure_ ? *failure_ : result<void>();
   }
+  if (is_version_2_) return branch_behind(upto);
   cursor from = read(upto + 1);
   const auto crossed = from.next();
   if (!crossed) return crossed.error();
-  if (!*crossed) return damaged();
+  if (!*crossed) return damaged_ring();
   const past& record = **crossed;
-  const segment* begun = find(from.begun_in_);
+  const segment* begun = &segments_[index_of(from.begun_in_)];
   end_at(behind({begun->number, begun->begins_at}, from.read_.given_bytes() - from.read_.newest_bytes()));
   last_ = record.first() - 1;
   last_message_ = 0;
@@ -162,10 +135,15 @@ result<void> ring::cut(position_t upto) {
 
 void ring::clear(const uuid& history) {
   drop_spooled(spooled_);
-  if (!segments_.empty()) end_at({segments_.front().number - 1, 0});
   history_ = history;
   last_ = last_message_ = 0;
   epoch_ = 0;
+  if (is_version_2_) {
+    const bool is_marked_empty = !segments_.empty() && segments_.back().first == 0;
+    if (!failure_ && !is_marked_empty) (void)or_fail(drop_partial_record());
+  } else if (!segments_.empty()) {
+    end_at({segments_.front().number - 1, 0});
+  }
 }
 
 // The newest go first: what is left after a crash is a ring at any time. A header that cannot be written has
@@ -178,18 +156,12 @@ void ring::end_at(const place& end) {
   used_ = end.at;
 }
 
-void ring::void_header(std::size_t slot) {
-  const std::array<std::byte, header_bytes> none{};
-  const std::array<std::span<const std::byte>, 1> zeros{none};
-  (void)disk_.write(slot * segment_bytes_, zeros);
-}
+void ring::void_header(std::size_t slot) { (void)write_zeros(disk_, slot * segment_bytes_, header_bytes); }
 
 /// What stood there before is no record any more.
 result<void> ring::end_records() {
-  const std::array<std::byte, 16> none{};
-  const std::array<std::span<const std::byte>, 1> zeros{
-      std::span(none).first(std::min<std::uint64_t>(none.size(), segment_bytes_ - used_))};
-  return disk_.write(segments_.back().slot * segment_bytes_ + used_, zeros);
+  return write_zeros(disk_, segments_.back().slot * segment_bytes_ + used_,
+                     std::min<std::uint64_t>(16, segment_bytes_ - used_));
 }
 
 // ---- beyond its size ----
@@ -253,25 +225,40 @@ void ring::drop_spooled(std::size_t count) {
 
 // ---- opening ----
 
+ring::ring(disk& on, std::uint64_t bytes) : disk_(on) {
+  HAUBERK_ASSERT(bytes >= bytes_min, "a ring has room for some segments");
+  if (disk_.segment_bytes() == 0) {
+    open(bytes);
+    if (disk_.encryption() != nullptr) (void)or_fail(upgrade());
+    return;
+  }
+  const auto labels = load(bytes);
+  (void)or_fail(labels ? resume(*labels) : labels.error());
+}
+
 ring::ring(disk& on) : disk_(on) {
   constexpr std::uint64_t bytes_most = std::uint64_t{1} << 50U;
+  if (disk_.segment_bytes() != 0) {
+    if (const auto labels = load(bytes_min); !labels) failure_ = labels.error();
+    return;
+  }
   const std::uint64_t known = find_segment_bytes(bytes_most);
   open(known == 0 ? bytes_min : known * slots_most);
+}
+
+std::uint64_t ring::segment_bytes_for(std::uint64_t bytes, std::uint64_t known) {
+  if (known != 0 && bytes / known >= slots_least / 4 && bytes / known <= slots_most) return known;
+  return std::bit_floor(std::max(std::min(bytes / slots_least, segment_bytes_usual), bytes / slots_most * 2));
 }
 
 // A file that was made larger or smaller keeps the size of its segments, as far as that makes a ring. What
 // lies behind the end of a smaller one is lost; when that was the newest part, so is the rest.
 void ring::open(std::uint64_t bytes) {
-  segment_bytes_ =
-      std::bit_floor(std::max(std::min(bytes / slots_least, segment_bytes_usual), bytes / slots_most * 2));
-  if (const std::uint64_t known = find_segment_bytes(bytes); known != 0) {
-    const std::uint64_t slots = bytes / known;
-    if (slots >= slots_least / 4 && slots <= slots_most) segment_bytes_ = known;
-  }
+  segment_bytes_ = segment_bytes_for(bytes, find_segment_bytes(bytes));
   slots_ = static_cast<std::size_t>(bytes / segment_bytes_);
   std::vector<segment> found;
   for (std::size_t slot = 0; slot < slots_most; ++slot) {
-    auto one = read_header(slot * segment_bytes_);
+    auto one = header_at(slot * segment_bytes_);
     if (!one) continue;
     if (one->segment_bytes != segment_bytes_) {
       void_header(slot);
@@ -295,10 +282,10 @@ void ring::open(std::uint64_t bytes) {
 
 // By the first header; when that segment was among the newest and is void, by the first one that is not.
 std::uint64_t ring::find_segment_bytes(std::uint64_t bytes) {
-  if (const auto first = read_header(0)) return first->segment_bytes;
+  if (const auto first = header_at(0)) return first->segment_bytes;
   for (std::uint64_t size = std::bit_floor(bytes); size >= bytes_min / slots_least; size /= 2) {
     for (std::size_t slot = 1; slot < slots_least; ++slot) {
-      const auto one = read_header(slot * size);
+      const auto one = header_at(slot * size);
       if (one && one->segment_bytes == size) return size;
     }
   }
@@ -334,116 +321,10 @@ void ring::find_last_message() {
   }
 }
 
-std::optional<ring::header> ring::read_header(std::uint64_t at) {
-  std::array<std::byte, header_bytes> bytes{};
-  if (!disk_.read(at, bytes) || std::memcmp(bytes.data(), magic.data(), magic.size()) != 0)
-    return std::nullopt;
-  fields from{std::span(bytes).subspan(magic.size())};
-  if (from.take(4) != wire::crc32c(std::span(bytes).subspan(summed_at)) || from.take(4) != version)
-    return std::nullopt;
-  header made;
-  made.is.number = from.take();
-  made.segment_bytes = from.take();
-  made.is.begins_at = from.take();
-  made.is.first = from.take();
-  made.is.epoch = from.take();
-  std::memcpy(made.is.history.bytes.data(), bytes.data() + header_bytes - 16, 16);
-  const bool is_sound = made.is.number != 0 && std::has_single_bit(made.segment_bytes) &&
-                        made.is.begins_at >= header_bytes && made.is.begins_at <= made.segment_bytes &&
-                        made.is.first != 0;
-  return is_sound ? std::optional(made) : std::nullopt;
-}
-
-result<void> ring::write_header(const segment& what) {
-  std::array<std::byte, header_bytes> bytes{};
-  std::memcpy(bytes.data(), magic.data(), magic.size());
-  fields into{std::span(bytes).subspan(summed_at)};
-  into.put(version, 4);
-  into.put(what.number);
-  into.put(segment_bytes_);
-  into.put(what.begins_at);
-  into.put(what.first);
-  into.put(what.epoch);
-  std::memcpy(bytes.data() + header_bytes - 16, what.history.bytes.data(), 16);
-  fields{std::span(bytes).subspan(magic.size())}.put(wire::crc32c(std::span(bytes).subspan(summed_at)), 4);
-  const std::array<std::span<const std::byte>, 1> whole{bytes};
-  return disk_.write(what.slot * segment_bytes_, whole);
-}
-
-// ---- reading ----
-
-const ring::segment* ring::find(std::uint64_t number) const {
-  if (segments_.empty() || number < segments_.front().number || number > segments_.back().number)
-    return nullptr;
-  return &segments_[number - segments_.front().number];
-}
-
-ring::place ring::behind(place from, std::uint64_t bytes) const {
-  while (bytes > segment_bytes_ - from.at) {
-    bytes -= segment_bytes_ - from.at;
-    from = {from.segment + 1, header_bytes};
-  }
-  return {from.segment, from.at + bytes};
-}
-
-ring::cursor ring::read(position_t from) const {
-  HAUBERK_ASSERT(first() != 0 && from >= first() && from <= last_, "what is read is in the ring");
-  const auto after =
-      std::ranges::partition_point(segments_, [&](const segment& one) { return one.first <= from; });
-  auto begin = std::prev(after);
-  while (begin->begins_at == segment_bytes_) --begin;  // there is one, since `first` is in the ring
-  return {*this, begin->number, from};
-}
-
-ring::cursor::cursor(const ring& of, std::uint64_t segment, position_t wanted)
-    : of_(&of), begun_in_(segment), segment_(segment), wanted_(wanted) {
-  const ring::segment& from = *of.find(segment);
-  at_ = from.begins_at;
-  next_ = from.first;
-  epoch_ = from.epoch;
-  history_ = from.history;
-}
-
-result<bool> ring::cursor::fill() {
-  const ring::segment* in = of_->find(segment_);
-  if (in == nullptr) return damaged();
-  const bool is_newest = in == &of_->segments_.back();
-  const std::uint64_t end = is_newest ? of_->used_ : of_->segment_bytes_;
-  if (at_ >= end) {
-    if (is_newest) return false;
-    ++segment_;
-    at_ = header_bytes;
-    return fill();
-  }
-  std::span<std::byte> into = read_.space();
-  into = into.first(std::min<std::uint64_t>(into.size(), end - at_));
-  const auto done = in->spooled_at ? of_->spool_->read(*in->spooled_at + at_, into)
-                                   : of_->disk_.read(in->slot * of_->segment_bytes_ + at_, into);
-  if (!done) return done.error();
-  at_ += into.size();
-  read_.filled(into.size());
-  return true;
-}
-
-result<std::optional<past>> ring::cursor::next() {
-  for (;;) {
-    auto one = read_.next();
-    if (!one) return one.error();
-    if (!*one) {
-      const auto more = fill();
-      if (!more) return more.error();
-      if (!*more) return std::optional<past>();
-      continue;
-    }
-    const past& record = **one;
-    const base::epoch_t before = record.what.previous_epoch;
-    if (record.first() != next_ || (epoch_ != 0 && before != 0 && before != epoch_)) return damaged();
-    passed_bytes_ = read_.given_bytes();
-    next_ = record.last() + 1;
-    epoch_ = record.what.entry_epoch;
-    if (record.last() >= wanted_) return one;
-    history_ = record.history_after(history_);
-  }
+std::optional<header> ring::header_at(std::uint64_t at) {
+  const auto read = read_header(disk_, at);
+  const std::optional<header> found = read ? *read : std::nullopt;
+  return found && found->is.id == 0 ? found : std::nullopt;
 }
 
 }  // namespace hauberk::history

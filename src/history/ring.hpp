@@ -3,9 +3,8 @@
 // first record begins, and at which position, so a ring of any size is opened by its headers and its tail;
 // the rest is looked at when it is read.
 //
-//   header (72 bytes, lowest byte first): "HBKHIST1" · CRC-32C of the rest · version · number · bytes of a
-//   segment · where the first record begins · its position · epoch of the entry before it · history at that
-//   point
+// A ring is of version 1 until it gets a label, or unless it is encrypted. Only version 2 retains entries,
+// and is safe against a power cut. README.md has both formats.
 #pragma once
 
 #include <cstddef>
@@ -13,26 +12,35 @@
 #include <deque>
 #include <optional>
 #include <span>
+#include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "base/ids.hpp"
+#include "base/random.hpp"
 #include "hauberk/types.hpp"
 #include "history/disk.hpp"
+#include "history/durable_store.hpp"
+#include "history/format.hpp"
+#include "history/label_copies.hpp"
 #include "history/past.hpp"
 #include "history/spool.hpp"
-#include "history/store.hpp"
 
 namespace hauberk::history {
 
 /// For one thread at a time.
-class ring final : public store {
+class ring final : public durable_store {
  public:
   static constexpr std::uint64_t bytes_min = 4U << 20U;
 
-  /// Goes on with what `on` has. `bytes`: of the whole file, at least `bytes_min`.
+  /// Goes on with what `on` has. `bytes`: of the whole file, at least `bytes_min`. A ring of version 2
+  /// that is larger loses nothing by that. It shrinks as entries are appended, unless they are retained.
   ring(disk& on, std::uint64_t bytes);
   /// As it is, whatever its size: to look at it.
   explicit ring(disk& on);
+  /// The size of the segments in a ring of `bytes`: `known`, if that suits it.
+  [[nodiscard]] static std::uint64_t segment_bytes_for(std::uint64_t bytes, std::uint64_t known);
 
   [[nodiscard]] position_t first() const override;
   [[nodiscard]] position_t last() const override { return last_; }
@@ -42,6 +50,16 @@ class ring final : public store {
   result<void> append(past what) override;
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;
+
+  /// A new label reaches the disk after the entries that were appended before this call.
+  result<void> sync() override;
+  [[nodiscard]] const std::string& label() const override { return label_; }
+  result<void> relabel(std::string_view bytes) override;
+  void retain_from(position_t first) override { retained_from_ = first; }
+  /// When it was opened, a synced part of its end was found damaged.
+  [[nodiscard]] bool is_end_damaged() const { return is_end_damaged_; }
+  /// Why nothing can be written any more. It may be so from the start.
+  [[nodiscard]] const std::optional<error>& failure() const { return failure_; }
 
   /// Keeps the entries from `first` on, also beyond the size of the ring: their segments move to `room`
   /// before they are overwritten, and are read from there. If that is full, the oldest are lost all the same.
@@ -58,70 +76,103 @@ class ring final : public store {
 
    private:
     friend class ring;
-    cursor(const ring& of, std::uint64_t segment, position_t wanted);
+    cursor(const ring& of, std::uint64_t number, position_t wanted);
     /// More bytes; false at the end.
     [[nodiscard]] result<bool> fill();
+    void enter(const segment& next);
+    [[nodiscard]] result<void> read_block(const segment& in, std::uint64_t end);
 
     const ring* of_;
-    std::uint64_t begun_in_, segment_;  ///< numbers
-    std::uint64_t at_;                  ///< bytes read of `segment_`
-    position_t wanted_;                 ///< what ends before it is passed over
-    position_t next_;                   ///< there the next record begins …
-    std::uint64_t passed_bytes_ = 0;    ///< of records that belong there, the newest included
-    base::epoch_t epoch_;               ///< … behind an entry of this epoch; 0 = not known
-    uuid history_;                      ///< before the first record that was given
+    std::uint64_t begun_in_, segment_ = 0;  ///< numbers
+    std::uint64_t at_ = 0;                  ///< bytes read of `segment_`
+    position_t wanted_;                     ///< what ends before it is passed over
+    position_t next_;                       ///< there the next record begins …
+    std::uint64_t passed_bytes_ = 0;        ///< of records that belong there, the newest included
+    base::epoch_t epoch_;                   ///< … behind an entry of this epoch; 0 = not known
+    uuid history_;                          ///< before the first record that was given
     past_reader read_{base::limits::payload_bytes_max};
+    std::uint64_t filled_bytes_ = 0;  ///< that `read_` was given
+
+    // In a segment of version 2.
+    std::uint64_t stamp_ = 0;        ///< of the block that ends at `at_`
+    std::vector<std::byte> block_;   ///< its content
+    std::size_t block_given_ = 0;    ///< bytes of that
+    bool is_within_record_ = false;  ///< the next block ends a record that it does not read
   };
   /// From the record on that has `from`, which lies between `first` and `last`. It ends with the ring.
   [[nodiscard]] cursor read(position_t from) const;
 
  private:
-  struct segment {
-    std::uint64_t number = 0;
-    std::uint64_t begins_at = 0;  ///< its first record; the size of a segment when none begins in it
-    position_t first = 0;         ///< of that record, or of the next one
-    base::epoch_t epoch = 0;      ///< of the entry before it; 0 = not known
-    uuid history;
-    std::size_t slot = 0;
-    std::optional<std::uint64_t> spooled_at{};  ///< it is in the spool, and has no slot any more
-  };
-  struct header {
-    segment is;
-    std::uint64_t segment_bytes = 0;
-  };
   /// A byte of a record: in which segment, and where in it.
   struct place {
     std::uint64_t segment, at;
   };
 
+  static constexpr std::size_t grown_slots_most = 1U << 20U;
+
+  [[nodiscard]] static error damaged_ring();
   void open(std::uint64_t bytes);
   [[nodiscard]] std::uint64_t find_segment_bytes(std::uint64_t bytes);
   void find_tail();
   void find_last_message();
-  [[nodiscard]] std::optional<header> read_header(std::uint64_t at);
-  result<void> write_header(const segment& what);
+  /// Of version 1.
+  [[nodiscard]] std::optional<header> header_at(std::uint64_t at);
   result<void> begin_segment(segment made);
   /// Of the oldest segment that has one.
   [[nodiscard]] std::size_t vacate_slot();
   [[nodiscard]] result<std::uint64_t> copy_to_spool(const segment& from);
   [[nodiscard]] bool is_kept(std::size_t index) const;
   void drop_spooled(std::size_t count);
-  result<void> put(std::span<const std::span<const std::byte>> pieces, std::uint64_t bytes,
-                   const segment& after);
+  result<void> put(byte_pieces pieces, std::uint64_t bytes, const segment& before, const segment& after);
   /// Everything from there on is void.
   void end_at(const place& end);
   void void_header(std::size_t slot);
   result<void> end_records();
   void note(const past& what);
-  [[nodiscard]] const segment* find(std::uint64_t number) const;
+  /// In `segments_`; its size if there is no such segment.
+  [[nodiscard]] std::size_t index_of(std::uint64_t number) const;
+  [[nodiscard]] result<void> read_segment(const segment& in, std::uint64_t at,
+                                          std::span<std::byte> into) const;
+  [[nodiscard]] block_source blocks_of(const segment& in, std::uint64_t end) const;
   /// So many bytes of records behind `from`.
   [[nodiscard]] place behind(place from, std::uint64_t bytes) const;
   [[nodiscard]] std::size_t free_slot() const;
 
+  // Version 2: ring_writing.cpp.
+  result<void> sync_disk();
+  /// An error is final.
+  result<void> or_fail(result<void> done);
+  void fill_ahead();
+  result<void> save_label();
+  result<void> put_blocks(byte_pieces pieces, std::uint64_t bytes, const segment& before,
+                          const segment& after);
+  [[nodiscard]] std::uint64_t next_block_at() const;
+  result<block_head> write_empty_block();
+  [[nodiscard]] std::size_t label_slots() const;
+  [[nodiscard]] std::size_t usable_slots() const;
+  /// For so many more segments, as far as nothing is retained.
+  void make_room(std::size_t more);
+  result<void> link(segment next, std::size_t kept, std::uint64_t end);
+  result<void> branch(const segment& next, std::size_t kept, std::uint64_t end);
+  result<void> branch_behind(position_t upto);
+  result<void> drop_partial_record();
+  void shrink();
+
+  // Version 2: ring_opening.cpp.
+  void use_version_2();
+  result<label_copies::found> load(std::uint64_t bytes);
+  result<void> load_segments(bool has_labels);
+  result<void> find_last_block();
+  result<void> find_last_record();
+  result<void> resume(const label_copies::found& labels);
+  result<void> close_end();
+  result<void> upgrade();
+  result<void> move_to_free_slot(segment& moved);
+
   disk& disk_;
   std::uint64_t segment_bytes_ = 0;  ///< header included
   std::size_t slots_ = 0;
-  std::deque<segment> segments_;  ///< the oldest first; their numbers rise by one
+  std::deque<segment> segments_;  ///< the oldest first; their numbers rise, in version 1 by one
   std::uint64_t used_ = 0;        ///< bytes of the newest one, header included
   position_t last_ = 0, last_message_ = 0;
   base::epoch_t epoch_ = 0;
@@ -131,6 +182,20 @@ class ring final : public store {
   position_t kept_from_ = 0;
   std::size_t spooled_ = 0;  ///< so many of the oldest segments are in the spool
   std::optional<error> loss_;
+
+  std::optional<error> failure_;
+  bool is_version_2_ = false;
+  base::random dice_{disk_.seed()};
+  label_copies labels_{disk_};
+  std::string label_;
+  position_t retained_from_ = 0;
+  std::uint64_t newest_number_ = 0;   ///< no segment has had a higher one
+  std::uint64_t stamp_ = 0;           ///< of the last block
+  std::uint64_t unsynced_bytes_ = 0;  ///< of the newest segment
+  bool is_relabelled_ = false;        ///< since the last sync
+  bool is_end_marked_ = false;        ///< an empty block follows the last one
+  bool has_partial_record_ = false;   ///< behind the last one
+  bool is_end_damaged_ = false;
 };
 
 }  // namespace hauberk::history

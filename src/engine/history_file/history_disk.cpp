@@ -8,18 +8,25 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
+#include <random>
 #include <string_view>
 #include <utility>
 
+#include "engine/write_all.hpp"
 #include "history/ring.hpp"
 
 namespace hauberk::engine {
 namespace {
 
 constexpr std::uint64_t first_page_bytes = 4096;
-constexpr std::string_view kind = "hauberk history ", format = "1\n";
+constexpr std::string_view kind = "hauberk history ", format = "1\n", format_2 = "2\n";
+/// In the first page of version 2: the exponent of the size of a segment, and the same with all bits flipped.
+constexpr std::size_t exponent_at = 32;
+constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
 
@@ -67,9 +74,19 @@ result<void> history_disk::identify() {
   if (::fstat(file_, &about) != 0) return trouble("look at");
   if (!S_ISREG(about.st_mode))
     return error(errc::refused, path_ + " is no regular file: it is left as it is");
-  std::string page(kind.size() + format.size(), '\0');
+  size_ = std::max(static_cast<std::uint64_t>(about.st_size), first_page_bytes) - first_page_bytes;
+  std::string page(first_page_bytes, '\0');
   if (::pread(file_, page.data(), page.size(), 0) < 0) return trouble("read");
-  if (page == std::string(kind).append(format)) return {};
+  if (page.starts_with(std::string(kind).append(format))) return {};
+  if (page.starts_with(std::string(kind).append(format_2))) {
+    const unsigned exponent = static_cast<unsigned char>(page[exponent_at]);
+    if (exponent < exponent_least || exponent > exponent_most ||
+        page[exponent_at + 1] != static_cast<char>(~exponent))
+      return error(errc::refused,
+                   "the first page of the history file " + path_ + " is damaged: it is left as it is");
+    segment_bytes_ = std::uint64_t{1} << exponent;
+    return {};
+  }
   if (page.starts_with(kind))
     return error(errc::refused, "the history file " + path_ + " is of a newer version: it is left as it is");
   if (about.st_size != 0)
@@ -99,9 +116,45 @@ result<void> history_disk::fit(std::uint64_t bytes) {
                      std::to_string((first_page_bytes + history::ring::bytes_min + spared_bytes) >> 20U) +
                      " MiB free");
   bytes_ = bytes - first_page_bytes;
-  checked_ = std::min(size, bytes);
-  if (checked_ < size && ::ftruncate(file_, static_cast<off_t>(bytes)) != 0) return trouble("shorten");
+  checked_ = size;
+  return segment_bytes_ == 0 && size > bytes ? shorten(bytes_)
+                                             : result<void>();  // version 2 shrinks by itself
+}
+
+result<void> history_disk::shorten(std::uint64_t bytes) {
+  if (is_to_read_) return {};
+  if (::ftruncate(file_, static_cast<off_t>(first_page_bytes + bytes)) != 0) return trouble("shorten");
+  size_ = bytes;
+  checked_ = first_page_bytes + bytes;
   return {};
+}
+
+// The last step changes one byte. Version 1 has never needed its name to outlast a power cut.
+result<void> history_disk::upgrade(std::uint64_t segment_bytes) {
+  const auto exponent = static_cast<std::byte>(std::countr_zero(segment_bytes));
+  if (auto done = sync_folder(); !done) return done;
+  if (auto done = write_synced(exponent_at, std::array{exponent, ~exponent}); !done) return done;
+  if (auto done = write_synced(kind.size(), std::as_bytes(std::span(format_2))); !done) return done;
+  segment_bytes_ = segment_bytes;
+  return {};
+}
+
+result<void> history_disk::write_synced(std::uint64_t at, std::span<const std::byte> bytes) {
+  return write_all(file_, bytes, static_cast<off_t>(at)) ? sync() : trouble("write");
+}
+
+result<void> history_disk::sync_folder() const {
+  const std::filesystem::path name = std::filesystem::path(path_).parent_path() / ".";
+  const int folder = ::open(name.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  result<void> done;
+  if (folder < 0 || (::fsync(folder) != 0 && errno != EINVAL)) done = trouble("sync the folder of");
+  if (folder >= 0) ::close(folder);
+  return done;
+}
+
+std::uint64_t history_disk::seed() {
+  std::random_device source;
+  return std::uint64_t{source()} << 32U | source();
 }
 
 result<std::uint64_t> history_disk::room() const {
@@ -155,6 +208,7 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
     if (got == 0 && bytes > 0) errno = ENOSPC;
     if (got < 0 || (got == 0 && bytes > 0)) return trouble("write");
     at += static_cast<std::uint64_t>(got);
+    size_ = std::max(size_, at - first_page_bytes);
     while (!pieces.empty() && static_cast<std::size_t>(got) >= pieces.front().size() - taken) {
       got -= static_cast<ssize_t>(pieces.front().size() - taken);
       taken = 0;
@@ -166,8 +220,11 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
 }
 
 result<void> history_disk::sync() {
-  if (::fdatasync(file_) != 0) return trouble("sync");
-  return {};
+  if (is_to_read_ || ::fdatasync(file_) == 0) return {};
+  const error why = trouble("sync");
+  // The system may keep pages that it could not write, and the next process would take them for synced.
+  (void)::posix_fadvise(file_, 0, 0, POSIX_FADV_DONTNEED);
+  return why;
 }
 
 error history_disk::trouble(const char* doing) const {

@@ -1,6 +1,5 @@
 // The file that a node keeps its history in: a page that says what it is, and behind that the ring
-// (history/ring.hpp). It stays within the size that it was given, and leaves some of its volume free, so that
-// the state file can always be written.
+// (history/ring.hpp). It leaves some of its volume free, so that the state file can always be written.
 #pragma once
 
 #include <unistd.h>
@@ -34,10 +33,18 @@ class history_disk final : public history::disk {
   result<void> read(std::uint64_t at, std::span<std::byte> into) override;
   result<void> write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) override;
   result<void> sync() override;
+  [[nodiscard]] std::uint64_t size() const override { return size_; }
+  result<void> shorten(std::uint64_t bytes) override;
+  [[nodiscard]] std::uint64_t segment_bytes() const override { return segment_bytes_; }
+  result<void> upgrade(std::uint64_t segment_bytes) override;
+  [[nodiscard]] std::uint64_t seed() override;
+  [[nodiscard]] history::cipher* encryption() override { return nullptr; }
 
  private:
   history_disk(int file, std::string path) : file_(file), path_(std::move(path)) {}
   [[nodiscard]] result<void> identify();
+  [[nodiscard]] result<void> write_synced(std::uint64_t at, std::span<const std::byte> bytes);
+  [[nodiscard]] result<void> sync_folder() const;
   [[nodiscard]] result<void> fit(std::uint64_t bytes);
   [[nodiscard]] error trouble(const char* doing) const;
   /// Of the volume, for this file.
@@ -48,6 +55,8 @@ class history_disk final : public history::disk {
   const pid_t owner_ = ::getpid();
   const std::string path_;
   std::uint64_t bytes_ = 0;
+  std::uint64_t size_ = 0;  ///< of the file, without its first page
+  std::uint64_t segment_bytes_ = 0;
   std::uint64_t checked_ = 0;  ///< up to here there was room when that was looked at last
 };
 

@@ -95,6 +95,25 @@ TEST_F(HistoryDisk, OpensAFileOfVersion1) {
   EXPECT_EQ((*second)->payloads.back().text(), "second");
 }
 
+TEST_F(HistoryDisk, BecomesVersion2ByALabelAndKeepsWhatItHasGrownBy) {
+  for (position_t last = 0; last < 400;) {
+    auto disk = history_disk::open(path(), small);
+    ASSERT_TRUE(disk) << disk.error().text;
+    history::ring kept(**disk, (*disk)->bytes());
+    ASSERT_EQ(kept.last(), last);
+    ASSERT_EQ(kept.first(), std::min<position_t>(last, 1));
+    ASSERT_EQ(kept.label(), last > 100 ? "promise" : "");
+    ASSERT_TRUE(kept.relabel(last == 0 ? "" : "promise"));
+    kept.retain_from(1);
+    for (int i = 0; i < 100; ++i) ASSERT_TRUE(kept.append(record(++last, 50000)));
+    ASSERT_TRUE(kept.sync());
+    EXPECT_TRUE(content().starts_with(last == 100 ? "hauberk history 1\n" : "hauberk history 2\n"));
+  }
+  const auto disk = history_disk::open_to_read(path());
+  ASSERT_TRUE(disk) << disk.error().text;
+  EXPECT_EQ(history::ring(**disk).last(), 400U);
+}
+
 TEST_F(HistoryDisk, WritesPiecesWhereverTheyEnd) {
   auto disk = history_disk::open(path(), small);
   ASSERT_TRUE(disk);
@@ -114,7 +133,8 @@ TEST_F(HistoryDisk, WritesPiecesWhereverTheyEnd) {
 }
 
 TEST_F(HistoryDisk, LeavesAloneWhatIsNotItsOwn) {
-  for (const std::string there : {"Version: 2\nGID: 6f9c\n", "hauberk history 2\n", "x"}) {
+  for (const std::string there :
+       {"Version: 2\nGID: 6f9c\n", "hauberk history 2\n", "hauberk history 3\n", "x"}) {
     std::ofstream(path()) << there;
     const auto disk = history_disk::open(path(), small);
     ASSERT_FALSE(disk);

@@ -1,4 +1,4 @@
-// A disk in memory that can lose what was not synced, and fail.
+// A disk in memory that can fail.
 #pragma once
 
 #include <algorithm>
@@ -32,6 +32,18 @@ class memory_disk : public disk {
     return {};
   }
   result<void> sync() override { return {}; }
+  [[nodiscard]] std::uint64_t size() const override { return bytes.size(); }
+  result<void> shorten(std::uint64_t size) override {
+    bytes.resize(size);
+    return {};
+  }
+  [[nodiscard]] std::uint64_t segment_bytes() const override { return segment_bytes_; }
+  result<void> upgrade(std::uint64_t segment_bytes) override {
+    segment_bytes_ = segment_bytes;
+    return {};
+  }
+  [[nodiscard]] std::uint64_t seed() override { return ++seeds_; }
+  [[nodiscard]] cipher* encryption() override { return nullptr; }
   void heal() {
     fails_ = false;
     dies_after = UINT64_MAX;
@@ -42,6 +54,7 @@ class memory_disk : public disk {
 
  private:
   bool fails_ = false;
+  std::uint64_t segment_bytes_ = 0, seeds_ = 0;
 };
 
 }  // namespace hauberk::history::testing
