@@ -99,7 +99,7 @@ look() {
 look_at_rare() {  # NAME
   local seed
   while read -r seed; do
-    look "$provider" --mutant "$1" --from "$seed" --seeds 1 && return
+    look "$provider" --mutant "$1" --no-replay --from "$seed" --seeds 1 && return
   done < <(grep -v '^#' tests/simulator/provider/rare_seeds)
   return 1
 }
@@ -112,7 +112,8 @@ for name in "${names[@]}"; do
   if [[ $name == provider_* ]]; then  # its seeds are short
     look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
       look env HAUBERK_MUTANT="$name" "$parts" || look_at_rare "$name" ||
-      look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((10 * seeds)) || unnoticed+=("$name")
+      look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||
+      look "$provider" --mutant "$name" --no-replay --from 1 --seeds $((11 * seeds)) || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
       look "$directed" --mutant "$name" --seeds 1 ||

@@ -27,6 +27,15 @@ namespace hauberk {
 /// Writes the next bytes of a payload to the beginning of `into`, and returns how many. 0 ends the payload.
 using payload_source = std::function<result<std::size_t>(std::span<std::byte> into)>;
 
+/// Calls `take` for each position that this node's history file has from `first` on, in order. The file may
+/// begin later than that. A `message` has the `member::id` of its sender in the place of the name, and is
+/// valid during the call. All other positions are a `filler`, which has the view if there is one. Errors:
+/// bad_file, refused (the file is damaged).
+using history_reader =
+    std::function<result<void>(position_t first, const std::function<void(const event&)>& take)>;
+/// For a program that needs earlier events to continue from its recovered position: see `group::join`.
+using history_replay = std::function<bool(const history_reader& read)>;
+
 /// Membership handle. Movable, not copyable. Every function may be called from any thread, `receive` from one
 /// thread at a time.
 ///
@@ -53,6 +62,15 @@ class HAUBERK_API group {
   /// (the text says what each peer answered).
   static result<group> join(const config& options, std::optional<recovered_position> recovered = std::nullopt,
                             host hooks = {});
+  /// The same, but first calls `replay` on this thread, which may read this node's history file. It is called
+  /// only if that file has the position `recovered` of the same history, and not after a copy of the state.
+  ///
+  /// Return true if the program can apply the events behind `recovered` without help from other members. A
+  /// group that died then goes on from the end of this file, also with `host::needs_copy`, and so does a new
+  /// history that `pc.bootstrap` begins here. `receive` returns the events behind `recovered` as usual. They
+  /// are not always those that `read` gave, since a running group may have gone on without them.
+  static result<group> join(const config& options, std::optional<recovered_position> recovered, host hooks,
+                            const history_replay& replay);
 
   /// The moved-from handle is closed.
   group(group&&) noexcept;

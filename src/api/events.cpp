@@ -4,6 +4,7 @@
 
 #include "api/fragments.hpp"
 #include "api/stream.hpp"
+#include "engine/history_file/own_history.hpp"
 
 namespace hauberk {
 
@@ -116,6 +117,27 @@ event event_of(engine::state_item& from) {
 event event_of(const replica::farewell_event& from) {
   return farewell{from.reason == errc::ok ? std::error_code() : make_error_code(from.reason), from.text,
                   from.is_overruled};
+}
+
+void give_events(const replica::past& record, position_t first,
+                 const std::function<void(const event&)>& take) {
+  engine::each_event(
+      record, first,
+      [&](const replica::message_event& one) {
+        const std::string sender = to_string(one.sender.process);
+        take(message_of({one.position, 0, &sender, one.payload}));
+      },
+      [&](const replica::filler_event& one) {
+        take(event_of(engine::filler_item{one.position, one.what}));
+      });
+}
+
+engine::replay_hook replay_of(const history_replay& replay) {
+  return [&replay](const engine::record_reader& read) {
+    return replay([&](position_t first, const std::function<void(const event&)>& take) {
+      return read(first, [&](const replica::past& record) { give_events(record, first, take); });
+    });
+  };
 }
 
 static_assert(static_cast<int>(outcome_kind::committed) == static_cast<int>(replica::outcome::committed) &&

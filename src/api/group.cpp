@@ -49,6 +49,11 @@ group::~group() {
 }
 
 result<group> group::join(const config& options, std::optional<recovered_position> recovered, host hooks) {
+  return join(options, recovered, std::move(hooks), {});
+}
+
+result<group> group::join(const config& options, std::optional<recovered_position> recovered, host hooks,
+                          const history_replay& replay) {
   return guarded([&]() -> result<group> {
     if (hooks.card.size() > base::limits::card_bytes_max)
       return error(errc::bad_option, "host::card has more than 512 bytes");
@@ -62,6 +67,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       engine::settings how = settings_of(values, from, words, hooks);
       how.meshing.self = std::exchange(own_id, engine::draw_uuid());
       how.copied_in = copied_in;
+      if (replay && !copied_in) how.replay = replay_of(replay);
       auto started = engine::engine::start(std::move(how));
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,

@@ -96,6 +96,9 @@ class core final : private net::handler {
   void on_dial_failed(std::uint64_t dial, net::dial_failure why, std::string text) override;
   void tell(input one);
 
+  /// Before this node begins a new history. Returns the last position that was delivered.
+  position_t deliver_own_file(position_t after, position_t upto);
+
   // The strand: one run of it (run.cpp).
   void begin();
   void run();

@@ -26,9 +26,10 @@ void founding::begin(const uuid& self, base::duration suspect_timeout) {
   // longer to be reached.
   base::duration patience = std::max<base::duration>(std::chrono::seconds(2), suspect_timeout * 2);
   if (may_found_) patience = std::max<base::duration>(patience, std::chrono::seconds(15));
-  probe_.emplace(strand_.now + patience, settings_.meshing.seeds, self, saved.known,
-                 settings_.recovered && !kept_.has_all(recovered) ? recovered : saved.left_at,
-                 settings_.needs_copy && may_found_);
+  probe_.emplace(
+      strand_.now + patience, settings_.meshing.seeds, self, saved.known,
+      settings_.recovered && !kept_.has_all(recovered) ? on_file_.value_or(recovered) : saved.left_at,
+      settings_.needs_copy && may_found_);
 }
 
 void founding::note_refused(std::uint64_t dial, const error& why) {
@@ -165,6 +166,8 @@ void founding::start_history() {
       if (saved.last_message != 0) last_message = saved.last_message;
     }
   }
+  if (on_file_ && history != from.history && from == settings_.recovered)
+    from = {on_file_->history, deliver_file_()};
   settings_.log(settings_.bootstrap_forced ? base::level::warning : base::level::info,
                 (history == from.history ? "going on with history " : "starting a new history ") +
                     to_string(history) + " from position " + std::to_string(from.position) +

@@ -21,6 +21,12 @@ class founding {
            std::function<void(errc reason, const std::string& why)> give_up)
       : settings_(settings), strand_(strand), kept_(kept), give_up_(std::move(give_up)) {}
 
+  /// A new history is to begin behind `end`, up to where the application can go through the history file.
+  /// `deliver` gives it these entries, and returns how far it came.
+  void offer_file(const recovered_position& end, std::function<position_t()> deliver) {
+    on_file_ = end;
+    deliver_file_ = std::move(deliver);
+  }
   /// Joins, or asks around first. `self` is this process.
   void begin(const uuid& self, base::duration suspect_timeout);
   /// This node leaves, perhaps before it has begun.
@@ -59,6 +65,8 @@ class founding {
   strand& strand_;
   const kept_state& kept_;
   const std::function<void(errc, const std::string&)> give_up_;
+  std::optional<recovered_position> on_file_;
+  std::function<position_t()> deliver_file_;
   std::optional<probe> probe_;              // while it asks around
   base::time_point hint_at_ = base::never;  // when a new node that has found no group says so
   bool may_found_ = false;  // `settings::may_found`, where the state file does not know better

@@ -22,6 +22,11 @@ struct entry_rules {
   base::duration handshake_timeout = std::chrono::seconds(5);
 };
 
+/// See `history_reader` and `history_replay`. The first record may begin before `first`.
+using record_reader =
+    std::function<result<void>(position_t first, const std::function<void(const replica::past&)>& take)>;
+using replay_hook = std::function<bool(const record_reader& read)>;
+
 inline constexpr std::string_view default_state_file = "hauberk.state";
 
 /// The settings that options set directly. `config::values` has this base, too, and hands it over as a whole.
@@ -58,6 +63,7 @@ struct settings : node_options {
   std::string history_file;                ///< empty = history is kept in memory alone
   bool is_guest = false;                   ///< has links, for streams, and never joins
   std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for
+  replay_hook replay{};                         ///< may be empty; called only while the engine starts
 
   common_settings common;  ///< as configured
   entry_rules entry;

@@ -6,6 +6,7 @@
 #include "base/options.hpp"
 #include "engine/core.hpp"
 #include "engine/draw_uuid.hpp"
+#include "engine/history_file/own_history.hpp"
 #include "mesh/address.hpp"
 
 namespace hauberk::engine {
@@ -113,10 +114,14 @@ result<void> core::start() {
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstrap;
   identity.speaks = {protocol_min, protocol_max};
   identity.catches_up = past_.own.open(kept_.saved().known.decided, kept_.history_end());
-  // A state that somebody else may have to judge goes on from where it is: what no server had applied, nobody
-  // may be able to judge any more.
-  if (!settings_.needs_copy)
-    identity.on_file = past_.own.beyond(settings_.recovered.value_or(recovered_position{}));
+  // A database goes on through its file only if it says that it can: it may need others for that.
+  const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
+  if (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy)
+    identity.on_file = past_.own.beyond(recovered);
+  if (settings_.replay && !identity.on_file.history.is_nil())
+    founding_.offer_file(identity.on_file, [this, recovered, end = identity.on_file.position] {
+      return deliver_own_file(recovered.position, end);
+    });
   identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
   guard_.settle_lists();
@@ -139,6 +144,17 @@ result<void> core::start() {
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this] { begin(); });
   return {};
+}
+
+// The replica has not begun, and begins behind these entries.
+position_t core::deliver_own_file(position_t after, position_t upto) {
+  const auto take = [this](auto& one) { deliver(one); };
+  const auto done = read_own(past_.own, after + 1, upto, [&](const replica::past& record) {
+    each_event(record, after + 1, take, take);
+    after = record.last();
+  });
+  if (!done) settings_.log(base::level::warning, done.error().text);
+  return after;
 }
 
 void core::begin() {

@@ -93,7 +93,7 @@ task node::farewell_task(bool is_failure) {
   one.run = [this, is_failure](void* applier, bool& is_last) {
     set_state(local_state::undefined);
     has_quorum = false;
-    folder.await_doubts();
+    folder.await_threads();
     const position_t end = last;
     const recovered_position at{folder.with(&folder_state::history),
                                 end != 0 && end == parted_at ? end - 1 : end};

@@ -169,11 +169,16 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
     end_connect(abi::node_failed);
     return false;
   }
-  auto joined = join_with_unique_name(settings, node_.host, here, hooks);
+  std::optional<rebuilt_index> index;
+  const history_replay replay = [&](const history_reader& read) {
+    index = is_copied ? std::nullopt : rebuild(read, here->position);
+    return index.has_value();
+  };
+  auto joined = join_with_unique_name(settings, node_.host, here, hooks, replay);
   // The group accepts no copy that is older than its donor. The history may lead on from there all the same.
   hooks.asks_for_copy = false;
   if (!joined && is_older_copy)
-    joined = join_with_unique_name(settings + "pc.bootstrap=no\n", node_.host, here, hooks);
+    joined = join_with_unique_name(settings + "pc.bootstrap=no\n", node_.host, here, hooks, replay);
   if (!joined && !kept.empty()) {
     give_up(error(errc::closed, kept), false);
     return false;
@@ -205,12 +210,28 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   stream_reader events(node_, state);
   const position_t begins_at = here ? here->position : 0;
   if (is_copied || node_.last_message == 0 || node_.last_message > begins_at) node_.last_message = begins_at;
-  events.start(here, is_copied);
+  events.start(here, is_copied, is_copied ? std::nullopt : std::move(index));
   end_connect(abi::ok);
   const bool needs_copy = events.run(*in);
   for_signals_ = nullptr;
   while (needs_copy && in.use_count() > 1) std::this_thread::sleep_for(1ms);  // its port is needed again
   return needs_copy;
+}
+
+std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables) {
+  if (node_.folder.with(&folder_state::is_apart)) return std::nullopt;
+  auto made = rebuild_index(read, tables, node_.folder.checkpoints.load());
+  if (!made) {
+    node_.host.log(log_level::info,
+                   "this server does not recover from its history file: " + made.error().text);
+    return std::nullopt;
+  }
+  const position_t from = made->checkpoint_at;
+  node_.host.log(log_level::info,
+                 "rebuilt the certification index at position " + std::to_string(tables) +
+                     " from the history file" +
+                     (from == 0 ? "" : " and the checkpoint at position " + std::to_string(from)));
+  return std::move(*made);
 }
 
 void provider::give_up(const error& why, bool founds) {

@@ -13,6 +13,7 @@
 
 #include "hauberk/config.hpp"
 #include "hauberk/group.hpp"
+#include "wsrep/certify/replay.hpp"
 #include "wsrep/commit/clients.hpp"
 #include "wsrep/folder/galera_cache.hpp"
 #include "wsrep/folder/mapped_file.hpp"
@@ -66,6 +67,9 @@ class provider {
   /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
   bool run(const std::string& settings, entry way, std::optional<recovered_position> here,
            const donor_list& donors);
+  /// The certifier's index at the position of the tables; nothing if this server needs the verdicts of
+  /// others.
+  std::optional<rebuilt_index> rebuild(const history_reader& read, position_t tables);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect(std::future<abi::status> answer);
   /// Has `connect` return, if it has not.

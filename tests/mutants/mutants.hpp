@@ -216,6 +216,19 @@
   M(provider_fork_has_nothing, "counts data that go beyond a fork as none")                                 \
   M(provider_founder_doubted, "waits for a founder that is back with its file and its data")                \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
+  M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
+  M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \
+  M(provider_replay_too_short, "judges by an index that lacks what the transaction had not seen")           \
+  M(provider_replay_few_paths, "begins a generation by the paths that its short file has")                  \
+  M(provider_replay_generation, "rebuilds both generations as one")                                         \
+  M(provider_replay_no_view, "does not forget at a view while it rebuilds its index")                       \
+  M(provider_replay_other_line, "takes a checkpoint of another line of the history")                        \
+  M(provider_replay_into_skip, "goes on through a file in which the group has skipped")                     \
+  M(provider_replay_void_skip, "forgets at a void skip while it rebuilds its index")                        \
+  M(provider_id_is_other, "takes the id and the name of a member for two senders")                          \
+  M(provider_checkpoint_early, "saves a checkpoint before the disk has the tables")                         \
+  M(provider_view_unsynced, "names the members of a view before the disk has that view")                    \
+  M(provider_late_vote_blind, "excuses an error in what another server has in its tables")                  \
   M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
   /* around the replica */                                                                                  \

@@ -29,8 +29,8 @@ gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LAB
 
 # The provider's decisions on the same machines. What is listed here has no thread, file or clock.
 if(TARGET hauberk_wsrep)
-  set(decisions certify/certifier certify/key_path certify/refusals certify/roll_call certify/sequencer
-    commit/write_set folder/folder_state folder/judged_page)
+  set(decisions certify/certifier certify/key_path certify/refusals certify/replay certify/roll_call
+    certify/sender_numbers certify/sequencer commit/write_set folder/folder_state folder/judged_page)
   list(TRANSFORM decisions REPLACE ".+" ${PROJECT_SOURCE_DIR}/src/wsrep/\\0.cpp)
   file(GLOB provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
   add_executable(hauberk_provider_sim ${provider} ${decisions})
@@ -42,7 +42,7 @@ if(TARGET hauberk_wsrep)
   set_tests_properties(simulator.provider PROPERTIES LABELS simulator TIMEOUT 1800)
   file(STRINGS provider/rare_seeds rare_seeds REGEX "^[0-9]+$")
   foreach(seed ${rare_seeds})
-    add_test(NAME simulator.provider_${seed} COMMAND hauberk_provider_sim --from ${seed} --seeds 1)
+    add_test(NAME simulator.provider_${seed} COMMAND hauberk_provider_sim --no-replay --from ${seed} --seeds 1)
     set_tests_properties(simulator.provider_${seed} PROPERTIES LABELS simulator)
   endforeach()
 endif()

@@ -20,6 +20,7 @@ class archive final : public history::store {
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;
 
+  void resize(std::size_t bytes_max) { bytes_max_ = bytes_max; }
   [[nodiscard]] position_t last_message() const;
   [[nodiscard]] bool covers(position_t position) const {
     return !all_.empty() && first() <= position && position <= last_;
@@ -33,7 +34,7 @@ class archive final : public history::store {
     replica::past what;
   };
 
-  const std::size_t bytes_max_;
+  std::size_t bytes_max_;
   std::size_t bytes_ = 0;
   std::deque<kept> all_;
   position_t last_ = 0;

@@ -74,7 +74,8 @@ void machine::start(const start_mode& how) {
   if (how.has_state_file) me.past = file_;
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);
-  if (around_.has_files && !how.is_arbitrator && !how.needs_copy) me.on_file = beyond(how.recovered);
+  if (around_.has_files && !how.is_arbitrator && (!how.needs_copy || how.replays))
+    me.on_file = beyond(how.recovered);
   protection_.start(me.past);
   me.policy = protection_.known();
   const seat_id before = me.past.seat();

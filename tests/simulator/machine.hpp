@@ -52,6 +52,7 @@ struct start_mode {
   std::optional<replica::group_policy> policy = {};     ///< the operator has configured it
   const machine* copy_of = nullptr;                     ///< with the name and the state file of that one
   bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
+  bool replays = false;                                 ///< with `needs_copy`: see `history_replay`
   replica::view_ptr copied_in{};  ///< the donor's, if the state is a copy that has just come
   /// Gets each event, too. It must not call the machine back at once.
   std::function<void(const replica::event&)> application{};
@@ -94,6 +95,10 @@ class machine {
     file_ = file_before_ = older;
     archive_.clear({});
   }
+  /// Its history file has room for everything, and no crash costs it an entry.
+  void perfect_history_file();
+  /// Before it starts: what its history file has, if that has `point` and the group went on from there.
+  [[nodiscard]] std::vector<const replica::past*> history_around(const recovered_position& point) const;
   /// Memory gone. `is_silent`: the whole machine is off, nobody is told.
   void crash(bool is_silent);
   /// Crashes after the next `count` effects, possibly between two that belong together, if `may_die` then.
@@ -180,8 +185,9 @@ class machine {
   hostile_voice voice_;
   protection protection_;
   archive archive_;
-  recovered_position filed_;                  // up to where it was brought history, as a file names that
-  bool is_brought_ = false;                   // its replica gets history that it lacks
+  recovered_position filed_;  // up to where it was brought history, as a file names that
+  bool is_brought_ = false;   // its replica gets history that it lacks
+  bool is_archive_perfect_ = false;
   bool needs_copy_ = false;                   // of its process
   std::optional<recovered_position> sought_;  // behind which nobody had anything
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by

@@ -9,9 +9,24 @@ namespace hauberk::simulator {
 // Written behind the delivery, so a crash costs it something; a power off more.
 void machine::lose_newest(bool is_silent) {
   const position_t kept = archive_.last();
-  if (kept == 0 || chance_.percent(40)) return;
+  if (kept == 0 || is_archive_perfect_ || chance_.percent(40)) return;
   if (is_silent && chance_.percent(10)) return archive_.clear({});
   (void)archive_.cut(kept - chance_.below(std::min<position_t>(kept, is_silent ? 2000 : 100)));
+}
+
+void machine::perfect_history_file() {
+  is_archive_perfect_ = true;
+  archive_.resize(~std::size_t{0});
+}
+
+std::vector<const replica::past*> machine::history_around(const recovered_position& point) const {
+  std::vector<const replica::past*> records;
+  if (!file_.decided || !file_.decided->continues(point) || !archive_.covers(point.position)) return records;
+  const position_t last = history::kept_by(*file_.decided, {archive_.history(), archive_.last()});
+  for (position_t at = archive_.first(); point.position <= last && at <= last;
+       at = records.back()->last() + 1)
+    records.push_back(&archive_.at(at));
+  return records;
 }
 
 void machine::keep_past() {

@@ -4,9 +4,10 @@ if(NOT TARGET hauberk_wsrep)
 endif()
 
 set(rooms apply/apply_queue apply/ballot apply/gate apply/reading_duty apply/votes certify/certifier certify/key_path
-  certify/refusals certify/roll_call certify/sequencer commit/write_set folder/folder_state folder/galera_cache
-  folder/judged_page folder/mapped_file folder/position_file gtids/gtid_counter gtids/gtids options/allow_list
-  server_words sst/copy_request sst/donor_choice sst/own_port sync/wake_word)
+  certify/refusals certify/replay certify/roll_call certify/sender_numbers certify/sequencer commit/write_set
+  folder/checkpoint_file folder/folder_state folder/galera_cache folder/judged_page folder/mapped_file
+  folder/position_file gtids/gtid_counter gtids/gtids options/allow_list server_words sst/copy_request
+  sst/donor_choice sst/own_port sync/wake_word)
 list(TRANSFORM rooms PREPEND ${PROJECT_SOURCE_DIR}/src/wsrep/)
 list(TRANSFORM rooms APPEND .cpp)
 file(GLOB sources CONFIGURE_DEPENDS parts/*.cpp)

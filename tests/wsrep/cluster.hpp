@@ -72,7 +72,7 @@ class ClusterTest : public testing::Test {
   /// The first one founds the group, the others copy the state.
   void start(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
-      all_.push_back(make(i));
+      all_.push_back(make(i, options_));
       ASSERT_TRUE(all_.back()->start(address(), i == 0)) << all_.back()->name << " did not get synced";
     }
     // Who has joined counts in a quorum from its second view on.
@@ -102,6 +102,7 @@ class ClusterTest : public testing::Test {
     }
   }
 
+  std::string options_;  ///< more of them, for `start`
   test_ca ca_;
   temp_dir folder_;
   std::array<own_port, servers_max> ports_;

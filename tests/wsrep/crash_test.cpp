@@ -1,7 +1,8 @@
 // All servers are killed, and none had everything in its tables: they get it out of their history files, and
-// know from their pages how it was judged.
+// certify it again.
 #include <gmock/gmock.h>
 
+#include <fstream>
 #include <latch>
 #include <thread>
 
@@ -16,7 +17,7 @@ class ProviderCrash : public ClusterTest {
 
   /// What the disks have once the history files are written.
   void keep_files() {
-    std::this_thread::sleep_for(std::chrono::milliseconds(300));
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
     std::filesystem::remove_all(kept());
     std::filesystem::copy(folder_.path(), kept(), copying::recursive);
   }
@@ -67,7 +68,7 @@ class ProviderCrash : public ClusterTest {
   temp_dir kept_;
 };
 
-TEST_F(ProviderCrash, all_come_back_from_where_their_tables_are) {
+TEST_F(ProviderCrash, all_go_on_through_their_history_files) {
   begin(3);
   const int before = copies();
   std::vector<contents> tables;
@@ -80,7 +81,7 @@ TEST_F(ProviderCrash, all_come_back_from_where_their_tables_are) {
   crash({tables[1], tables[2], tables[0]});
   ASSERT_TRUE(start_again());
   expect_equal();
-  EXPECT_EQ(at(0).row(1), 180);  // the newest of them
+  EXPECT_EQ(at(0).row(1), 240);
   EXPECT_EQ(copies(), before);
   add_everywhere(1);
 }
@@ -107,23 +108,57 @@ TEST_F(ProviderCrash, what_one_has_judged_holds_for_all) {
   }
 }
 
-// Its client never heard of it: it is on file alone, and the group goes on without it.
-TEST_F(ProviderCrash, what_is_in_no_table_is_given_up_alike) {
+// No server had certified them. For the change that fails no ballot is in the log, and all who could vote
+// have been restarted.
+TEST_F(ProviderCrash, what_is_on_file_alone_is_applied_alike) {
   begin(2);
+  ASSERT_EQ(at(0).run_alone("create t"), abi::ok);
   add_everywhere(5);
   const int before = copies();
   const std::vector<contents> tables{at(0).state(), at(1).state()};
+  const auto is_ordered = [&](std::int64_t count) {
+    return eventually(
+        [&] { return at(0).stat("local_recv_queue") >= count && at(1).stat("local_recv_queue") >= count; });
+  };
   for (auto& one : all_) one->provider.pause(&one->provider);
   std::thread client([&] { EXPECT_GE(add_surely(at(0), 1, 1), 0); });
+  EXPECT_TRUE(is_ordered(1));
+  std::thread other([&] { at(1).run_alone("create t"); });
+  EXPECT_TRUE(is_ordered(2));
   keep_files();
   for (auto& one : all_) one->provider.resume(&one->provider);
   client.join();
+  other.join();
   crash(tables);
   ASSERT_TRUE(start_again());
   expect_equal();
-  EXPECT_EQ(at(0).row(1), 10);
+  EXPECT_EQ(at(0).row(1), 11);
   EXPECT_EQ(copies(), before);
   add_everywhere(1);
+}
+
+// The files are so small that they no longer have the view that admitted the last server.
+TEST_F(ProviderCrash, a_server_that_is_made_the_first_goes_on_from_its_checkpoint) {
+  options_ = ";gcache.size=8M";
+  begin(2);
+  const int before = copies();
+  for (char letter = 'a'; letter < 'j'; ++letter)
+    ASSERT_EQ(at(0).run_alone("create " + std::string(1U << 20U, letter)), abi::ok);
+  ASSERT_TRUE(
+      eventually([&] { return std::filesystem::exists(folder(0) + "/hauberk.checkpoint.gvwstate.dat"); }));
+  add_everywhere(5);
+  const std::vector<contents> tables{at(0).state(), at(1).state()};
+  add_everywhere(5);
+  keep_files();
+  crash(tables);
+  std::ofstream(folder(0) + "/grastate.dat", std::ios::app) << "safe_to_bootstrap: 1\n";
+  for (const std::size_t one : {0U, 1U}) {
+    const abi::gtid here{history_, tables[one].last};
+    ASSERT_TRUE(at(one).start(address(), one == 0, &here));
+  }
+  expect_equal();
+  EXPECT_EQ(at(0).row(1), 20);
+  EXPECT_EQ(copies(), before);
 }
 
 // It was made at two servers, and no position says so. Adding to all rows twice would show.

@@ -155,15 +155,20 @@ TEST_F(ProviderLife, the_last_one_to_stop_goes_on_only_with_the_others_unless_it
   expect_equal();
 }
 
-// Without what it had judged last, the founder cannot tell the other one of it.
+// Without what it had judged last, the founder cannot tell the other one of it. The history files have
+// lost the view from which either could certify again, and the checkpoints are gone.
 TEST_F(ProviderLife, who_nobody_can_tell_what_was_refused_takes_a_copy) {
+  options_ = ";gcache.size=8M";
   start(2);
+  for (char letter = 'a'; letter < 'j'; ++letter)
+    ASSERT_EQ(at(0).run_alone("create " + std::string(1U << 20U, letter)), abi::ok);
   EXPECT_GE(add_surely(at(0), 1, 1), 0);
   at(0).stop();
   EXPECT_GE(add_surely(at(1), 1, 1), 0);
   at(1).stop();
   for (const std::size_t one : {0U, 1U})
-    EXPECT_TRUE(std::filesystem::remove(folder(one) + "/hauberk.judged.gvwstate.dat"));
+    for (const char* name : {"/hauberk.judged.gvwstate.dat", "/hauberk.checkpoint.gvwstate.dat"})
+      EXPECT_TRUE(std::filesystem::remove(folder(one) + name));
   ASSERT_TRUE(at(1).start(address(), true));
   take_complaints();
   const int copies = at(0).copies_taken;

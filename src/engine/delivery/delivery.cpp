@@ -116,7 +116,7 @@ const std::string* delivery::name_of(const replica::seat_id& seat) {
   if (latest_sender_ == nullptr || latest_ != seat) {
     auto at = senders_.find(seat);
     if (at == senders_.end()) {
-      learn(seat, base::to_string(seat));
+      learn(seat, to_string(seat.process));
       at = senders_.find(seat);
     }
     latest_ = seat;

@@ -252,6 +252,14 @@ recovered_position history_file::beyond(const recovered_position& from) const {
   return {decided->history, upto};
 }
 
+std::pair<position_t, position_t> history_file::range_around(const recovered_position& point) const {
+  if (!is_open_ || !opened_.decided || point.history.is_nil() || !opened_.decided->continues(point))
+    return {};
+  const position_t last = last_of(*opened_.decided);
+  if (opened_.first == 0 || point.position < opened_.first || point.position > last) return {};
+  return {opened_.first, last};
+}
+
 past_source_ptr history_file::source(const recovered_position& from, const recovered_position& upto) {
   return std::make_shared<own_source>(*this, from.position + 1, upto);
 }

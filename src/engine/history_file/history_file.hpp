@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/delivery/spool_file.hpp"
@@ -97,6 +98,9 @@ class history_file {
   /// Up to its last message, where that is more than `from` and the state file shows that the group went on
   /// from there; nil = no more.
   [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
+  /// Its first and its last position, if it has `point` and the state file shows that the group went on from
+  /// there; else zeros.
+  [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
   /// For this node's own application: what follows `from`, up to `upto`, which `beyond` has told.
   [[nodiscard]] past_source_ptr source(const recovered_position& from, const recovered_position& upto);
 

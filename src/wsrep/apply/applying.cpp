@@ -49,6 +49,24 @@ task creation_task(node& at, std::shared_ptr<transaction> mine, const recovered_
   return one;
 }
 
+task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where) {
+  task one;
+  one.at = where.position;
+  one.after = where.position - 1;
+  one.run = [&at, checkpoint = std::move(checkpoint), where](void* applier, bool& is_last) {
+    const bool is_in_turn = !at.has_failed && at.applied.passed() == where.position - 1;
+    if (!is_in_turn) return at.lose(where.position);
+    if (!at.write_position(where, applier, is_last)) {
+      at.lose(where.position);
+      return at.fail("the server did not write its position to its tables");
+    }
+    at.folder.save_soon(checkpoint);
+    at.pass(where.position);
+    at.errors.pay(at.applied.passed());
+  };
+  return one;
+}
+
 void introduce(node& at, void* applier, const recovered_position& here) {
   if (!at.keep(&folder_state::open)) return;
   view_image image;

@@ -23,6 +23,9 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last);
 /// For a client here that creates a table: only an applier can have the server write a position.
 task creation_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where);
 
+/// The barrier for a checkpoint, at the position of a note behind it.
+task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where);
+
 /// Shows the server where it is, before the group's events go on from there.
 void introduce(node& at, void* applier, const recovered_position& here);
 

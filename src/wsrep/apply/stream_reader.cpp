@@ -18,12 +18,14 @@ constexpr std::size_t held_back_max = 16'384, held_back_bytes_max = 16U << 20U;
 
 }  // namespace
 
-void stream_reader::start(const std::optional<recovered_position>& here, bool is_copy) {
+void stream_reader::start(const std::optional<recovered_position>& here, bool is_copy,
+                          std::optional<rebuilt_index> index) {
   const recovered_position at = here.value_or(recovered_position());
   founds_ = !here;
   of_.last = at.position;
   order_.start(at.position, of_.folder.with(&folder_state::is_apart));
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
+  if (index) order_.resume(std::move(*index));
   of_.errors.start(at.position);
   of_.committed.start(at.position);
   of_.applied.start(at.position);
@@ -178,6 +180,7 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
   const wire::Message& said = got.said;
   if (fragments_.take_denial(one.sender, said.no_parts_before()))
     queue_change(&folder_state::forget_earlier_parts);
+  if (said.answers() != 0) of_.errors.hear_answer(one.sender, said.seen());
   if (one.is_mine && returned_ && said.returned() == returned_->number) return show_returned(one.at);
   if (said.has_ballot()) {
     const wire::Ballot& cast = said.ballot();
@@ -187,7 +190,10 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
     of_.errors.count(one.sender, cast.position(), {cast.code(), {others, others + count}},
                      of_.applied.passed(), cast.by_code());
   }
-  take_nothing(one.at);
+  auto checkpoint = order_.take_checkpoint();
+  if (!checkpoint) return take_nothing(one.at);
+  of_.last = one.at;
+  push(checkpoint_task(of_, std::move(*checkpoint), {of_.history(), one.at}));
 }
 
 void stream_reader::take_set(const ordered& one, const received_set& got, const judgement& judged) {

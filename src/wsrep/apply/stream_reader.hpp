@@ -25,8 +25,8 @@ class stream_reader final : private sequence_taker {
   stream_reader(node& of, copies& state) : of_(of), copies_(state) {}
 
   /// Where the server's data are; nothing: the group begins with this server. `is_copy`: they have just come
-  /// as one, and the server has opened them.
-  void start(const std::optional<recovered_position>& here, bool is_copy);
+  /// as one, and the server has opened them. `index` is the certifier's at that position.
+  void start(const std::optional<recovered_position>& here, bool is_copy, std::optional<rebuilt_index> index);
   /// Until the group has nothing more to tell. True: the server is to take a copy, in this process.
   [[nodiscard]] bool run(group& from);
 

@@ -55,6 +55,7 @@ void votes::start(position_t upto) {
   is_member_ = is_stopping_ = false;
   polls_.clear();
   voters_.clear();
+  seen_.clear();
   own_.clear();
   owed_.clear();
   sent_.clear();
@@ -71,7 +72,19 @@ void votes::begin(const view& now, bool is_own) {
     voters[one.name] = is_new ? now.start : known == voters_.end() ? 0 : known->second;
   }
   voters_ = std::move(voters);
+  std::erase_if(seen_, [&](const auto& each) {
+    const auto since = voters_.find(each.first);
+    return since == voters_.end() || since->second == now.start;
+  });
   for (auto& [at, one] : polls_) decide(at, one);
+}
+
+void votes::hear_answer(std::string_view voter, position_t seen) {
+  const std::lock_guard hold(mutex_);
+  if (!voters_.contains(voter)) return;
+  seen_[std::string(voter)] = seen;
+  for (auto& [at, one] : polls_)
+    if (!one.ballots.empty()) decide(at, one);
 }
 
 void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
@@ -99,8 +112,7 @@ void votes::count(std::string_view voter, position_t at, const ballot& cast, pos
 
 // Servers that fail with different errors have different data, so they outvote nobody together: the largest
 // number with one error stands against those that could apply it, and these win a tie. Among failures only a
-// majority proves anything. If all who apply that position are gone, the ballots that they have left can
-// excuse a failure, but they prove nobody's data wrong.
+// majority proves anything.
 void votes::decide(position_t at, poll& one) {
   if (one.end) return;
   std::size_t voters = 0, succeeded = 0;
@@ -115,19 +127,40 @@ void votes::decide(position_t at, poll& one) {
     else
       ++succeeded;
   }
-  if (voters == 0 && is_member_) {
-    one.end = one.first_errors != 0 && one.first_errors == one.first_ballots ? tally::failed : tally::unknown;
-    return decided_.notify_all();
-  }
+  if (voters == 0) return decide_without_voters(at, one);
   std::vector<ballot> alike = most_alike(failures);
   const bool is_majority = 2 * alike.size() > voters;
   // Only what an older version decides, too, is decided before all have voted.
-  if (voters == 0 || (succeeded + failures.size() < voters && !is_majority && 2 * succeeded < voters)) return;
+  if (succeeded + failures.size() < voters && !is_majority && 2 * succeeded < voters) return;
   one.end = alike.size() > succeeded ? tally::failed : tally::succeeded;
   one.is_by_voters = true;
   if (is_majority) one.majority = std::move(alike);
   for (const auto& [name, cast] : one.ballots)
     if (one.is_against(cast)) unlike_.emplace(std::pair(at, name), cast.code);
+  decided_.notify_all();
+}
+
+// All who were members at that position are gone. The ballots that they have left can excuse a failure, but
+// they prove nobody's data wrong. If they have left none, perhaps no server had come so far before all
+// crashed. Then it is excused if it fails at all members, none of which has it in its tables already.
+void votes::decide_without_voters(position_t at, poll& one) {
+  bool has_failed = one.first_ballots != 0 && one.first_errors == one.first_ballots;
+  if (one.first_ballots == 0) {
+    std::size_t failures = 0, successes = 0;
+    for (const auto& [name, since] : voters_) {
+      const auto cast = one.ballots.find(name);
+      const auto seen = seen_.find(name);
+      if (cast != one.ballots.end())
+        ++(cast->second.has_failed() ? failures : successes);
+      else if (seen != seen_.end() && seen->second >= at)
+        ++successes;
+    }
+    has_failed = failures != 0 && failures == voters_.size();
+    if (!has_failed && (successes == 0 || !is_member_)) return;
+  } else if (!is_member_) {
+    return;
+  }
+  one.end = has_failed ? tally::failed : tally::unknown;
   decided_.notify_all();
 }
 

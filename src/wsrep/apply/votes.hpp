@@ -50,6 +50,8 @@ class votes {
   /// that voter counts different errors apart, as this version does.
   void count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
              bool is_by_code = true);
+  /// That member answers a view, and has committed everything up to `seen`.
+  void hear_answer(std::string_view voter, position_t seen);
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
   /// This server's own ballot has come back.
@@ -72,6 +74,7 @@ class votes {
     [[nodiscard]] bool is_against(const ballot& one) const;
   };
   void decide(position_t at, poll& one);
+  void decide_without_voters(position_t at, poll& one);
   [[nodiscard]] bool has_failed_at(position_t at) const;
 
   voice with_;
@@ -79,6 +82,7 @@ class votes {
   std::condition_variable decided_;
   std::map<position_t, poll> polls_;
   std::map<std::string, position_t, std::less<>> voters_;               // since which position they apply
+  std::map<std::string, position_t, std::less<>> seen_;                 // by their answers
   std::map<position_t, ballot> own_;                                    // errors of this server
   std::map<position_t, ballot> owed_;                                   // ballots that are to be sent
   std::map<position_t, ballot> sent_;                                   // and that have not come back

@@ -6,9 +6,6 @@
 namespace hauberk::wsrep {
 namespace {
 
-constexpr position_t kept_positions = 32'768;
-constexpr std::size_t kept_paths = 1'000'000;
-
 template <typename Then>
 void each_path(const wire::Message& said, Then then) {
   for (const auto one : said.shared()) then(one, abi::shared);
@@ -27,18 +24,55 @@ void certifier::start(position_t after) {
 void certifier::forget(position_t upto) {
   young_ = std::make_unique<generation>(upto);
   old_ = std::make_unique<generation>(upto);
-  known_after_ = upto;
+  known_after_ = complete_after_ = upto;
+  missing_paths_ = 0;
+  refused_.clear();
   alone_ = std::max(alone_, upto);
   is_whole_ = true;
 }
 
+void certifier::describe(wire::Checkpoint& into) const {
+  into.set_after(complete_after_);
+  position_t before = complete_after_;
+  for (const position_t one : refused_) into.add_refused(one - std::exchange(before, one));
+  into.set_old_after(known_after_);
+  into.set_young_after(young_->after);
+  into.set_young_paths(young_->paths.size() + missing_paths_);
+}
+
+void certifier::resume(const wire::Checkpoint& from, position_t after) {
+  forget(from.old_after());
+  young_ = std::make_unique<generation>(from.young_after());
+  complete_after_ = after;
+  if (after > from.young_after()) missing_paths_ = from.young_paths();
+  position_t at = from.after();
+  for (const std::uint64_t distance : from.refused()) {
+    at += distance;
+    if (at > after) refused_.push_back(at);
+  }
+}
+
+verdict certifier::recall(position_t at, std::uint32_t sender, const wire::Message& said) {
+  if (std::ranges::binary_search(refused_, at)) return verdict::refused;
+  remember(at, sender, said);
+  return verdict::passed;
+}
+
 judgement certifier::judge(position_t at, std::uint32_t sender, const wire::Message& said,
                            std::optional<bool> is_refused) {
+  const judgement made = decide(at, sender, said, is_refused);
+  if (is_whole_ && made.what != verdict::passed) refused_.push_back(at);
+  return made;
+}
+
+judgement certifier::decide(position_t at, std::uint32_t sender, const wire::Message& said,
+                            std::optional<bool> is_refused) {
   const auto is = [&](abi::flag one) { return (said.flags() & one) != 0; };
   const bool is_tested = !is(abi::isolated) && !is(abi::rolls_back);
   judgement made{verdict::passed, std::max(known_after_, alone_)};
-  if (is_tested && !is_whole_ && !is_refused) return {verdict::unknown, 0};
   if (is_tested && is_whole_ && said.seen() < known_after_) return {verdict::too_old, 0};
+  if (is_tested && said.seen() < complete_after_) is_whole_ = false;
+  if (is_tested && !is_whole_ && !is_refused) return {verdict::unknown, 0};
   each_path(said, [&](auto path, auto how) { weigh(path, how, sender, said.seen(), made); });
   if (!is_tested) made.what = verdict::passed;
   if (is_tested && !is_whole_) made.what = *is_refused ? verdict::refused : verdict::passed;
@@ -49,8 +83,7 @@ judgement certifier::judge(position_t at, std::uint32_t sender, const wire::Mess
   // A part of a transaction comes after the parts before it.
   if (is(abi::isolated) || is(abi::runs_alone) || !is(abi::begins)) made.after = at - 1;
   if (is(abi::isolated) || is(abi::runs_alone)) alone_ = at;
-  const touch by{at, is(abi::isolated) ? 0 : sender};
-  each_path(said, [&](auto path, auto how) { remember(path, how, by); });
+  remember(at, sender, said);
   make_room(at);
   return made;
 }
@@ -88,8 +121,13 @@ void certifier::weigh(std::uint64_t path, abi::key_type how, std::uint32_t sende
   }
 }
 
-void certifier::remember(std::uint64_t path, abi::key_type how, touch by) {
-  touches& known = young_->paths[path];
+void certifier::remember(position_t at, std::uint32_t sender, const wire::Message& said) {
+  const touch by{at, (said.flags() & abi::isolated) != 0 ? 0 : sender};
+  generation& into = at > young_->after ? *young_ : *old_;
+  each_path(said, [&](auto path, auto how) { remember(into.paths[path], how, by); });
+}
+
+void certifier::remember(touches& known, abi::key_type how, touch by) {
   switch (how) {
     case abi::shared:
       known.shared = by.at;
@@ -108,8 +146,15 @@ void certifier::remember(std::uint64_t path, abi::key_type how, touch by) {
 }
 
 void certifier::make_room(position_t at) {
-  if (at - young_->after < kept_positions && young_->paths.size() < kept_paths) return;
+  if (at - young_->after < limits_.positions && young_->paths.size() < limits_.paths) {
+    // Other servers may begin a generation here.
+    if (young_->paths.size() + missing_paths_ >= limits_.paths) is_whole_ = false;
+    return;
+  }
   known_after_ = young_->after;
+  complete_after_ = std::max(complete_after_, known_after_);
+  missing_paths_ = 0;
+  refused_.erase(refused_.begin(), std::ranges::upper_bound(refused_, complete_after_));
   old_ = std::exchange(young_, std::make_unique<generation>(at));
 }
 

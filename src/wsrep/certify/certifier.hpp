@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <memory>
 #include <memory_resource>
 #include <optional>
@@ -25,9 +26,17 @@ struct judgement {
   position_t after = 0;  ///< it may be applied beside others once everything up to here has been
 };
 
-/// Remembers who touched what for 32,768 positions at least, or a million paths.
+/// Of one generation of the index. Verdicts depend on these, so they are the same at all servers.
+struct index_limits {
+  position_t positions = 32'768;
+  std::size_t paths = 1'000'000;
+};
+
+/// Remembers who touched what for one generation at least.
 class certifier {
  public:
+  explicit certifier(index_limits limits = {}) : limits_(limits) {}
+
   /// What was up to this position is not known here, and others may remember it: until `forget`, they judge.
   void start(position_t after);
   /// All servers forget everything up to this position, since who joins there does not know it.
@@ -37,12 +46,19 @@ class certifier {
   judgement judge(position_t at, std::uint32_t sender, const wire::Message& said,
                   std::optional<bool> is_refused = std::nullopt);
 
+  /// Adds to a checkpoint what the log does not show of the index. It has to be whole.
+  void describe(wire::Checkpoint& into) const;
+  /// Goes back to a checkpoint. `recall` gets all transactions behind `after` up to there. If that is less
+  /// than the checkpoint names, the index stops being whole as soon as a verdict may depend on the rest.
+  void resume(const wire::Checkpoint& from, position_t after);
+  verdict recall(position_t at, std::uint32_t sender, const wire::Message& said);
+
   /// False: each is applied after all that its server had seen (`cert.optimistic_pa=no`). It changes no
   /// verdict.
   void set_optimistic(bool is_so) noexcept { is_optimistic_ = is_so; }
 
   [[nodiscard]] position_t known_after() const noexcept { return known_after_; }
-  /// False between `start` and `forget`.
+  /// It judges by itself. False between `start` and `forget`.
   [[nodiscard]] bool is_whole() const noexcept { return is_whole_; }
   [[nodiscard]] std::size_t size() const noexcept { return young_->paths.size() + old_->paths.size(); }
 
@@ -63,15 +79,22 @@ class certifier {
     std::pmr::unordered_map<std::uint64_t, touches> paths{&memory};
   };
 
+  judgement decide(position_t at, std::uint32_t sender, const wire::Message& said,
+                   std::optional<bool> is_refused);
   void weigh(std::uint64_t path, abi::key_type how, std::uint32_t sender, position_t seen,
              judgement& so_far) const;
-  void remember(std::uint64_t path, abi::key_type how, touch by);
+  void remember(position_t at, std::uint32_t sender, const wire::Message& said);
+  static void remember(touches& known, abi::key_type how, touch by);
   void make_room(position_t at);
 
+  index_limits limits_;
   std::unique_ptr<generation> young_ = std::make_unique<generation>(0),
                               old_ = std::make_unique<generation>(0);
   position_t known_after_ = 0;
-  position_t alone_ = 0;  // the last one that runs alone: all after it wait for it
+  position_t complete_after_ = 0;   // the index lacks what came before; at least `known_after_`
+  std::size_t missing_paths_ = 0;   // of the young generation, at most
+  std::deque<position_t> refused_;  // behind `complete_after_`
+  position_t alone_ = 0;            // the last one that runs alone: all after it wait for it
   bool is_whole_ = false;
   bool is_optimistic_ = true;
 };

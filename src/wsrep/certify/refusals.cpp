@@ -28,6 +28,18 @@ void refusals_to_tell::begin(const recovered_position& at) {
   if (!at.history.is_nil()) page_.begin(known_);
 }
 
+void refusals_to_tell::recall(const judgements& earlier) {
+  const std::lock_guard hold(mutex_);
+  if (earlier.after >= known_.after) return;
+  if (known_.after > earlier.upto) known_.cut(earlier.upto);  // what lies between is judged again
+  known_.refused.insert(known_.refused.begin(), earlier.refused.begin(),
+                        std::ranges::upper_bound(earlier.refused, known_.after));
+  known_.after = earlier.after;
+  if (known_.upto - known_.after > told_max) known_.drop_upto(known_.upto - told_max);
+  told_ = known_.after;
+  page_.begin(known_);
+}
+
 void refusals_to_tell::forget(const recovered_position& here) {
   const std::lock_guard hold(mutex_);
   begin(here);

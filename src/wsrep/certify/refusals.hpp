@@ -22,6 +22,8 @@ class refusals_to_tell {
 
   /// Where the server's data are. What is known from before of the same history is told first.
   void start(const recovered_position& here);
+  /// After `start`: the verdicts up to that position, as the log shows them.
+  void recall(const judgements& earlier);
   /// Nothing that is known from before holds for the data at this position.
   void forget(const recovered_position& here);
   /// A view has come in the stream: the group may have begun anew there.

@@ -27,6 +27,8 @@ struct way_out {
 
 class roll_call {
  public:
+  /// `asked`: see below; of a view before the first event.
+  void resume(std::uint64_t asked) noexcept { asked_ = asked; }
   /// Each view, as it is received. `is_own`: this server is in it, and has a quorum.
   void begin(const view& now, bool is_own);
   /// Each message that answers a view.

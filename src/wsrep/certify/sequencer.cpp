@@ -4,16 +4,19 @@
 #include <utility>
 
 namespace hauberk::wsrep {
-namespace {
-
-bool is_note(const received_set& got) { return got.said.flags() == 0 && got.data.empty(); }
-
-}  // namespace
 
 void sequencer::start(position_t upto, bool is_apart) {
   last_ = newest_ = upto;
   is_apart_ = is_apart;
   certifier_.start(upto);
+}
+
+void sequencer::resume(rebuilt_index from) {
+  certifier_ = std::move(from.index);
+  senders_ = std::move(from.senders);
+  checkpoint_at_ = from.checkpoint_at;
+  others_.resume(from.admitting_view);
+  known_.recall(from.verdicts);
 }
 
 wire::Stand sequencer::stand() const {
@@ -32,6 +35,7 @@ void sequencer::take(const ordered& one, const received_set& got, std::span<cons
   if (!kept_.empty() || !handle(one, got))
     kept_.emplace_back(kept_message{one.at, std::string(one.sender), one.is_mine, got.number,
                                     lasting_bytes::of(got, payload)});
+  consider_checkpoint(one, got, payload.size());
   go_on();
 }
 
@@ -141,7 +145,7 @@ bool sequencer::handle(const ordered& one, const received_set& got) {
     return true;
   }
   if (is_apart_) return false;
-  if (is_note(got)) {
+  if (got.is_note()) {
     advance(one.at, false);
     to_.take_note(one, got);
     return true;
@@ -152,7 +156,7 @@ bool sequencer::handle(const ordered& one, const received_set& got) {
     if (!is_refused) is_refused = known_.is_refused(one.at);
   }
   const judgement made =
-      certifier_.judge(one.at, number_of(one.sender, got.said.lapses()), got.said, is_refused);
+      certifier_.judge(one.at, senders_.number_of(one.sender, got.said.lapses()), got.said, is_refused);
   if (made.what == verdict::unknown) return false;
   advance(one.at, made.what != verdict::passed);
   to_.take_set(one, got, made);
@@ -198,7 +202,8 @@ bool sequencer::handle(const filler& none) {
 void sequencer::enter(const view& now) {
   if (!now.joined.empty() && now.start >= whole_from_) {
     certifier_.forget(now.start);
-    senders_.clear();
+    senders_.forget();
+    senders_.learn(now);
     heard_ = {};
   }
   advance(now.start, false);
@@ -225,12 +230,21 @@ void sequencer::skip(const ordered& one, const received_set& got) {
   if (std::exchange(is_apart_, false)) to_.set_apart(false);
 }
 
-// A server whose locks did not keep the order of its transactions is another one from then on.
-std::uint32_t sequencer::number_of(std::string_view sender, std::uint32_t lapses) {
-  auto at = senders_.find(sender);
-  if (at == senders_.end()) at = senders_.emplace(sender, sender_number{}).first;
-  if (at->second.number == 0 || at->second.lapses != lapses) at->second = {lapses, ++numbers_};
-  return at->second.number;
+// The bytes count from the next message on: a very large one empties the history file, and is not in it.
+void sequencer::consider_checkpoint(const ordered& one, const received_set& got, std::size_t bytes) {
+  const bool is_due =
+      one.at >= checkpoint_at_ + interval_.positions || bytes_since_checkpoint_ >= interval_.bytes;
+  bytes_since_checkpoint_ += bytes;
+  if (!is_due || got.is_note() || !is_sound() || !skips_.empty()) return;
+  wire::Checkpoint& made = checkpoint_.emplace();
+  made.set_position(one.at);
+  made.set_message(fingerprint_of(senders_.id_of(one.sender), got.said));
+  made.set_admitting_view(others_.asked());
+  certifier_.describe(made);
+  senders_.describe(made);
+  checkpoint_at_ = one.at;
+  bytes_since_checkpoint_ = bytes;
+  if (!note_) note_.emplace();
 }
 
 }  // namespace hauberk::wsrep

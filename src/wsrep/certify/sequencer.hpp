@@ -9,11 +9,13 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/certifier.hpp"
 #include "wsrep/certify/refusals.hpp"
+#include "wsrep/certify/replay.hpp"
 #include "wsrep/certify/roll_call.hpp"
 #include "wsrep/commit/write_set.hpp"
 
@@ -54,12 +56,22 @@ class sequence_taker {
   virtual void warn(const std::string& what) = 0;
 };
 
+/// A checkpoint is made after so many positions, or bytes of messages.
+struct checkpoint_interval {
+  position_t positions = 16'384;
+  std::uint64_t bytes = 4U << 20U;  ///< half of the smallest history file
+};
+
 class sequencer {
  public:
-  sequencer(sequence_taker& to, refusals_to_tell& known) : to_(to), known_(known) {}
+  sequencer(sequence_taker& to, refusals_to_tell& known, index_limits limits = {},
+            checkpoint_interval interval = {})
+      : to_(to), known_(known), certifier_(limits), interval_(interval) {}
 
   /// Where the server's data are; 0: the group begins with this server.
   void start(position_t upto, bool is_apart);
+  /// Right after `start`, and after that of `known`: it judges by itself from the first event on.
+  void resume(rebuilt_index from);
 
   // The group's events.
   /// `got` is what `read` has made of `payload`.
@@ -74,6 +86,12 @@ class sequencer {
     return note_ && view_ != 0 && !is_over_ ? &*note_ : nullptr;
   }
   void note_sent() noexcept { note_.reset(); }
+
+  /// A checkpoint, once, if one is due. Ask at each note: it may be saved when the tables have that position
+  /// on the disk. The sequencer sees to it that a note comes.
+  [[nodiscard]] std::optional<wire::Checkpoint> take_checkpoint() {
+    return std::exchange(checkpoint_, std::nullopt);
+  }
 
   /// It certifies by itself, and holds nothing back.
   [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
@@ -108,7 +126,7 @@ class sequencer {
   void skip(const ordered& one, const received_set& got);
   void enter(const view& now);
   void advance(position_t at, bool is_refused);
-  std::uint32_t number_of(std::string_view sender, std::uint32_t lapses);
+  void consider_checkpoint(const ordered& one, const received_set& got, std::size_t bytes);
 
   sequence_taker& to_;
   refusals_to_tell& known_;
@@ -121,11 +139,12 @@ class sequencer {
   /// Before this it certifies nothing by itself: others rely on its answer that it cannot.
   position_t whole_from_ = 0;
 
-  struct sender_number {
-    std::uint32_t lapses = 0, number = 0;
-  };
-  std::map<std::string, sender_number, std::less<>> senders_;  // since all have last forgotten
-  std::uint32_t numbers_ = 0;
+  sender_numbers senders_;
+
+  checkpoint_interval interval_;
+  std::optional<wire::Checkpoint> checkpoint_;  // until it is taken
+  position_t checkpoint_at_ = 0;                // of the newest one
+  std::uint64_t bytes_since_checkpoint_ = 0;
 
   std::map<position_t, position_t> skips_;  // from the first up to the second
   view skipped_view_;                       // the newest in the one under way

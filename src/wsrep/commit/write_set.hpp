@@ -44,6 +44,9 @@ struct received_set {
   wire::Message said;                 ///< the rest
   cookie_t number = 0;                ///< of an own one, by which the sender finds who waits for it
   std::shared_ptr<const void> owner;  ///< of the payload; null: it ends with the next event
+
+  /// It is neither a transaction nor a part of one.
+  [[nodiscard]] bool is_note() const { return said.flags() == 0 && data.empty(); }
 };
 
 /// Bytes that outlive their event.

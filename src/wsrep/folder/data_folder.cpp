@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <system_error>
 #include <thread>
+#include <utility>
 
 namespace hauberk::wsrep {
 namespace {
@@ -29,7 +30,7 @@ bool sync_redo_log() {
 }  // namespace
 
 data_folder::data_folder(const server& host)
-    : file(host.folder), host_(host), state_(*this, file.load(), host.recovered) {}
+    : file(host.folder), checkpoints(host.folder), host_(host), state_(*this, file.load(), host.recovered) {}
 
 bool data_folder::is_usable() const {
   if (file.is_usable()) return true;
@@ -51,13 +52,32 @@ void data_folder::doubt_for_a_while() {
   }));
 }
 
-void data_folder::await_doubts() {
+void data_folder::save_soon(wire::Checkpoint checkpoint) {
+  if (saving_.valid() && saving_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return;
+  saving_ = std::async(std::launch::async, [this, checkpoint = std::move(checkpoint)] { save(checkpoint); });
+}
+
+// Once it is saved, a restart reads the history file only from `checkpoint.after() + 1` on.
+void data_folder::save(const wire::Checkpoint& checkpoint) {
+  if (!sync_tables() || checkpoints.save(checkpoint) || std::exchange(has_warned_, true)) return;
+  host_.log(log_level::warning, checkpoints.path() + " cannot be written: " + last_cause() +
+                                    ". A crash of all servers may lose commits that no tables have on disk");
+}
+
+void data_folder::await_threads() {
   for (; !doubts_.empty(); doubts_.pop_front()) doubts_.front().wait();
+  if (saving_.valid()) saving_.wait();
 }
 
 bool data_folder::write(const saved_position& now) {
   if (file.save(now)) return true;
   host_.log(log_level::error, file.path() + " cannot be written: " + last_cause());
+  return false;
+}
+
+bool data_folder::sync_tables() {
+  if (sync_redo_log()) return true;
+  host_.log(log_level::error, "InnoDB's redo log cannot be synced to its disk: " + last_cause());
   return false;
 }
 

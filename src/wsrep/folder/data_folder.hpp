@@ -7,6 +7,7 @@
 #include <mutex>
 #include <string>
 
+#include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/position_file.hpp"
 #include "wsrep/server.hpp"
@@ -30,18 +31,27 @@ class data_folder final : private folder_disk {
   /// A client's CREATE TABLE … SELECT is committed. The server still drops that table after a crash, until it
   /// has noted the statement's end, and of that it tells nobody. So the data stay in doubt for two seconds.
   void doubt_for_a_while();
-  void await_doubts();
+  /// The server has written a position behind that checkpoint to its tables. Another thread syncs them, and
+  /// then saves the checkpoint. It is dropped if the last one is still being saved.
+  void save_soon(wire::Checkpoint checkpoint);
+  /// Waits for what these two have begun.
+  void await_threads();
   bool sync() override;
 
   const position_file file;
+  const checkpoint_file checkpoints;
 
  private:
   bool write(const saved_position& now) override;
+  bool sync_tables() override;
+  void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;
   std::mutex mutex_;
   folder_state state_;
   std::deque<std::future<void>> doubts_;  // of the applier whose turn it is
+  bool has_warned_ = false;               // of the thread that saves
+  std::future<void> saving_;              // of the applier whose turn it is
 };
 
 }  // namespace hauberk::wsrep

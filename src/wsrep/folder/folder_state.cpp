@@ -100,7 +100,10 @@ bool folder_state::rest(position_t at) {
 }
 
 // The scripts that copy do not wait for the disk, and for a new history the server has erased its position.
+// The tables must not fall back behind a view: this file no longer names the servers that it has removed, and
+// the history file may begin with it.
 bool folder_state::show(const uuid& history, std::vector<uuid> servers) {
+  if (!is_copy_ && history == now_.history && !disk_.sync_tables()) return false;
   if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
   is_copy_ = is_unplaced_ = false;
   now_.history = history;

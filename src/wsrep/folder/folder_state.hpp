@@ -46,6 +46,8 @@ class folder_disk {
   virtual bool write(const saved_position& now) = 0;
   /// The same for all that the server has written to its files.
   virtual bool sync() = 0;
+  /// The same for its redo log alone, which has the commits and their position.
+  virtual bool sync_tables() = 0;
 };
 
 /// A call that returns false has found that the disk refuses: what it stands before must not happen.

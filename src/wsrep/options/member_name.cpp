@@ -98,7 +98,8 @@ class namesake_watch {
   bool is_settled_ = false, has_namesake_ = false;
 };
 
-result<group> join_watching(const config& how, const std::optional<recovered_position>& here, host hooks) {
+result<group> join_watching(const config& how, const std::optional<recovered_position>& here, host hooks,
+                            const history_replay& replay) {
   const auto watch = std::make_shared<namesake_watch>(*how.get("node.name"), hooks.stop);
   const error taken(errc::name_in_use, "another server has this name");
   hooks.stop = watch->token();
@@ -111,7 +112,7 @@ result<group> join_watching(const config& how, const std::optional<recovered_pos
                                                                         const recovered_position& at) {
     return watch->settle() ? take(from, at) : result<recovered_position>(taken);
   };
-  auto joined = group::join(how, here, std::move(hooks));
+  auto joined = group::join(how, here, std::move(hooks), replay);
   if (watch->settle()) return joined;
   if (joined) static_cast<void>(joined->leave(std::chrono::seconds(1)));
   return taken;
@@ -127,15 +128,16 @@ std::string unique_name(std::string settings, const server& from) {
 }
 
 result<group> join_with_unique_name(const std::string& settings, const server& from,
-                                    const std::optional<recovered_position>& here, const host& hooks) {
+                                    const std::optional<recovered_position>& here, const host& hooks,
+                                    const history_replay& replay) {
   const auto how = config::parse(unique_name(settings, from));
   if (!how) return how.error();
   const auto name = default_name(*config::parse(settings), from);
   const bool is_certified = *how->get("socket.ssl") != "no" && *how->get("socket.ssl_identity") != "ca";
-  if (!name || is_certified) return group::join(*how, here, hooks);
+  if (!name || is_certified) return group::join(*how, here, hooks, replay);
 
   const bool is_new = !load_name(from);
-  auto joined = is_new ? join_watching(*how, here, hooks) : group::join(*how, here, hooks);
+  auto joined = is_new ? join_watching(*how, here, hooks, replay) : group::join(*how, here, hooks, replay);
   if (joined && is_new)
     if (const auto saved = save_name(from, *name); !saved) from.log(log_level::warning, saved.error().text);
   if (joined || joined.error().code != errc::name_in_use) return joined;
@@ -147,7 +149,7 @@ result<group> join_with_unique_name(const std::string& settings, const server& f
                                 " in its cluster. Set wsrep_node_name to choose a name");
   const auto renamed = config::parse(settings + option_line("node.name", other));
   if (!renamed) return renamed.error();
-  return group::join(*renamed, here, hooks);
+  return group::join(*renamed, here, hooks, replay);
 }
 
 }  // namespace hauberk::wsrep

@@ -18,6 +18,6 @@ namespace hauberk::wsrep {
 /// read again for the second try, since `hooks.take_state` may have changed it.
 [[nodiscard]] result<group> join_with_unique_name(const std::string& settings, const server& from,
                                                   const std::optional<recovered_position>& here,
-                                                  const host& hooks);
+                                                  const host& hooks, const history_replay& replay);
 
 }  // namespace hauberk::wsrep

@@ -5,6 +5,7 @@ import signal
 import threading
 import time
 
+import hot_rows
 import writer
 from client import Lost, SqlError
 from faults import fault, load
@@ -69,6 +70,59 @@ def stop_and_kill(cluster, given):
                 third.kill()
                 third.start()
                 cluster.wait_synced()
+
+
+@fault(
+    "lazy-flush",
+    (
+        "with innodb_flush_log_at_trx_commit=0 all are killed, and no tables have the last commits: these"
+        " come out of the history files, also at a server that is told to begin a new cluster"
+    ),
+)
+def lazy_flush(cluster, given):
+    first, second, _ = cluster.servers
+    first.query("CREATE TABLE hauberk.plain (id INT PRIMARY KEY, v LONGBLOB)")
+    with step("all write a checkpoint"):
+        first.query("INSERT INTO hauberk.plain VALUES (0, REPEAT('x', 9000000))")
+        first.query("DELETE FROM hauberk.plain")
+        files = [one.folder / "data/hauberk.checkpoint.gvwstate.dat" for one in cluster.servers]
+        wait("the files are there", lambda: all(one.exists() for one in files))
+    copies = cluster.full_copies()
+    for turn in range(2):
+        with step("conflicts and a transaction in fragments are acknowledged; all are killed") as now:
+            with second.connect() as streaming:
+                streaming.query("SET wsrep_trx_fragment_unit='rows', wsrep_trx_fragment_size=1")
+                streaming.query("BEGIN")
+                streaming.query(f"INSERT INTO hauberk.plain VALUES ({2 * turn}, '')")
+                for one in cluster.servers:
+                    one.query("FLUSH ENGINE LOGS", sync=True)
+                    one.query("SET GLOBAL innodb_flush_log_at_trx_commit=0, innodb_flush_log_at_timeout=60")
+                time.sleep(1.2)
+                rows = hot_rows.HotRows(cluster, 0.5)
+                rows.run()
+                streaming.query(f"INSERT INTO hauberk.plain VALUES ({2 * turn + 1}, '')")
+                streaming.query("COMMIT")
+            hits, last = rows.sum(), int(second.status()["last_committed"])
+            time.sleep(0.3)  # for the history files
+            for one in cluster.servers:
+                one.freeze()
+            for one in cluster.servers:
+                one.kill()
+            newest = max(int(one.recover().split(":")[1].split(",")[0]) for one in cluster.servers)
+            now.note(f"the newest tables lack {last - newest} positions")
+            demand("all tables lack something", newest < last)
+        with step("n1 begins a new cluster" if turn else "all come back by themselves"):
+            if turn:
+                path = first.folder / "data/grastate.dat"
+                path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))
+                first.restart("--wsrep-new-cluster")
+                first.wait_synced(1)
+            for one in cluster.servers[turn:]:
+                one.restart()
+            cluster.wait_synced()
+            demand("nothing is lost", rows.sum() == hits and count(first) == 2 * turn + 2)
+            demand("no server has taken a copy", cluster.full_copies() == copies)
+            cluster.check_equal()
 
 
 @fault(

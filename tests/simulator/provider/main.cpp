@@ -1,6 +1,7 @@
 // The provider's decisions on simulated replicas, under random faults.
 //   hauberk_provider_sim --from N --seeds K [--mutant NAME]
 //   hauberk_provider_sim --seed N --trace
+// With --no-replay no server recovers from its history file.
 #include <unistd.h>
 
 #include <algorithm>
@@ -27,7 +28,7 @@ constexpr std::uint64_t seeds_for_moments = 2000;
 
 struct command {
   std::uint64_t from = 1, seeds = 1;
-  bool is_traced = false;
+  bool is_traced = false, replays = true;
 };
 
 std::optional<command> parse(const std::vector<std::string_view>& words) {
@@ -36,6 +37,8 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
     const std::string_view key = *word;
     if (key == "--trace") {
       made.is_traced = true;
+    } else if (key == "--no-replay") {
+      made.replays = false;
     } else if (++word == words.end()) {
       return std::nullopt;
     } else if (key == "--mutant") {
@@ -66,7 +69,8 @@ extern "C" void say_last_words(int /*signal*/) {
 int main(int count, char** words) {
   const auto how = parse({words + 1, words + count});
   if (!how) {
-    std::cerr << "usage: hauberk_provider_sim --from N --seeds K [--mutant NAME] | --seed N --trace\n";
+    std::cerr << "usage: hauberk_provider_sim --from N --seeds K [--mutant NAME] | --seed N --trace; "
+                 "[--no-replay]\n";
     return 2;
   }
   std::cout << std::unitbuf;
@@ -76,23 +80,24 @@ int main(int count, char** words) {
   std::uint64_t violations = 0;
   for (std::uint64_t seed = how->from; seed < how->from + how->seeds; ++seed) {
     last_words() = "seed " + std::to_string(seed) + ": the process ends with signal 6\n";
-    const provider::trial_result result = provider::run_trial(seed, how->is_traced ? trace : nullptr);
+    const provider::trial_result result =
+        provider::run_trial(seed, how->replays, how->is_traced ? trace : nullptr);
     std::ranges::transform(reached, result.reached, reached.begin(), std::plus());
-    if (seed == how->from && provider::run_trial(seed).hash != result.hash) {
+    if (seed == how->from && provider::run_trial(seed, how->replays).hash != result.hash) {
       std::cout << "seed " << seed << ": determinism: the same seed runs in another way\n";
       return 1;
     }
     if (result.violation.empty()) continue;
     ++violations;
     std::cout << "seed " << seed << ": " << result.violation << "\n  replay: hauberk_provider_sim --seed "
-              << seed << " --trace\n";
+              << seed << (how->replays ? "" : " --no-replay") << " --trace\n";
     if (has_mutant()) return 1;
   }
   for (std::size_t i = 0; i < reached.size(); ++i)
     std::cout << "  " << provider::moment_names.at(i) << ' ' << reached.at(i) << '\n';
   std::cout << how->seeds << " seeds, " << violations << " violations\n";
-  const bool has_missed =
-      !has_mutant() && how->seeds >= seeds_for_moments && std::ranges::count(reached, 0U) != 0;
+  const bool has_missed = !has_mutant() && how->replays && how->seeds >= seeds_for_moments &&
+                          std::ranges::count(reached, 0U) != 0;
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
   return violations != 0 || has_missed ? 1 : 0;
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/events.hpp"
+
 namespace hauberk::simulator::provider {
 namespace {
 
@@ -55,11 +57,35 @@ void server::enter(const std::optional<recovered_position>& here, bool founds,
   how.recovered = here.value_or(recovered_position());
   how.needs_copy = true;
   how.copied_in = copied_in;
+  index_at_start_ = here && !is_copy_ && !state_->is_apart() ? rebuild(*here) : std::nullopt;
+  how.replays = index_at_start_.has_value();
   how.application = [this](const replica::event& one) {
     events_.push_back(one);
     soon({});
   };
   home_.start(how);
+}
+
+// The files here are larger than all that a run writes. So they pretend to begin where the checkpoint needs
+// them, and some only shortly before the tables.
+std::optional<wsrep::rebuilt_index> server::rebuild(const recovered_position& here) {
+  if (around_.percent_replays == 0 || !chance_.percent(around_.percent_replays)) return std::nullopt;
+  const std::vector<const replica::past*> records = home_.history_around(here);
+  if (records.empty()) return std::nullopt;
+  position_t begins = disk_.now.checkpoint ? disk_.now.checkpoint->after() + 1 : 1;
+  if (!around_.has_perfect_files && chance_.percent(50))
+    begins = here.position - chance_.below(std::min<position_t>(here.position, 16));
+  const history_reader read = [&](position_t first, const std::function<void(const event&)>& take) {
+    for (const replica::past* record : records) give_events(*record, std::max(first, begins), take);
+    return result<void>();
+  };
+  auto made = wsrep::rebuild_index(read, here.position, disk_.now.checkpoint, around_.index);
+  if (!made) {
+    time_.say(home_.name(), "does not replay: " + made.error().text);
+    return std::nullopt;
+  }
+  around_.reach(made->checkpoint_at == 0 ? moment::replayed : moment::replayed_from_checkpoint, index_);
+  return std::move(*made);
 }
 
 bool server::reaches(machine_index other) const {
@@ -126,7 +152,8 @@ void server::read() {
     return std::holds_alternative<replica::view_event>(one);
   };
   if (!stay_ && std::ranges::any_of(events_, is_view)) {
-    stay_ = std::make_unique<stay>(around_, index_, disk_, *state_, here_, is_copy_);
+    stay_ = std::make_unique<stay>(around_, index_, disk_, *state_, here_, is_copy_,
+                                   std::exchange(index_at_start_, std::nullopt));
   } else if (!stay_ && !events_.empty() && is_last(events_.back())) {
     const auto last = std::get<replica::farewell_event>(events_.back());
     if (last.reason != errc::state_transfer_needed)

@@ -45,6 +45,7 @@ class server {
   /// Unless this process has ended by then; a paused one does it later.
   void after(duration wait, std::function<void()> what);
   void enter(const std::optional<recovered_position>& here, bool founds, const replica::view_ptr& copied_in);
+  [[nodiscard]] std::optional<wsrep::rebuilt_index> rebuild(const recovered_position& here);
   void ask_for_copy(time_point until);
   void take_copy(machine_index from);
   [[nodiscard]] bool reaches(machine_index other) const;
@@ -66,6 +67,7 @@ class server {
   std::unique_ptr<stay> stay_;
   std::deque<replica::event> events_;
   std::optional<recovered_position> here_;  // what it joins with
+  std::optional<wsrep::rebuilt_index> index_at_start_;
   time_point stalled_until_{};
   bool is_copy_ = false, is_paused_ = false, is_due_ = false;
 };

@@ -9,6 +9,7 @@
 
 #include "simulator/provider/ledger.hpp"
 #include "simulator/simulation.hpp"
+#include "wsrep/certify/sequencer.hpp"
 
 namespace hauberk::simulator::provider {
 
@@ -34,13 +35,33 @@ enum class moment : std::uint8_t {
   ended_for_copy,
   wiped,
   restored,
+  replayed,
+  replayed_from_checkpoint,
+  checkpoint_saved,
 };
-inline constexpr auto moment_names =
-    std::to_array<std::string_view>({"acknowledged",     "refused",          "too_old",     "lapse",
-                                     "change_half_done", "position_erased",  "view_shown",  "stopped",
-                                     "started_in_doubt", "waits_for_absent", "skipped",     "went_on_alone",
-                                     "set_apart",        "copy_begun",       "copy_broken", "copy_done",
-                                     "left_for_copy",    "ended_for_copy",   "wiped",       "restored"});
+inline constexpr auto moment_names = std::to_array<std::string_view>({"acknowledged",
+                                                                      "refused",
+                                                                      "too_old",
+                                                                      "lapse",
+                                                                      "change_half_done",
+                                                                      "position_erased",
+                                                                      "view_shown",
+                                                                      "stopped",
+                                                                      "started_in_doubt",
+                                                                      "waits_for_absent",
+                                                                      "skipped",
+                                                                      "went_on_alone",
+                                                                      "set_apart",
+                                                                      "copy_begun",
+                                                                      "copy_broken",
+                                                                      "copy_done",
+                                                                      "left_for_copy",
+                                                                      "ended_for_copy",
+                                                                      "wiped",
+                                                                      "restored",
+                                                                      "replayed",
+                                                                      "replayed_from_checkpoint",
+                                                                      "checkpoint_saved"});
 using moment_counts = std::array<std::uint64_t, moment_names.size()>;
 
 class server;
@@ -49,8 +70,12 @@ struct site {
   simulation& group;
   std::deque<server>& servers;
   ledger book{};
-  bool is_durable = true;  ///< each commit is synced, as with `innodb_flush_log_at_trx_commit=1`
-  duration apply_time{};   ///< of one step of an applier, at most
+  bool is_durable = true;             ///< each commit is synced, as with `innodb_flush_log_at_trx_commit=1`
+  duration apply_time{};              ///< of one step of an applier, at most
+  std::uint64_t percent_replays = 0;  ///< of all starts; in the others a server has no use for its file
+  bool has_perfect_files = false;     ///< history files lose nothing
+  wsrep::index_limits index{};
+  wsrep::checkpoint_interval checkpoints{};
   std::function<void(moment, machine_index)> reach{};
 };
 

@@ -16,7 +16,8 @@ void keep(bool is_written) { HAUBERK_ASSERT(is_written, "a simulated disk has re
 }  // namespace
 
 stay::stay(site& around, machine_index index, volume& disk, wsrep::folder_state& state,
-           const std::optional<recovered_position>& here, bool is_copy)
+           const std::optional<recovered_position>& here, bool is_copy,
+           std::optional<wsrep::rebuilt_index> rebuilt)
     : around_(around), index_(index), home_(around.group.at(index)), disk_(disk), state_(state) {
   const recovered_position at = here.value_or(recovered_position());
   history_ = at.history;
@@ -24,6 +25,7 @@ stay::stay(site& around, machine_index index, volume& disk, wsrep::folder_state&
   known_.keep_in(disk.now.page.data());
   is_copy ? known_.forget(at) : known_.start(at);
   order_.start(at.position, state.is_apart());
+  if (rebuilt) order_.resume(std::move(*rebuilt));
   is_held_ = here && !is_copy;
   if (is_held_) steps_.emplace_back([this] { keep(state_.open()); });
 }
@@ -34,15 +36,23 @@ void stay::take(const replica::event& what) {
     const bool is_read = wsrep::read(got->payload.bytes(), set);
     HAUBERK_ASSERT(is_read, "a message is not from a provider");
     last_message_ = got->position;
-    const std::string& sender = around_.group.seen().find(got->sender.process)->name;
+    const std::string sender = name_of(got->sender.process);
     order_.take({got->position, sender, got->ticket != 0}, set, got->payload.bytes());
   } else if (const auto* now = std::get_if<replica::view_event>(&what)) {
+    has_seen_view_ = true;
     order_.take(view_of(*now));
   } else if (const auto* none = std::get_if<replica::filler_event>(&what)) {
+    has_seen_view_ = has_seen_view_ || none->what;
     order_.take(std::get<filler>(event_of(engine::filler_item{none->position, none->what})));
   } else if (const auto* last = std::get_if<replica::farewell_event>(&what)) {
     take_farewell(*last);
   }
+}
+
+// The library knows the names of some former members, and not of others.
+std::string stay::name_of(const uuid& sender) const {
+  const bool is_known = has_seen_view_ || sender.bytes.front() % 2 == 0;
+  return is_known ? around_.group.seen().find(sender)->name : to_string(sender);
 }
 
 bool stay::step() {
@@ -150,6 +160,21 @@ void stay::write_position(const recovered_position& at) {
 void stay::take_nothing(position_t at) {
   follow(at);
   steps_.emplace_back([this, at] { pass(at); });
+}
+
+void stay::take_note(const wsrep::ordered& one, const wsrep::received_set& /*got*/) {
+  const auto checkpoint = order_.take_checkpoint();
+  if (!checkpoint) return take_nothing(one.at);
+  follow(one.at);
+  steps_.emplace_back([this, at = one.at] {
+    write_position({state_.history(), at});
+    pass(at);
+  });
+  steps_.emplace_back([this, saved = *checkpoint] {
+    disk_.sync_tables();
+    disk_.save(saved);
+    reach(moment::checkpoint_saved);
+  });
 }
 
 void stay::take_set(const wsrep::ordered& one, const wsrep::received_set& got,

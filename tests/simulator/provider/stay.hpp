@@ -19,7 +19,8 @@ class stay final : private wsrep::sequence_taker {
 
   /// `here`: nothing where the group begins with this server.
   stay(site& around, machine_index index, volume& disk, wsrep::folder_state& state,
-       const std::optional<recovered_position>& here, bool is_copy);
+       const std::optional<recovered_position>& here, bool is_copy,
+       std::optional<wsrep::rebuilt_index> rebuilt);
 
   void take(const replica::event& what);
   /// Does the next step; false: there is none for now.
@@ -42,7 +43,7 @@ class stay final : private wsrep::sequence_taker {
 
  private:
   void take_nothing(position_t at) override;
-  void take_note(const wsrep::ordered& one, const wsrep::received_set&) override { take_nothing(one.at); }
+  void take_note(const wsrep::ordered& one, const wsrep::received_set& got) override;
   void take_set(const wsrep::ordered& one, const wsrep::received_set& got,
                 const wsrep::judgement& judged) override;
   void take_skipped(const wsrep::received_set& got) override;
@@ -53,6 +54,7 @@ class stay final : private wsrep::sequence_taker {
   void warn(const std::string& what) override;
 
   void take_farewell(const replica::farewell_event& last);
+  [[nodiscard]] std::string name_of(const uuid& sender) const;
   void follow(position_t at);
   void show(const view& now, bool is_owed);
   void apply(position_t at, transaction_id id);
@@ -68,13 +70,14 @@ class stay final : private wsrep::sequence_taker {
   volume& disk_;
   wsrep::folder_state& state_;
   wsrep::refusals_to_tell known_;
-  wsrep::sequencer order_{*this, known_};
+  wsrep::sequencer order_{*this, known_, around_.index, around_.checkpoints};
   std::deque<std::function<void()>> steps_;
   std::map<transaction_id, std::vector<std::size_t>> open_;  // of clients here, with the rows that they lock
   uuid history_;
   position_t last_ = 0, applied_ = 0, last_message_ = 0;
   std::size_t members_ = 0;
   std::uint32_t lapses_ = 0;
+  bool has_seen_view_ = false;
   bool is_held_ = false;  // its tables are not open yet
   bool is_primary_ = false, is_synced_ = false, is_changing_ = false, is_leaving_ = false;
   end wanted_ = end::stopped, end_ = end::none;

@@ -64,7 +64,7 @@ std::string state_of(const server& one) {
 
 class trial {
  public:
-  trial(std::uint64_t seed, base::random chance, moment_counts& reached)
+  trial(std::uint64_t seed, base::random chance, bool replays, moment_counts& reached)
       : chance_(chance),
         drawn_(draw_layout(chance_)),
         group_(seed, drawn_.machines, drawn_.settings, drawn_.wires, 100, false),
@@ -77,6 +77,7 @@ class trial {
     for (machine_index i = 0; i < drawn_.machines; ++i)
       servers_.emplace_back(site_, i, drawn_.has_arbitrator && i + 1 == drawn_.machines);
     is_starting_.resize(drawn_.machines);
+    if (replays && seed % 3 != 0) draw_replay();
   }
 
   world& time() { return group_.time(); }
@@ -98,10 +99,22 @@ class trial {
     for (server& one : servers_) one.write(false);
     is_quiet_ = true;
     demand([this] { return is_whole() && is_level(); });
-    site_.book.close(servers_.front().data(), site_.is_durable);
+    site_.book.close(servers_.front().data(), site_.is_durable || site_.has_perfect_files);
   }
 
  private:
+  // With perfect history files nothing may be lost, although no server syncs its commits.
+  void draw_replay() {
+    site_.has_perfect_files = chance_.percent(40);
+    site_.percent_replays = site_.has_perfect_files ? 100 : pick<std::uint64_t>(chance_, {50, 100});
+    site_.index = {pick<position_t>(chance_, {6, 20, 32'768}), pick<std::size_t>(chance_, {4, 7, 1000})};
+    site_.checkpoints.positions = pick<position_t>(chance_, {5, 12, 1000});
+    if (!site_.has_perfect_files) return;
+    site_.is_durable = false;
+    drawn_.blows.push_back(blow::cut_power);
+    for (machine_index i = 0; i < drawn_.machines; ++i) group_.at(i).perfect_history_file();
+  }
+
   template <typename Condition>
   void demand(Condition is_so) {
     for (const time_point until = time().now() + healing_max; !is_so();
@@ -260,9 +273,9 @@ class trial {
 
 }  // namespace
 
-trial_result run_trial(std::uint64_t seed, const world::listener& trace) {
+trial_result run_trial(std::uint64_t seed, bool replays, const world::listener& trace) {
   trial_result result;
-  trial one(seed, base::random(seed), result.reached);
+  trial one(seed, base::random(seed), replays, result.reached);
   if (trace) one.time().listen(trace);
   try {
     one.play();

@@ -15,6 +15,6 @@ struct trial_result {
   std::uint64_t hash = 0;
 };
 
-[[nodiscard]] trial_result run_trial(std::uint64_t seed, const world::listener& trace = {});
+[[nodiscard]] trial_result run_trial(std::uint64_t seed, bool replays, const world::listener& trace = {});
 
 }  // namespace hauberk::simulator::provider

@@ -1,4 +1,5 @@
-// A server's data folder: tables, grastate.dat and the page of verdicts, and what a crash leaves of them.
+// A server's data folder: tables, grastate.dat, the checkpoint and the page of verdicts, and what a crash
+// leaves of them.
 #pragma once
 
 #include <array>
@@ -6,6 +7,7 @@
 #include <optional>
 
 #include "base/random.hpp"
+#include "proto/wsrep.pb.h"
 #include "simulator/provider/ledger.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/judged_page.hpp"
@@ -16,6 +18,7 @@ struct folder {
   tables data;
   std::optional<wsrep::saved_position> file;
   std::array<std::uint64_t, wsrep::judged_page::bytes / sizeof(std::uint64_t)> page{};
+  std::optional<wsrep::wire::Checkpoint> checkpoint{};
 };
 
 class volume final : public wsrep::folder_disk {
@@ -30,8 +33,12 @@ class volume final : public wsrep::folder_disk {
     on_disk_ = now;
     return true;
   }
-  /// The server's own sync, which leaves the provider's files out.
-  void sync_tables() { on_disk_.data = now.data; }
+  /// The server does this, too. It leaves the provider's files out.
+  bool sync_tables() override {
+    on_disk_.data = now.data;
+    return true;
+  }
+  void save(const wsrep::wire::Checkpoint& checkpoint) { now.checkpoint = on_disk_.checkpoint = checkpoint; }
 
   /// The system writes what it likes before the power fails.
   void lose_power(base::random& chance) {

@@ -23,6 +23,10 @@ class FolderState : public testing::Test, protected folder_disk {
     calls.emplace_back("sync");
     return !refuses;
   }
+  bool sync_tables() override {
+    calls.emplace_back("sync tables");
+    return !refuses;
+  }
   folder_state start(std::optional<position_t> tables) {
     return {*this, file.load(), tables ? std::optional(at(*tables)) : std::nullopt};
   }
@@ -103,6 +107,14 @@ TEST_F(FolderState, a_recovered_position_is_written_only_once_the_tables_are_on_
   ASSERT_TRUE(file.save({line, std::nullopt}));
   ASSERT_TRUE(start(5).open());
   EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+}
+
+// Else a power cut would leave fragments of a server that the file no longer names.
+TEST_F(FolderState, the_members_of_a_view_are_written_only_once_the_tables_have_that_view) {
+  ASSERT_TRUE(file.save({.history = line, .position = std::nullopt, .servers = {uuid{{1}}, uuid{{2}}}}));
+  folder_state state = start(5);
+  ASSERT_TRUE(state.show(line, {uuid{{1}}}));
+  EXPECT_THAT(calls, testing::ElementsAre("sync tables", "write"));
 }
 
 TEST_F(FolderState, commits_of_a_half_are_remembered_until_most_of_the_weight_is_back) {

@@ -164,9 +164,15 @@ TEST(Votes, of_servers_that_are_gone_excuse_a_failure_and_without_any_nobody_kno
   back.start = 9;
   back.joined = {"a", "b", "c"};
   one.begin(back, true);
-  one.count("c", 6, {1050}, 4);
+  one.hear_answer("a", 6);
+  for (const char* voter : {"b", "c"}) one.count(voter, 6, {1050}, 4);
   EXPECT_EQ(one.ask(5, {1050}), votes::tally::failed);
-  EXPECT_EQ(one.ask(6, {1050}), votes::tally::unknown);
+  EXPECT_EQ(one.ask(6, {1050}), votes::tally::unknown) << "the tables of a have it";
+  for (const char* voter : {"b", "c", "a"}) one.count(voter, 7, {1050}, 4);
+  EXPECT_EQ(one.ask(7, {1050}), votes::tally::failed) << "no server had come so far, and it fails at all";
+  one.count("b", 8, {1050}, 4);
+  one.count("a", 8, {0}, 4);
+  EXPECT_EQ(one.ask(8, {1050}), votes::tally::unknown);
 }
 
 TEST(Votes, a_ballot_that_went_with_the_quorum_is_cast_again) {

@@ -1,0 +1,34 @@
+// A server that starts rebuilds the certifier's index at the position of its tables, from a checkpoint and
+// its own history file. Then it needs nobody's verdicts (recovery.md). No thread, file or clock: the
+// simulator runs it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "hauberk/group.hpp"
+#include "wsrep/certify/certifier.hpp"
+#include "wsrep/certify/sender_numbers.hpp"
+#include "wsrep/folder/judged_page.hpp"
+
+namespace hauberk::wsrep {
+
+struct rebuilt_index {
+  certifier index;
+  sender_numbers senders{};
+  std::uint64_t admitting_view = 0;  ///< the number of the last one
+  judgements verdicts{};             ///< up to the position of the tables; without a history
+  position_t checkpoint_at = 0;      ///< 0: none was used
+};
+
+/// For `Checkpoint::message`. `sender` is the id of that member.
+[[nodiscard]] std::uint64_t fingerprint_of(std::string_view sender, const wire::Message& said);
+
+/// `tables` is their position. Without a checkpoint the file has to have a view that admits a server. The
+/// error says why the index cannot be rebuilt.
+[[nodiscard]] result<rebuilt_index> rebuild_index(const history_reader& read, position_t tables,
+                                                  std::optional<wire::Checkpoint> checkpoint,
+                                                  index_limits limits = {});
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,118 @@
+// Rules for rebuilding the index that the simulator reaches too rarely, and the file of the checkpoint.
+#include "wsrep/certify/replay.hpp"
+
+#include <gmock/gmock.h>
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <vector>
+
+#include "support/certificates.hpp"
+#include "wsrep/folder/checkpoint_file.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+wire::Message update_of(std::uint64_t row, position_t seen) {
+  wire::Message said;
+  said.set_flags(abi::begins | abi::ends);
+  said.set_seen(seen);
+  said.add_exclusive(row);
+  return said;
+}
+
+wire::Message skip_of(position_t from, std::uint64_t view) {
+  wire::Message said;
+  said.mutable_skip()->set_from(from);
+  said.mutable_skip()->set_view(view);
+  return said;
+}
+
+/// The history file begins at position 11. The newest view that admitted a server is number 3, at
+/// position 10.
+class Replay : public testing::Test {
+ protected:
+  void add(const std::string& sender, const wire::Message& said) { log_.push_back({sender, said}); }
+  /// At position 11, which is the first that is added.
+  [[nodiscard]] wire::Checkpoint checkpoint() const {
+    wire::Checkpoint made;
+    made.set_position(11);
+    made.set_message(fingerprint_of(log_.front().sender, log_.front().said));
+    made.set_after(10);
+    made.set_old_after(10);
+    made.set_young_after(10);
+    made.set_admitting_view(3);
+    return made;
+  }
+  [[nodiscard]] result<rebuilt_index> rebuild(position_t tables,
+                                              const std::optional<wire::Checkpoint>& from) const {
+    const history_reader read = [&](position_t /*first*/, const std::function<void(const event&)>& take) {
+      position_t at = 10;
+      for (const entry& one : log_) {
+        const std::string payload = one.said.SerializeAsString();
+        take(message{++at, one.sender, 0, std::as_bytes(std::span(payload))});
+      }
+      return result<void>();
+    };
+    return rebuild_index(read, tables, from);
+  }
+
+ private:
+  struct entry {
+    std::string sender;
+    wire::Message said;
+  };
+  std::vector<entry> log_;
+};
+
+TEST_F(Replay, needs_a_checkpoint_of_the_same_line_that_the_tables_have_passed) {
+  add("a", update_of(1, 10));
+  add("b", update_of(1, 10));
+  const auto made = rebuild(12, checkpoint());
+  ASSERT_TRUE(made);
+  EXPECT_THAT(made->verdicts.refused, testing::ElementsAre(12));
+  EXPECT_FALSE(rebuild(12, std::nullopt));
+
+  wire::Checkpoint other = checkpoint();
+  other.set_message(fingerprint_of("c", update_of(1, 10)));
+  EXPECT_FALSE(rebuild(12, other));
+  wire::Checkpoint later = checkpoint();
+  later.set_position(13);
+  EXPECT_FALSE(rebuild(12, later));
+}
+
+TEST_F(Replay, does_not_lead_into_what_was_skipped) {
+  add("a", update_of(1, 10));
+  add("b", update_of(2, 11));
+  add("a", skip_of(12, 3));
+  EXPECT_FALSE(rebuild(11, checkpoint()));
+}
+
+TEST_F(Replay, forgets_at_a_skip_unless_that_was_void) {
+  add("a", update_of(1, 10));
+  add("a", skip_of(11, 2));
+  EXPECT_EQ(rebuild(12, checkpoint())->index.known_after(), 10U);
+  add("a", skip_of(12, 3));
+  EXPECT_EQ(rebuild(13, checkpoint())->index.known_after(), 13U);
+}
+
+TEST(CheckpointFile, of_version_1_opens_and_a_damaged_one_does_not) {
+  const test::temp_dir folder;
+  const checkpoint_file file(folder.path());
+  EXPECT_FALSE(file.load());
+  std::ofstream(file.path()) << "hauberk checkpoint 1 82c694e3feaeed4a\n\x08\x0b\x18\x09\x40\x03";
+  wire::Checkpoint kept = file.load().value_or(wire::Checkpoint());
+  EXPECT_EQ(kept.position(), 11U);
+  EXPECT_EQ(kept.after(), 9U);
+  EXPECT_EQ(kept.admitting_view(), 3U);
+
+  kept.set_position(12);
+  ASSERT_TRUE(file.save(kept));
+  EXPECT_EQ(file.load().value_or(wire::Checkpoint()).position(), 12U);
+  std::filesystem::resize_file(file.path(), std::filesystem::file_size(file.path()) - 2);
+  EXPECT_FALSE(file.load());
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
