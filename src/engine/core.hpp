@@ -80,6 +80,8 @@ class core final : private net::handler {
   void ask(changes::maker_t make, changes::answer_t then);
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
+  /// Not on the strand: it waits for the disk.
+  result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
   certificate_files& files() { return files_; }
   [[nodiscard]] const certificate_files& files() const { return files_; }
   greetings& entry() { return greetings_; }

@@ -199,6 +199,11 @@ result<void> engine::tune(settings wanted) {
   return {};
 }
 
+result<void> engine::change_history_key(const std::string& key_file) {
+  if (submissions_.is_closed()) return left_group();
+  return core_.change_history_key(key_file);
+}
+
 void engine::set_entry(entry_rules rules) { core_.entry().set_entry(std::move(rules)); }
 
 void engine::isolate() noexcept { strand_.transport->isolate(); }

@@ -106,6 +106,8 @@ class engine {
   result<void> tune(settings wanted);
   /// Whether `tune` would take them. Errors: bad_option.
   [[nodiscard]] result<void> may_tune(const settings& wanted) const;
+  /// The history file gets the key in that file. Errors: bad_file, refused, closed.
+  result<void> change_history_key(const std::string& key_file);
   /// No links from now on; async-signal-safe.
   void isolate() noexcept;
   void set_isolated(bool wanted);

@@ -29,6 +29,12 @@ using replay_hook = std::function<bool(const record_reader& read)>;
 
 inline constexpr std::string_view default_state_file = "hauberk.state";
 
+/// Of the history file and the spool.
+struct encryption_options {
+  bool is_on = false;  ///< then there is a key file
+  std::string key_file, old_key_file;
+};
+
 /// The settings that options set directly. `config::values` has this base, too, and hands it over as a whole.
 struct node_options {
   std::string group;
@@ -42,6 +48,7 @@ struct node_options {
   std::string state_file{default_state_file};  ///< in that folder
   std::uint64_t history_bytes = 0;             ///< of the history file
   std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare
+  encryption_options encryption;
   std::size_t losses_max = 0;  ///< of one name within an hour, then it is evicted; 0 = any number
   bool is_isolated = false;    ///< has no links, until somebody ends that
   bool watches_files = false;  ///< reload when a certificate file changes, once there is encryption

@@ -6,6 +6,7 @@
 #include "base/options.hpp"
 #include "engine/core.hpp"
 #include "engine/draw_uuid.hpp"
+#include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/own_history.hpp"
 #include "mesh/address.hpp"
 
@@ -101,6 +102,7 @@ result<void> core::start() {
   if (!settings_.state_dir.empty()) guard_.keep_lists_in(lists_file_of(settings_));
   files_.begin();
   if (auto loaded = guard_.load(); !loaded) return loaded.error();
+  if (auto prepared = prepare_history(settings_); !prepared) return prepared;
   if (auto opened = kept_.open(); !opened) return opened;
   if (settings_.meshing.self.is_nil()) settings_.meshing.self = draw_uuid();
   replica::identity identity;

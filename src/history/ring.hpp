@@ -73,6 +73,8 @@ class ring final : public durable_store {
    public:
     /// The next record; nothing at the end. Errors: of the disk; refused: damaged, or overwritten meanwhile.
     [[nodiscard]] result<std::optional<past>> next();
+    /// In which the entry before its first record stands.
+    [[nodiscard]] const uuid& history() const { return history_; }
 
    private:
     friend class ring;
@@ -101,6 +103,8 @@ class ring final : public durable_store {
   };
   /// From the record on that has `from`, which lies between `first` and `last`. It ends with the ring.
   [[nodiscard]] cursor read(position_t from) const;
+  /// Where reading can go on behind damage at `position`; 0 = nowhere.
+  [[nodiscard]] position_t first_in_later_segment(position_t position) const;
 
  private:
   /// A byte of a record: in which segment, and where in it.

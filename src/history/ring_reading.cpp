@@ -39,6 +39,11 @@ ring::cursor ring::read(position_t from) const {
   return {*this, begin->number, from};
 }
 
+position_t ring::first_in_later_segment(position_t position) const {
+  const auto later = std::ranges::upper_bound(segments_, position, {}, &segment::first);
+  return later == segments_.end() ? 0 : later->first;
+}
+
 ring::cursor::cursor(const ring& of, std::uint64_t number, position_t wanted)
     : of_(&of), begun_in_(number), wanted_(wanted) {
   const segment& from = of.segments_[of.index_of(number)];

@@ -298,6 +298,8 @@ void describe(CLI::App& command, history_request& log) {
       "can be read to its end. If it cannot, the command ends with 3. The node may be running.\n"
       "Example: hauberk log /var/lib/db1/hauberk.history\n");
   command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
+  command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
+      ->type_name("FILE");
   command.add_flag("--json", log.json, "one JSON object");
 }
 

@@ -66,7 +66,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
                    "wsrep_cluster_address: " + why + ": expected gcomm://host:port,host:port");
     return abi::node_failed;
   }
-  const std::string settings = settings_text(node_.host, to);
+  const std::string settings = settings_text(node_.host, to) + options_.lasting();
   const auto how = config::parse(unique_name(settings, node_.host));
   if (!how) {
     node_.host.log(log_level::error, how.error().text);

@@ -4,7 +4,9 @@
 #include <gmock/gmock.h>
 
 #include <filesystem>
+#include <fstream>
 #include <future>
+#include <sstream>
 
 #include "loopback/group_cluster.hpp"
 
@@ -224,6 +226,48 @@ TEST_F(GroupSpool, AJoinerNeedsOneCopyHoweverMuchIsWrittenMeanwhile) {
   expect_caught_up(late);
   EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes == 0; }));
   EXPECT_LE(std::filesystem::file_size(folder_ + "/db1.history"), 8U << 20U);
+}
+
+TEST_F(GroupSpool, IsEncryptedLikeTheHistoryFileWhoseKeyCanBeChangedMeanwhile) {
+  const auto key_file = [&](char digit) {
+    const std::string path = folder_ + "/key" + digit;
+    std::ofstream(path) << std::string(64, digit) << "\n";
+    return path;
+  };
+  begin(2, "gcache.encryption_key_file=" + key_file('1'));
+  node& still = stand_still(true);
+  auto joined = join_by_copy([&]() -> result<void> {
+    load(many / 2);
+    for (auto& one : nodes_)
+      EXPECT_TRUE(eventually([&] { return (*one)->metrics().spool_file_bytes > 5U << 20U; }));
+    int files = 0;
+    for (const auto& open : std::filesystem::directory_iterator("/proc/self/fd")) {
+      std::error_code closed;
+      if (!std::filesystem::read_symlink(open, closed).string().starts_with(folder_ + "/db")) continue;
+      std::stringstream content;
+      content << std::ifstream(open.path()).rdbuf();
+      EXPECT_EQ(content.str().find(std::string(20, 'b')), std::string::npos);
+      ++files;
+    }
+    EXPECT_EQ(files, 4) << "two history files, and a spool of each kind";
+    EXPECT_THAT(still->set_option("gcache.encryption_key_file", "/none").error().text, HasSubstr("=/none: "));
+    EXPECT_FALSE(still->set_options("gcache.encryption=no"));
+    EXPECT_TRUE(still->set_options("gcache.encryption=ON"));
+    return still->set_option("gcache.encryption_key_file", key_file('2'));
+  });
+  ASSERT_TRUE(joined) << joined.error().text;
+  node late(std::move(*joined));
+  EXPECT_FALSE(late->set_option("gcache.encryption_key_file", key_file('2'))) << "its file is in clear";
+  still.resume();
+  expect_caught_up(late);
+  expect_caught_up(still);
+
+  const recovered_position had{still.log().views().back().history, still.log().messages().back().position};
+  nodes_.pop_back();
+  const auto refused = join(options("db2", keeps("db2", "gcache.encryption_key_file=" + key_file('1'))));
+  ASSERT_FALSE(refused);
+  EXPECT_THAT(refused.error().text, HasSubstr("/key1: the history file"));
+  EXPECT_TRUE(join(options("db2", keeps("db2", "gcache.encryption_key_file=" + key_file('2'))), had));
 }
 
 TEST_F(GroupSpool, NothingIsKeptForAJoinerThatIsGone) {

@@ -52,6 +52,7 @@ struct banned {
   const char* pattern;
   std::string_view instead;
   std::string_view except;  ///< path prefix where it is allowed
+  std::string_view also{};  ///< a second one
 };
 constexpr std::array below_water{
     banned{R"(\b(steady|system|high_resolution|file|utc)_clock\b)", "take `now` as an argument", ""},
@@ -65,8 +66,9 @@ constexpr std::array below_water{
     banned{R"(\bsleep_(for|until)\b|\bu?sleep\()", "return a deadline, do not wait", ""},
     banned{R"(\brandom_device\b|\bmt19937|\bdefault_random_engine\b|\bgetrandom\b)",
            "use base::random, seeded by the owner", ""},
-    banned{R"(\bRAND_(priv_)?bytes\b)", "secrets and serial numbers are made in src/authority",
-           "src/authority/"},
+    banned{R"(\bRAND_(priv_)?bytes\b)",
+           "secrets and serial numbers are made in src/authority, keys and nonces for disks in tls/sealing",
+           "src/authority/", "src/tls/sealing."},
     banned{R"(\bstd::[io]?fstream\b|\bfopen\(|\bstd::filesystem\b)", "files are opened above the waterline",
            "src/tls/"},
     banned{R"(\bstd::(cout|cerr|clog|cin)\b|\bf?printf\()", "say it through base::logger",
@@ -211,6 +213,7 @@ class checker {
   void search(const std::array<banned, Count>& words) {
     for (const auto& word : words) {
       if (!word.except.empty() && path_.starts_with(word.except)) continue;
+      if (!word.also.empty() && path_.starts_with(word.also)) continue;
       const std::regex pattern(word.pattern);
       std::smatch match;
       for (std::size_t i = 0; i < code_.size(); ++i)

@@ -59,5 +59,31 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
   EXPECT_THAT(other.err, HasSubstr("is no history file of Hauberk"));
 }
 
+TEST_F(HistoryLog, AndTheDoctorNeedTheKeyOfAnEncryptedFile) {
+  const std::string key = dir_ / "history.key", file = dir_ / "n1/hauberk.history";
+  std::ofstream(key) << std::string(64, '1') << "\n";
+  more_ += "gcache.encryption_key_file=" + key + "\n";
+  write_config(0);
+  start(0, true);
+  nodes_[0]->write("a secret\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
+  nodes_[0]->send_signal(SIGTERM);
+  ASSERT_EQ(nodes_[0]->wait_exit(), 0);
+  const auto doctor = [&] { return tool({"doctor", "--config", config(0)}); };
+  const auto found = nlohmann::json::parse(tool({"log", file, "--json", "--key-file", key}).out);
+  EXPECT_EQ(found["messages"], 1);
+  EXPECT_EQ(found["version"], 2);
+  EXPECT_TRUE(found["encrypted"]);
+  EXPECT_THAT(log_of(file).err, HasSubstr("--key-file"));
+  EXPECT_THAT(doctor().out, HasSubstr("history: encrypted with the key in " + key));
+
+  std::ofstream(key) << std::string(64, '2') << "\n";
+  for (const said& refused :
+       {tool({"log", file, "--key-file", key}), doctor(), tool({"node", "--config", config(0)})}) {
+    EXPECT_EQ(refused.code, 3);
+    EXPECT_THAT(refused.out + refused.err, HasSubstr("is encrypted with another key"));
+  }
+}
+
 }  // namespace
 }  // namespace hauberk::test

@@ -58,6 +58,13 @@ TEST_F(ProviderHabits, protection_that_is_not_given_is_never_shown) {
   EXPECT_THAT(shown(), Not(HasSubstr("encryption")));
 }
 
+TEST_F(ProviderHabits, encryption_with_a_key_is_shown) {
+  all_.push_back(make(0, ";gcache.encryption=ON;gcache.encryption_key_file=/etc/mysql/history.key"));
+  at(0).load();
+  EXPECT_THAT(shown(), HasSubstr("gcache.encryption=ON"));
+  at(0).unload();
+}
+
 TEST_F(ProviderHabits, a_bootstrap_where_the_quorum_is_changes_nothing) {
   start(2);
   const std::string history = at(0).stats()["local_state_uuid"];

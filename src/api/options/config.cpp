@@ -59,7 +59,7 @@ class parser {
     note_given();
     if (to_.is_server && !to_.wants_tls && !asks_for_tls()) to_.wants_tls = false;  // as with Galera
     for (const auto step : {&parser::check_names, &parser::work_out_addresses, &parser::check_timing,
-                            &parser::check_windows, &parser::check_security})
+                            &parser::check_windows, &parser::check_encryption, &parser::check_security})
       if (auto done = (this->*step)(); !done)
         return file.empty() ? done.error() : bad(file + ": " + done.error().text);
     remarks_.write(to_);
@@ -342,6 +342,23 @@ class parser {
       to_.in_force["evs.send_window"] = how.window_bytes / 4 <= how.send_window_bytes
                                             ? std::to_string(how.send_window_bytes)
                                             : std::string(options::find("evs.send_window")->fallback);
+    return {};
+  }
+
+  // Lines for Percona's provider turn it on without a key file, since the server has their key.
+  result<void> check_encryption() {
+    const bool has_key = !to_.encryption.key_file.empty();
+    const bool is_on = to_.encryption.is_on = has_key && to_.wants_encryption.value_or(true);
+    if (is_on && !to_.wants_encryption) to_.in_force["gcache.encryption"] = "yes";
+    for (const auto& [key, is_wanted] : {std::pair{"gcache.encryption", to_.wants_encryption == true},
+                                         {"allocator.disk_pages_encryption", to_.wants_encrypted_spool}}) {
+      if (is_on || !is_wanted) continue;
+      remarks_.set_caution(
+          key, "option " + shown(key) + " is ignored: it gives no protection " +
+                   (has_key ? "beside gcache.encryption=no" : "without gcache.encryption_key_file") +
+                   ", the history file has the newest transactions in clear text");
+      to_.in_force[key].clear();
+    }
     return {};
   }
 

@@ -65,6 +65,15 @@ result<std::vector<base::options::assignment>> assignments_in(std::string_view t
   return all;
 }
 
+/// The switches of encryption have several words for each state.
+bool is_encryption_as_wanted(const row& of, const std::string& value, const texts& now) {
+  const auto is_on = [](const std::string& text) {
+    return !text.empty() && base::options::parse_boolean(text) != false;
+  };
+  return (of.key == "gcache.encryption" || of.key == "allocator.disk_pages_encryption") &&
+         is_on(value) == is_on(now.at("gcache.encryption"));
+}
+
 bool has_no_effect(const row& of, const std::string& value) {
   draft unused;
   return of.change == change_kind::refused && of.apply(unused, value).what == verdict::kind::no_effect;
@@ -100,6 +109,7 @@ result<engine::wish> live_options::changes_in(std::string_view text, const engin
     if (const auto nearest = is_server ? nearest_allowed(key, one.value) : std::nullopt)
       words_(base::level::info, replacement_note(key, std::exchange(one.value, *nearest), *nearest));
     const row* const ours = find(key);
+    if (ours != nullptr && is_encryption_as_wanted(*ours, one.value, now)) continue;
     if (ours != nullptr && std::exchange(now[std::string(ours->key)], one.value) == one.value) continue;
     if (ours != nullptr && !has_no_effect(*ours, one.value)) {
       made.emplace_back(key, one.value);
@@ -160,6 +170,8 @@ result<void> live_options::change_own(const sorted_changes& wanted, engine::engi
   const auto made = own_with(wanted, of);
   if (!made) return made.error();
   const engine::settings to = settings_of(made->inside(), std::nullopt, {}, {});
+  if (to.encryption.key_file != own_.inside().encryption.key_file)
+    if (auto done = of.change_history_key(to.encryption.key_file); !done) return done;
   if (wanted.kinds.contains(change_kind::watch))
     if (auto done = of.watch(to.watches_files); !done) return done;
   if (wanted.kinds.contains(change_kind::node))

@@ -108,6 +108,17 @@ verdict set_history_memory(draft& to, const std::string& text) {
   return good();
 }
 
+// Whatever is not off asks for it. The parser decides what comes of that, since it needs a key file.
+verdict set_encryption(draft& to, const std::string& text) {
+  to.wants_encryption = text.empty() ? std::nullopt : std::optional(grammar::parse_boolean(text) != false);
+  return good();
+}
+
+verdict set_spool_encryption(draft& to, const std::string& text) {
+  to.wants_encrypted_spool = !text.empty() && grammar::parse_boolean(text) != false;
+  return to.wants_encrypted_spool ? good() : no_effect("no effect");
+}
+
 verdict set_spool_size(draft& to, const std::string& text) {
   const auto read = grammar::parse_size(text);
   if (text != "auto" && (!read || *read > size_max)) return not_allowed();
@@ -320,6 +331,38 @@ section history_options() {
        .apply = set_spool_size,
        .meaning = "disk space beyond gcache.size for a slow application or a joiner; 0: none",
        .manual = "The disk space that the [spool](../history.md#the-spool) may use. 0 turns the spool off."},
+      {.key = "gcache.encryption",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = yes_or_no,
+       .apply = set_encryption,
+       .meaning = "encrypts the history file and the spool. Default: yes if there is a key file",
+       .manual =
+           "Whether the history file and the spool are [encrypted](../history.md#encryption). The default "
+           "is `yes` if a key file is set. Without a key file, `yes` is ignored with a warning."},
+      {.key = "gcache.encryption_key_file",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a file with at least 16 random bytes: raw, hex or base64",
+       .change = change_kind::node,
+       .apply = text_at([](draft& v) { return &v.encryption.key_file; }),
+       .meaning = "file with the key of the history file",
+       .manual = "The key of the history file. Naming another file while the node runs "
+                 "[changes the key](../history.md#change-the-key)."},
+      {.key = "gcache.encryption_old_key_file",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "a file with a key",
+       .apply = text_at([](draft& v) { return &v.encryption.old_key_file; }),
+       .meaning = "file with the former key, to change the key at a start",
+       .manual = "The former key. It is read only if the key above does not open the history file."},
+      {.key = "allocator.disk_pages_encryption",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = yes_or_no,
+       .apply = set_spool_encryption,
+       .meaning = "see gcache.encryption, which covers the spool",
+       .manual = "The spool follows `gcache.encryption`. If that is off, `yes` is ignored with a warning."},
   };
   return {"History", std::move(all)};
 }

@@ -30,14 +30,6 @@ verdict set_dynamic(draft& to, const std::string& text) {
   return good();
 }
 
-// Percona's provider encrypts what it keeps on disk.
-verdict withhold_encryption(draft&, const std::string& text) {
-  if (text.empty() || grammar::parse_boolean(text) == false) return no_effect("no effect");
-  return withheld(
-      "it gives no protection here, the history file has the newest transactions in clear text: put "
-      "gcache.dir on an encrypted volume");
-}
-
 verdict withhold_freeze(draft&, const std::string& text) {
   if (text.empty() || text == "-1") return no_effect("no effect");
   return withheld("the history cannot be frozen here: make gcache.size large enough at the next start");
@@ -62,20 +54,6 @@ section unsupported_options() {
        .meaning = "see socket.ssl",
        .manual = "A node never accepts both TLS and plaintext. A program refuses `yes`, and a MariaDB "
                  "server ignores it with a warning."},
-      {.key = "gcache.encryption",
-       .type = option_type::text,
-       .fallback = "",
-       .allowed = "no",
-       .apply = withhold_encryption,
-       .meaning = "not offered: the history file is not encrypted",
-       .manual = "The history file cannot be encrypted."},
-      {.key = "allocator.disk_pages_encryption",
-       .type = option_type::text,
-       .fallback = "",
-       .allowed = "no",
-       .apply = withhold_encryption,
-       .meaning = "not offered: the history file is not encrypted",
-       .manual = "The spool cannot be encrypted."},
       {.key = "gcache.freeze_purge_at_seqno",
        .type = option_type::text,
        .fallback = "",

@@ -19,7 +19,9 @@ namespace hauberk::options {
 struct draft : config::values {
   std::string base_host, base_port = "4567", node_address;
   std::optional<bool> wants_tls;
-  bool listens_on_ssl = false;  ///< gmcast.listen_addr says ssl://
+  std::optional<bool> wants_encryption;  ///< gcache.encryption
+  bool wants_encrypted_spool = false;    ///< allocator.disk_pages_encryption
+  bool listens_on_ssl = false;           ///< gmcast.listen_addr says ssl://
   std::optional<std::uint64_t> send_window;
 };
 

@@ -87,7 +87,7 @@ class delivery_spool {
 
   // Its thread's.
   spool_file file_;
-  spooled_batches batches_{file_};
+  spooled_batches batches_{file_, settings_.encryption.is_on};
   std::optional<net::worker> thread_;
 };
 

@@ -21,6 +21,7 @@ struct entry {
 
 /// Larger payloads are written from where they are.
 constexpr std::size_t copied_bytes_max = 16U << 10U;
+constexpr std::uint64_t batches_per_key = 1U << 16U;
 
 template <typename Plain>
 std::span<const std::byte> bytes_of(const Plain& value) {
@@ -52,25 +53,44 @@ result<void> spooled_batches::push(const batch& events) {
       large.emplace_back(copied.size(), message->payload.bytes());
   }
 
-  head front;
-  std::vector<std::span<const std::byte>> pieces{bytes_of(front)};
-  const auto add = [&](std::span<const std::byte> piece) {
-    front.bytes += piece.size();
-    front.checksum = wire::crc32c(piece, front.checksum);
-    pieces.push_back(piece);
-  };
+  std::vector<std::span<const std::byte>> pieces;
   std::size_t added = 0;
   for (const auto& [place, payload] : large) {
-    add(std::span(copied).subspan(added, place - added));
-    add(payload);
+    pieces.push_back(std::span(copied).subspan(added, place - added));
+    pieces.push_back(payload);
     added = place;
   }
-  add(std::span(copied).subspan(added));
+  pieces.push_back(std::span(copied).subspan(added));
+  const auto sealed = encrypts_ ? seal(pieces) : std::vector<std::byte>();
+  if (!sealed) return sealed.error();
+  if (encrypts_) pieces = {*sealed};
+
+  head front;
+  for (const std::span<const std::byte> piece : pieces) {
+    front.bytes += piece.size();
+    front.checksum = wire::crc32c(piece, front.checksum);
+  }
+  pieces.insert(pieces.begin(), bytes_of(front));
   front.bytes_checksum = wire::crc32c(bytes_of(front.bytes));
   const auto at = file_.append(pieces);
   if (!at) return at.error();
   if (count_++ == 0) oldest_at_ = *at;
   return {};
+}
+
+result<std::vector<std::byte>> spooled_batches::seal(std::span<const std::span<const std::byte>> pieces) {
+  if (sealer_ == nullptr) {
+    const auto key = tls::secret_key::draw();
+    if (!key) return key.error();
+    sealer_ = std::make_unique<tls::sealer>(*key);
+  }
+  std::size_t bytes = tls::sealer::added_bytes;
+  for (const std::span<const std::byte> piece : pieces) bytes += piece.size();
+  std::vector<std::byte> sealed(bytes);
+  const std::uint64_t number = popped_ + count_;
+  if (auto done = sealer_->seal(number / batches_per_key, bytes_of(number), pieces, sealed); !done)
+    return done.error();
+  return sealed;
 }
 
 result<batch> spooled_batches::pop() {
@@ -81,10 +101,13 @@ result<batch> spooled_batches::pop() {
     return done.error();
   if (front.bytes_checksum != wire::crc32c(bytes_of(front.bytes))) return damaged;
   base::block* const memory = base::block::allocate(front.bytes);
-  const auto all = base::buffer::adopt(memory, {memory->data(), front.bytes});
-  if (auto done = file_.read(oldest_at_ + sizeof front, {memory->data(), front.bytes}); !done)
-    return done.error();
-  if (front.checksum != wire::crc32c(all.bytes())) return damaged;
+  const std::span<std::byte> stored(memory->data(), front.bytes);
+  const auto all =
+      base::buffer::adopt(memory, stored.first(stored.size() - (encrypts_ ? tls::sealer::added_bytes : 0)));
+  if (auto done = file_.read(oldest_at_ + sizeof front, stored); !done) return done.error();
+  if (front.checksum != wire::crc32c(stored)) return damaged;
+  if (encrypts_ && !sealer_->unseal(popped_ / batches_per_key, bytes_of(popped_), stored)) return damaged;
+  ++popped_;
   oldest_at_ += sizeof front + front.bytes;
   --count_;
   file_.release(oldest_at_);

@@ -2,17 +2,21 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <memory>
+#include <span>
+#include <vector>
 
 #include "engine/delivery/delivery.hpp"
 #include "history/spool.hpp"
+#include "tls/sealing.hpp"
 
 namespace hauberk::engine {
 
 /// For one thread at a time.
 class spooled_batches {
  public:
-  explicit spooled_batches(history::spool& file) : file_(file) {}
+  /// `encrypts`: with a random key that only this process has.
+  spooled_batches(history::spool& file, bool encrypts) : file_(file), encrypts_(encrypts) {}
 
   /// Writes the messages. Of any other item only its place is written. Errors: of the spool; then nothing
   /// was added.
@@ -22,8 +26,14 @@ class spooled_batches {
   [[nodiscard]] result<batch> pop();
 
  private:
+  /// The next batch. Errors: bad_file.
+  [[nodiscard]] result<std::vector<std::byte>> seal(std::span<const std::span<const std::byte>> pieces);
+
   history::spool& file_;
+  const bool encrypts_;
+  std::unique_ptr<tls::sealer> sealer_;
   std::uint64_t oldest_at_ = 0, count_ = 0;
+  std::uint64_t popped_ = 0;  ///< so the number of the oldest batch
 };
 
 }  // namespace hauberk::engine

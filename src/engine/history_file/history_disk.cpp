@@ -10,12 +10,15 @@
 #include <array>
 #include <bit>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <random>
 #include <string_view>
 #include <utility>
+#include <vector>
 
+#include "base/assert.hpp"
 #include "engine/write_all.hpp"
 #include "history/ring.hpp"
 
@@ -26,6 +29,8 @@ constexpr std::uint64_t first_page_bytes = 4096;
 constexpr std::string_view kind = "hauberk history ", format = "1\n", format_2 = "2\n";
 /// In the first page of version 2: the exponent of the size of a segment, and the same with all bits flipped.
 constexpr std::size_t exponent_at = 32;
+/// There, too, each in a sector of its own. They are zeros in a file that is not encrypted.
+constexpr std::array<std::size_t, 2> key_slots_at{512, 1024};
 constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
@@ -78,15 +83,7 @@ result<void> history_disk::identify() {
   std::string page(first_page_bytes, '\0');
   if (::pread(file_, page.data(), page.size(), 0) < 0) return trouble("read");
   if (page.starts_with(std::string(kind).append(format))) return {};
-  if (page.starts_with(std::string(kind).append(format_2))) {
-    const unsigned exponent = static_cast<unsigned char>(page[exponent_at]);
-    if (exponent < exponent_least || exponent > exponent_most ||
-        page[exponent_at + 1] != static_cast<char>(~exponent))
-      return error(errc::refused,
-                   "the first page of the history file " + path_ + " is damaged: it is left as it is");
-    segment_bytes_ = std::uint64_t{1} << exponent;
-    return {};
-  }
+  if (page.starts_with(std::string(kind).append(format_2))) return read_version_2(page);
   if (page.starts_with(kind))
     return error(errc::refused, "the history file " + path_ + " is of a newer version: it is left as it is");
   if (about.st_size != 0)
@@ -101,6 +98,70 @@ result<void> history_disk::identify() {
     return why;
   }
   return {};
+}
+
+result<void> history_disk::read_version_2(const std::string& page) {
+  const unsigned exponent = static_cast<unsigned char>(page[exponent_at]);
+  for (std::size_t i = 0; i < slots_.size(); ++i)
+    std::memcpy(slots_[i].bytes.data(), &page[key_slots_at[i]], slots_[i].bytes.size());
+  if (exponent < exponent_least || exponent > exponent_most ||
+      page[exponent_at + 1] != static_cast<char>(~exponent) ||
+      (is_encrypted() && std::ranges::none_of(slots_, &key_slot::is_sound)))
+    return error(errc::refused,
+                 "the first page of the history file " + path_ + " is damaged: it is left as it is");
+  segment_bytes_ = std::uint64_t{1} << exponent;
+  return {};
+}
+
+bool history_disk::unlock(const tls::secret_key& key) {
+  for (const key_slot& slot : slots_) {
+    const std::optional<tls::secret_key> found = slot.open(key);
+    if (!found) continue;
+    cipher_ = std::make_unique<file_cipher>(*found);
+    return true;
+  }
+  return false;
+}
+
+history::cipher* history_disk::encryption() {
+  HAUBERK_ASSERT(cipher_ != nullptr || !is_encrypted(), "an encrypted file is unlocked before it is used");
+  return cipher_.get();
+}
+
+result<void> history_disk::encrypt(const tls::secret_key& key) {
+  const auto own = tls::secret_key::draw();
+  if (!own) return own.error();
+  cipher_ = std::make_unique<file_cipher>(*own);
+  return change_key(key);
+}
+
+// One slot after the other. Both are sound before, since opening has repaired them by this function.
+result<void> history_disk::change_key(const tls::secret_key& key) {
+  for (std::size_t i = 0; i < slots_.size(); ++i) {
+    if (slots_[i].open(key)) continue;
+    const auto sealed = key_slot::of(cipher_->key(), key);
+    if (!sealed) return sealed.error();
+    if (auto done = write_synced(key_slots_at[i], sealed->bytes); !done) return done;
+    slots_[i] = *sealed;
+  }
+  return {};
+}
+
+result<void> history_disk::rename(const std::string& path) {
+  if (::rename(path_.c_str(), path.c_str()) != 0) return trouble("rename");
+  path_ = path;
+  return sync_folder();
+}
+
+void history_disk::wipe() {
+  struct stat about {};
+  if (::fstat(file_, &about) != 0 || about.st_nlink != 0) return;  // another name may be a backup
+  const std::vector<std::byte> zeros(1U << 20U);
+  for (off_t at = 0; at < about.st_size; at += std::ssize(zeros)) {
+    const auto count = static_cast<std::size_t>(std::min<off_t>(std::ssize(zeros), about.st_size - at));
+    if (!write_all(file_, std::span(zeros).first(count), at)) break;
+  }
+  (void)sync();
 }
 
 result<void> history_disk::fit(std::uint64_t bytes) {
@@ -220,8 +281,10 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
 }
 
 result<void> history_disk::sync() {
+  if (sync_failure_) return *sync_failure_;
   if (is_to_read_ || ::fdatasync(file_) == 0) return {};
   const error why = trouble("sync");
+  sync_failure_ = why;
   // The system may keep pages that it could not write, and the next process would take them for synced.
   (void)::posix_fadvise(file_, 0, 0, POSIX_FADV_DONTNEED);
   return why;

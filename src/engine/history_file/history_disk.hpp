@@ -4,10 +4,13 @@
 
 #include <unistd.h>
 
+#include <array>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
+#include "engine/history_file/file_cipher.hpp"
 #include "history/disk.hpp"
 
 namespace hauberk::engine {
@@ -30,6 +33,19 @@ class history_disk final : public history::disk {
   /// By a node, when it was opened to read.
   [[nodiscard]] bool is_in_use() const { return is_in_use_; }
 
+  /// Then it has to be unlocked before a ring gets it.
+  [[nodiscard]] bool is_encrypted() const { return !slots_[0].is_empty() || !slots_[1].is_empty(); }
+  /// False: it is not the key of this file.
+  [[nodiscard]] bool unlock(const tls::secret_key& key);
+  /// Of a new file. Errors: bad_file, as for the next two.
+  result<void> encrypt(const tls::secret_key& key);
+  /// Of an unlocked file. After a power cut the old key or this one opens it.
+  result<void> change_key(const tls::secret_key& key);
+  /// Takes the place of that file, also after a power cut.
+  result<void> rename(const std::string& path);
+  /// Overwrites a file that has lost its name, as far as that is possible.
+  void wipe();
+
   result<void> read(std::uint64_t at, std::span<std::byte> into) override;
   result<void> write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) override;
   result<void> sync() override;
@@ -38,11 +54,12 @@ class history_disk final : public history::disk {
   [[nodiscard]] std::uint64_t segment_bytes() const override { return segment_bytes_; }
   result<void> upgrade(std::uint64_t segment_bytes) override;
   [[nodiscard]] std::uint64_t seed() override;
-  [[nodiscard]] history::cipher* encryption() override { return nullptr; }
+  [[nodiscard]] history::cipher* encryption() override;
 
  private:
   history_disk(int file, std::string path) : file_(file), path_(std::move(path)) {}
   [[nodiscard]] result<void> identify();
+  [[nodiscard]] result<void> read_version_2(const std::string& page);
   [[nodiscard]] result<void> write_synced(std::uint64_t at, std::span<const std::byte> bytes);
   [[nodiscard]] result<void> sync_folder() const;
   [[nodiscard]] result<void> fit(std::uint64_t bytes);
@@ -53,7 +70,10 @@ class history_disk final : public history::disk {
   const int file_;
   bool is_to_read_ = false, is_in_use_ = false;
   const pid_t owner_ = ::getpid();
-  const std::string path_;
+  std::string path_;
+  std::array<key_slot, 2> slots_;  ///< as in the first page
+  std::unique_ptr<file_cipher> cipher_;
+  std::optional<error> sync_failure_;  ///< it is final
   std::uint64_t bytes_ = 0;
   std::uint64_t size_ = 0;  ///< of the file, without its first page
   std::uint64_t segment_bytes_ = 0;

@@ -4,6 +4,7 @@
 #include <future>
 #include <utility>
 
+#include "engine/history_file/history_opening.hpp"
 #include "replica/state/log.hpp"
 
 namespace hauberk::engine {
@@ -79,7 +80,7 @@ class history_file::own_source final : public past_source {
 
 bool history_file::open(replica::view_ptr decided, std::optional<position_t> end) {
   if (settings_.history_file.empty() || settings_.arbitrator || settings_.is_guest) return false;
-  auto disk = history_disk::open(settings_.history_file, settings_.history_bytes);
+  auto disk = open_history(settings_);
   if (!disk) {
     settings_.log(base::level::warning, disk.error().text + "; the history is kept only in memory");
     return false;
@@ -98,6 +99,17 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
   use(settings_.replication.batch_delay);
   is_open_ = true;
   return true;
+}
+
+result<void> history_file::change_key(const std::string& key_file) {
+  if (!is_open_ || !thread_) return change_history_key(nullptr, key_file, settings_);
+  const auto done = std::make_shared<std::promise<result<void>>>();
+  auto answer = done->get_future();
+  thread_->run(
+      [this, done, key_file] { done->set_value(change_history_key(disk_.get(), key_file, settings_)); });
+  while (answer.wait_for(looks_again) != std::future_status::ready)
+    if (!is_open_) return error(errc::closed, "the history file was closed while its key was changed");
+  return answer.get();
 }
 
 void history_file::stop() {

@@ -49,6 +49,8 @@ class history_file {
   /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
   /// committed, if any. What the file has behind `end` is dropped.
   [[nodiscard]] bool open(replica::view_ptr decided, std::optional<position_t> end = {});
+  /// Any other thread; it waits for the disk. See `change_history_key`.
+  result<void> change_key(const std::string& key_file);
   /// Its thread ends, with a little time for what is still to be written. Whoever calls it has ended all
   /// streams.
   void stop();

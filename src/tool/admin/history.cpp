@@ -12,6 +12,7 @@
 #include "base/format.hpp"
 #include "engine/history_file/history_disk.hpp"
 #include "history/ring.hpp"
+#include "tls/files/key_file.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -19,7 +20,8 @@ namespace hauberk::tool {
 namespace {
 
 struct contents {
-  bool is_in_use = false;
+  bool is_in_use = false, is_encrypted = false;
+  int version = 1;
   std::uint64_t file_bytes = 0;
   position_t first = 0, last = 0;
   uuid history;
@@ -45,11 +47,26 @@ void count(const replica::past& record, contents& into) {
   into.read_upto = record.last();
 }
 
-result<contents> read(const std::string& path) {
-  auto disk = engine::history_disk::open_to_read(path);
+result<void> unlock(engine::history_disk& disk, const history_request& what) {
+  if (!disk.is_encrypted()) return {};
+  if (what.key_file.empty())
+    return error(errc::bad_file, what.file + " is encrypted: name its key with --key-file");
+  const auto read = tls::read_key_file(what.key_file);
+  if (!read) return error(errc::bad_file, what.key_file + ": " + read.error().text);
+  if (disk.unlock(read->key)) return {};
+  return error(errc::bad_file, what.file + " is encrypted with another key than that in " + what.key_file);
+}
+
+result<contents> read(const history_request& what) {
+  auto disk = engine::history_disk::open_to_read(what.file);
   if (!disk) return disk.error();
+  if (auto unlocked = unlock(**disk, what); !unlocked) return unlocked.error();
   const history::ring all(**disk);
+  if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   contents made;
+  made.version = (*disk)->segment_bytes() == 0 ? 1 : 2;
+  made.is_encrypted = (*disk)->is_encrypted();
+  if (all.is_end_damaged()) made.damage = "entries that were synced are missing";
   made.is_in_use = (*disk)->is_in_use();
   made.file_bytes = (*disk)->bytes();
   made.first = all.first();
@@ -72,9 +89,9 @@ std::string size_text(std::uint64_t bytes) {
 
 void print(const std::string& path, const contents& what) {
   std::cout << "file      " << path << ", " << size_text(what.file_bytes)
-            << (what.is_in_use ? ", in use by a node\n" : "\n");
+            << (what.is_encrypted ? ", encrypted" : "") << (what.is_in_use ? ", in use by a node\n" : "\n");
   if (what.first == 0) {
-    std::cout << "          nothing is in it\n";
+    std::cout << "          nothing is in it" << (what.damage.empty() ? "" : ": " + what.damage) << "\n";
     return;
   }
   std::cout << "history   " << to_string(what.history) << "\n"
@@ -98,7 +115,9 @@ void print_json(const std::string& path, const contents& what) {
                               {"messages", what.messages},
                               {"payload_bytes", what.payload_bytes},
                               {"members", nlohmann::ordered_json::array()},
-                              {"damage", what.damage}};
+                              {"damage", what.damage},
+                              {"version", what.version},
+                              {"encrypted", what.is_encrypted}};
   if (what.members)
     for (const replica::member& one : what.members->members) line["members"].push_back(one.name);
   std::cout << line.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) << "\n";
@@ -107,7 +126,7 @@ void print_json(const std::string& path, const contents& what) {
 }  // namespace
 
 int run_history(const history_request& what) {
-  const auto found = read(what.file);
+  const auto found = read(what);
   if (!found) return logger("info").said(bad_material, found.error().text);
   what.json ? print_json(what.file, *found) : print(what.file, *found);
   return found->damage.empty() || found->is_in_use ? done : bad_material;

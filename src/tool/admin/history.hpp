@@ -6,7 +6,7 @@
 namespace hauberk::tool {
 
 struct history_request {
-  std::string file;
+  std::string file, key_file;
   bool json = false;
 };
 

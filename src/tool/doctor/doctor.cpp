@@ -13,6 +13,7 @@
 
 #include "api/options/option_file.hpp"
 #include "api/options/values.hpp"
+#include "engine/history_file/history_opening.hpp"
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
@@ -131,6 +132,17 @@ void examine_options(const config::values& values, report& into) {
   }
 }
 
+void examine_history(const config::values& values, report& into) {
+  if (values.history_dir.empty()) return;
+  const auto warnings =
+      engine::check_history_keys(values.history_dir + "/" + values.history_name, values.encryption);
+  if (!warnings) return into.add(report::here, {grade::bad, "history", {}, warnings.error().text});
+  for (const std::string& line : *warnings) into.add(report::here, {grade::warning, "history", {}, line});
+  if (values.encryption.is_on)
+    into.add(report::here,
+             {grade::good, "history", {}, "encrypted with the key in " + values.encryption.key_file});
+}
+
 void examine_here(const config& options, const own_policy& by, std::int64_t now, report& into) {
   const config::values& values = options.inside();
   examine_policy(by, values.is_server ? values.state_dir : "node.state_dir", into);
@@ -188,6 +200,7 @@ int run_doctor(const doctor_request& what) {
                             : options;
   examine_options((as_group ? *as_group : *options).inside(), all);
   examine_here(*options, by, now, all);
+  examine_history(values, all);
   examine_server_file(values, what.config_file, all);
   const std::size_t bad_here = all.bad();
   if (!by.problem) {

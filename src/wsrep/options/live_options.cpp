@@ -64,6 +64,8 @@ constexpr std::array iso_days{unit_of_time{"Y", 365 * 86400}, unit_of_time{"M", 
 constexpr std::array plain_units{unit_of_time{"", 1}, unit_of_time{"ms", 0.001}, unit_of_time{"s", 1},
                                  unit_of_time{"m", 60}, unit_of_time{"h", 3600}};
 
+constexpr const char* key_file_key = "gcache.encryption_key_file";
+
 /// Of an option that is not the group's: one of Galera's, or a mistake.
 result<void> check_own(const std::string& key, const std::string& value) {
   if (key == read_timeout_key && !duration_of(value))
@@ -77,13 +79,19 @@ result<void> check_own(const std::string& key, const std::string& value) {
   return {};
 }
 
-/// The server's line without the switches that it turns on in vain, such as gcache.encryption.
+/// The server's line without the switches that it turns on in vain, such as gcache.encryption without a key.
 std::string without_withheld(std::string_view line) {
-  std::string shown;
+  std::string shown, encryption;
+  bool has_key = false;
+  for (const auto& [key, value] : split_options(line)) {
+    if (key == key_file_key) has_key = !value.empty();
+    if (key.starts_with("gcache.encryption") && !value.empty()) encryption += option_line(key, value);
+  }
+  const std::string before = profile_line + (has_key ? encryption : "");
   while (!line.empty()) {
     const std::string_view option = line.substr(0, end_of_option(line) + 1);
     line.remove_prefix(option.size());
-    const auto read = config::parse(profile_line + std::string(option));
+    const auto read = config::parse(before + std::string(option));
     const auto is_withheld = [](const std::string& note) { return note.find(" is ignored: ") != note.npos; };
     if (!read || std::ranges::none_of(read->notes(), is_withheld)) shown += option;
   }
@@ -181,7 +189,12 @@ result<void> live_options::set(std::string_view assignments, group& in) {
       own[key] = value;
     }
   }
-  if (auto done = in.set_options(of_group); !done) return done;
+  auto changed = in.set_options(of_group);
+  if (const auto path = in.get_option(key_file_key); path && !path->empty()) {
+    const std::lock_guard hold(mutex_);
+    lasting_ = option_line(key_file_key, *path);
+  }
+  if (!changed) return changed;
   {
     const std::lock_guard hold(mutex_);
     for (auto& [key, value] : own) own_[key] = std::move(value);
@@ -197,6 +210,11 @@ std::string live_options::text(const group* in) const {
   std::string made = in == nullptr ? expected_ : in->options();
   for (const auto& [key, value] : own_) made.append(key).append(" = ").append(value).append("; ");
   return made;
+}
+
+std::string live_options::lasting() const {
+  const std::lock_guard hold(mutex_);
+  return lasting_;
 }
 
 std::string live_options::own(const std::string& key) const {

@@ -36,6 +36,8 @@ class live_options {
   result<void> set(std::string_view assignments, group& in);
   /// `key = value; key = value; `
   [[nodiscard]] std::string text(const group* in) const;
+  /// Lines for a later connection: what was set here, and has changed a file.
+  [[nodiscard]] std::string lasting() const;
   /// Of an option that is not the group's; empty where nobody has set it.
   [[nodiscard]] std::string own(const std::string& key) const;
 
@@ -47,7 +49,7 @@ class live_options {
 
   mutable std::mutex mutex_;
   std::map<std::string, std::string> own_;  // not the group's
-  std::string at_start_;
+  std::string at_start_, lasting_;
   std::string expected_;  // of the group, before it is there
 };
 

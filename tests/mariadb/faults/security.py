@@ -147,3 +147,69 @@ def other_account(cluster, _):
     with step("the copy is made"):
         cluster.wait_synced()
         cluster.check_equal()
+
+
+@fault("encrypted-history", "the history files are encrypted server by server, get other keys and are decrypted: no row is in"
+       " them, they still serve an IST, and a wrong key stops the start")
+def encrypted_history(cluster, given):
+    first, second, third = cluster.servers
+    keys = [cluster.folder / "certificates" / f"history-{number}.key" for number in range(3)]
+    for key, notation in zip(keys, (["-hex"], ["-base64"], [])):
+        cluster.openssl("rand", *notation, "-out", key.name, "32")
+        key.chmod(0o600)
+
+    def path(server): return server.folder / "data/hauberk.galera.cache"
+    def has_secret(server): return b"top secret" in path(server).read_bytes()
+    def add_secret(): second.query("INSERT INTO vault.notes (note) VALUES ('top secret')")
+
+    def restart(server, options):
+        server.stop()
+        add_secret()
+        server.options = options
+        server.restart()
+        cluster.wait_synced()
+
+    second.query("CREATE DATABASE vault")
+    second.query("CREATE TABLE vault.notes (id INT AUTO_INCREMENT PRIMARY KEY, note TEXT)")
+    add_secret()
+    wait("the row is in the files", lambda: has_secret(first) and has_secret(third))
+    copies = cluster.full_copies()
+    with load(cluster, second):
+        with step("without a key it is a warning"):
+            restart(first, "gcache.encryption=ON")
+            demand("it warns", lines_with(first, "gives no protection") and "encryption" not in in_force(first))
+        with step("with a key no row is in the file, old or new"):
+            for one in (first, third):
+                restart(one, f"gcache.encryption=ON;allocator.disk_pages_encryption=ON;gcache.encryption_key_file={keys[0]}")
+                demand(f"{one.name} has no row in clear", not has_secret(one) and "gcache.encryption = ON" in in_force(one))
+        with step("the key is changed while the server runs, and outlasts a new connection"):
+            set_options(first, f"gcache.encryption_key_file={keys[1]}")
+            demand("it cannot be turned off", is_refused(first, "gcache.encryption=OFF"))
+            first.query("SET GLOBAL wsrep_cluster_address=@@wsrep_cluster_address")
+            cluster.wait_synced()
+        with step("the former key stops the start, and destroys nothing"):
+            first.kill()
+            before = path(first).read_bytes()
+            first.restart()
+            first.wait_end()
+            demand("it names the key", lines_with(first, f"{keys[0]}: the history file") and path(first).read_bytes() == before)
+        with step("the key is changed at a start"):
+            first.options = f"gcache.encryption_key_file={keys[2]};gcache.encryption_old_key_file={keys[1]}"
+            first.restart()
+            cluster.wait_synced()
+            demand("no row is in clear", not has_secret(first))
+        with step("it is turned off"):
+            restart(third, f"gcache.encryption=OFF;gcache.encryption_key_file={keys[0]}")
+            demand("the rows are there", has_secret(third))
+    with step("encrypted files serve an IST"):
+        restart(third, f"gcache.encryption_key_file={keys[0]}")
+        second.stop()
+        for one in (first, third):  # so that their memory no longer has what the second one misses
+            first.query("INSERT INTO vault.notes (note) VALUES ('top secret')")
+            one.stop()
+            one.restart()
+            cluster.wait_synced()
+        second.restart()
+        cluster.wait_synced()
+        cluster.check_equal()
+        demand("nobody has needed a copy", cluster.full_copies() == copies)

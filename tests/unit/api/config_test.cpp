@@ -546,5 +546,18 @@ TEST(Config, Get) {
   EXPECT_EQ(parsed(without_file.text()).get("gcache.dir").value(), "");
 }
 
+TEST(Config, EncryptsTheHistoryOnlyWithAKeyFile) {
+  const std::string key = std::string(plain) + "gcache.encryption_key_file=/k; ";
+  for (const char* more : {"", "gcache.encryption=ON; allocator.disk_pages_encryption=ON"}) {
+    EXPECT_TRUE(parsed(parsed(key + more).text()).inside().encryption.is_on);
+    EXPECT_TRUE(parsed(key + more).notes().empty());
+  }
+  EXPECT_FALSE(parsed(parsed(key + "gcache.encryption=no").text()).inside().encryption.is_on);
+  const config without = parsed(std::string(plain) + "gcache.encryption=ON");
+  EXPECT_FALSE(without.inside().encryption.is_on);
+  EXPECT_EQ(without.get("gcache.encryption").value(), "");
+  EXPECT_EQ(without.inside().warnings, 1U);
+}
+
 }  // namespace
 }  // namespace hauberk

@@ -1,0 +1,186 @@
+#include "engine/history_file/history_opening.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+#include <utility>
+
+#include "history/ring.hpp"
+#include "tls/files/key_file.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+struct key_option {
+  std::string name, path;
+
+  [[nodiscard]] std::string text() const { return "option " + name + "=" + path; }
+};
+
+key_option current_key(const std::string& path) { return {"gcache.encryption_key_file", path}; }
+
+result<tls::secret_key> read_key(const key_option& from, const std::string& history_path,
+                                 std::vector<std::string>& warnings) {
+  const auto read = tls::read_key_file(from.path);
+  if (!read) return error(errc::bad_file, from.text() + ": " + read.error().text);
+  if (!read->warning.empty()) warnings.push_back(from.text() + ": " + read->warning);
+  const auto folder_of = [](const std::string& path) {
+    return std::filesystem::path(path).parent_path() / ".";
+  };
+  if (std::error_code unknown;
+      std::filesystem::equivalent(folder_of(from.path), folder_of(history_path), unknown))
+    warnings.push_back(from.text() +
+                       ": the key is in the folder of the history file, so each copy of that folder has it, "
+                       "and a snapshot transfer may delete it: move it elsewhere");
+  return read->key;
+}
+
+struct keys_found {
+  std::optional<tls::secret_key> wanted;  ///< nothing: the file is to be in clear
+  bool has_old_key = false;               ///< only that one opens it
+  std::vector<std::string> warnings;
+};
+
+/// Reads the keys that are needed, and unlocks `file` if there is one.
+result<keys_found> unlock(history_disk* file, const std::string& path, const encryption_options& keys) {
+  keys_found found;
+  const bool is_locked = file != nullptr && file->is_encrypted();
+  std::string tried;
+  if (keys.is_on || (is_locked && !keys.key_file.empty())) {
+    const auto key = read_key(current_key(keys.key_file), path, found.warnings);
+    if (!key) return key.error();
+    if (keys.is_on) found.wanted = *key;
+    if (is_locked && file->unlock(*key)) return found;
+    tried = current_key(keys.key_file).text();
+  }
+  if (!is_locked) return found;
+  if (tried.empty())
+    return error(errc::bad_file, "the history file " + path +
+                                     " is encrypted, and is left as it is: set gcache.encryption_key_file to "
+                                     "its key. With gcache.encryption=no beside it, the file is decrypted");
+  if (!keys.old_key_file.empty()) {
+    const key_option old{"gcache.encryption_old_key_file", keys.old_key_file};
+    const auto key = read_key(old, path, found.warnings);
+    if (!key) return key.error();
+    found.has_old_key = file->unlock(*key);
+    if (found.has_old_key) return found;
+    tried += " and " + old.text();
+  }
+  return error(errc::bad_file, tried + ": the history file " + path +
+                                   " is encrypted with another key, and is left as it is. To change the key, "
+                                   "name the former one in gcache.encryption_old_key_file");
+}
+
+/// What stands before a damaged part is left out, since a ring has no gap.
+result<void> copy_entries(const history::ring& from, history::ring& to, const base::logger& log) {
+  for (position_t next = from.first(); next != 0 && next <= from.last();) {
+    history::ring::cursor records = from.read(next);
+    to.clear(records.history());
+    while (next <= from.last()) {
+      auto read = records.next();
+      if (!read && read.error().code == errc::bad_file) return read.error();
+      std::optional<replica::past> record = read ? std::move(*read) : std::nullopt;
+      if (!record) break;
+      next = record->last() + 1;
+      if (auto done = to.append(std::move(*record)); !done) return done;
+    }
+    if (next > from.last()) break;
+    const std::string where = "the history file is damaged at position " + std::to_string(next);
+    next = from.first_in_later_segment(next);
+    if (next == 0 || next > from.last()) return error(errc::bad_file, where);
+    log(base::level::warning, where + ": it now begins at position " + std::to_string(next));
+  }
+  return {};
+}
+
+std::string new_path_of(const settings& node) { return node.history_file + ".new"; }
+
+result<void> write_anew(history_disk& old, const std::optional<tls::secret_key>& key, const settings& node) {
+  const history::ring from(old);
+  if (const std::optional<error>& failure = from.failure(); failure) return *failure;
+  const auto fresh = history_disk::open(new_path_of(node), node.history_bytes);
+  if (!fresh) return fresh.error();
+  if (auto done = key ? (*fresh)->encrypt(*key) : result<void>(); !done) return done;
+  history::ring to(**fresh, (*fresh)->bytes());
+  if (auto done = to.relabel(from.label()); !done) return done;
+  to.retain_from(1);
+  if (auto done = copy_entries(from, to, node.log); !done) return done;
+  if (auto done = to.sync(); !done) return done;
+  if (auto done = (*fresh)->rename(node.history_file); !done) return done;
+  if (key) old.wipe();
+  return {};
+}
+
+}  // namespace
+
+result<std::vector<std::string>> check_history_keys(const std::string& path, const encryption_options& keys) {
+  const auto file = history_disk::open_to_read(path);
+  const auto found = unlock(file ? file->get() : nullptr, path, keys);
+  if (!found) return found.error();
+  return found->warnings;
+}
+
+result<void> prepare_history(const settings& node) {
+  const std::string& path = node.history_file;
+  if (path.empty()) return {};
+  const auto warnings = check_history_keys(path, node.encryption);
+  if (!warnings) return warnings.error();
+  if (node.is_guest) return {};
+  for (const std::string& line : *warnings) node.log(base::level::warning, line);
+  if (!node.encryption.is_on && ::access(path.c_str(), F_OK) != 0) return {};
+  const auto opened = history_disk::open(path, node.history_bytes);
+  if (!opened) return {};
+  history_disk& file = **opened;
+  ::unlink(new_path_of(node).c_str());  // of a start that was interrupted
+  const auto keys = unlock(&file, path, node.encryption);
+  if (!keys) return keys.error();
+  const std::optional<tls::secret_key>& key = keys->wanted;
+  const bool changes_key = key.has_value() != file.is_encrypted() || keys->has_old_key;
+  const std::uint64_t known = file.segment_bytes();
+  if (!changes_key && key) {
+    // A change of the key may have been interrupted, or a copy of the sealed key may be damaged.
+    if (auto done = file.change_key(*key); !done) return done;
+  }
+  if (!changes_key && (known == 0 || history::ring::segment_bytes_for(file.bytes(), known) == known))
+    return {};
+  const std::string goal = !changes_key ? "for its new size"
+                           : key        ? "encrypted with the key in " + node.encryption.key_file
+                                        : "without encryption";
+  if (file.size() > 0) node.log(base::level::info, "writing the history file " + path + " anew, " + goal);
+  const auto done = write_anew(file, key, node);
+  if (done) return {};
+  ::unlink(new_path_of(node).c_str());
+  const error why(errc::bad_file,
+                  "the history file " + path + " cannot be written anew, " + goal + ": " + done.error().text);
+  if (changes_key) return why;
+  node.log(base::level::warning, why.text);
+  return {};
+}
+
+result<std::unique_ptr<history_disk>> open_history(const settings& node) {
+  auto file = history_disk::open(node.history_file, node.history_bytes);
+  if (!file) return file;
+  if (const auto keys = unlock(file->get(), node.history_file, node.encryption); !keys) return keys.error();
+  if (node.encryption.is_on && !(*file)->is_encrypted())
+    return error(errc::bad_file, "the history file " + node.history_file + " could not be encrypted");
+  return file;
+}
+
+result<void> change_history_key(history_disk* file, const std::string& key_file, const settings& node) {
+  const key_option option = current_key(key_file);
+  if (file == nullptr || !file->is_encrypted() || key_file.empty())
+    return error(errc::refused,
+                 option.text() +
+                     ": only the key of an encrypted history file can be changed while the node "
+                     "runs: turn encryption on or off at the next start");
+  std::vector<std::string> warnings;
+  const auto key = read_key(option, node.history_file, warnings);
+  if (!key) return key.error();
+  if (auto done = file->change_key(*key); !done) return done;
+  for (const std::string& line : warnings) node.log(base::level::warning, line);
+  node.log(base::level::info, "the history file now has the key in " + key_file +
+                                  ": name that file in gcache.encryption_key_file for the next start");
+  return {};
+}
+
+}  // namespace hauberk::engine
