@@ -9,8 +9,28 @@
 #include "api/options/server_profile.hpp"
 #include "base/options.hpp"
 #include "tool/garb_file.hpp"
+#include "tool/server_groups.hpp"
 
 namespace hauberk::tool {
+namespace {
+
+/// Options are often incomplete only because their file is that of a server without our provider.
+error with_cause(const error& why, const std::vector<base::options::assignment>& all,
+                 const std::string& file) {
+  if (options::has_server_profile(all)) return why;
+  const bool is_galera = loads_galera(all);
+  if (!is_galera && !(why.text.starts_with("option group.name is missing") &&
+                      std::ranges::any_of(all_server_lines(file), &base::options::assignment::is_shared)))
+    return why;
+  return {
+      why.code,
+      file + (is_galera ? " loads Galera's provider, not Hauberk's" : " makes this server load no provider") +
+          ": set wsrep_provider=/usr/lib/hauberk/libhauberk_wsrep.so, or add --options "
+          "node.profile=mariadb to read the file as that provider would. Read as a program's options: " +
+          why.text};
+}
+
+}  // namespace
 
 result<config> read_options(const std::string& config_file, const std::vector<std::string>& options,
                             const std::string& last, purpose use) {
@@ -20,6 +40,8 @@ result<config> read_options(const std::string& config_file, const std::vector<st
     auto file = garb ? read_garb(*garb, config_file) : options::read_option_file(config_file);
     if (!file) return file.error();
     all = std::move(*file);
+    // An arbitrator may have the file of a server at another machine.
+    if (!garb && use == purpose::look) drop_other_versions(all);
     if (!garb) adapt_server_file(all, use);
   }
   if (use == purpose::arbitrate) all.insert(all.begin(), {"node.state_dir", arbitrator_folder});
@@ -32,12 +54,8 @@ result<config> read_options(const std::string& config_file, const std::vector<st
     std::ranges::move(*read, std::back_inserter(all));
   }
   auto read = options::read(all);
-  if (read || !loads_galera(all) || options::has_server_profile(all)) return read;
-  return error(
-      read.error().code,
-      read.error().text +
-          ". This file loads Galera's provider: to read it as Hauberk's provider would, add --options "
-          "node.profile=mariadb");
+  if (!read) return with_cause(read.error(), all, config_file);
+  return read;
 }
 
 }  // namespace hauberk::tool

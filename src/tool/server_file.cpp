@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "api/options/option_file.hpp"
 #include "api/options/server_profile.hpp"
 #include "api/options/values.hpp"
+#include "tool/server_groups.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -49,6 +51,15 @@ bool holds_database(const std::string& folder) {
 }
 
 }  // namespace
+
+std::vector<file_line> all_server_lines(const std::string& path) {
+  std::error_code unknown;
+  if (!fs::is_regular_file(path, unknown)) return {};
+  auto lines = options::read_option_file(path, base::options::server_lines::all);
+  if (!lines) return {};
+  drop_other_versions(*lines);
+  return std::move(*lines);
+}
 
 bool loads_galera(const std::vector<file_line>& lines) {
   const fs::path named = last_value(lines, "wsrep_provider");

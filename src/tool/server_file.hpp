@@ -19,6 +19,9 @@ enum class purpose {
 
 inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
 
+/// All lines of this file that this machine's server reads. Empty for a pipe, and for a file with an error.
+[[nodiscard]] std::vector<base::options::assignment> all_server_lines(const std::string& path);
+
 /// Its `wsrep_provider` is Galera's library.
 [[nodiscard]] bool loads_galera(const std::vector<base::options::assignment>& lines);
 

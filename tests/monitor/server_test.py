@@ -60,6 +60,20 @@ class Server(GroupTest):
             context.load_cert_chain(self.folder / f"{files}.pem", self.folder / f"{files}-key.pem")
         return context
 
+    def test_messages_speak_of_the_web(self):
+        self.tool("certs", "--ca", "--ca-name", "web-ca", "--node", "site,127.0.0.1", "bob", "--dir", "web")
+        self.assertIn("--tls-crl", self.tool("certs", "revoke", "bob", "--dir", "web"))
+        for context, words in ((self.client(), "has no client certificate"), (None, "use https://"),
+                               (ssl.create_default_context(), "does not accept the certificate"),
+                               (self.client("db1"), "is not in --tls-ca\n"),
+                               (self.client("web/bob"), "revoked")):
+            monitor = self.monitor(*TLS, "--tls-crl", "web/crl.pem", "--listen", "0.0.0.0:0")
+            self.assertEqual(monitor.url, f"https://site:{monitor.port}/")
+            with self.assertRaises((OSError, http.client.HTTPException)):
+                monitor.request("/", tls=context)
+            eventually(lambda: words in monitor.log.read_text(), monitor.log.read_text)
+            self.assertNotIn("socket.ssl", monitor.log.read_text())
+
     def test_tls_needs_a_valid_client_certificate(self):
         self.tool("certs", "--ca", "--node", "site,127.0.0.1", "alice", "bob", "--dir", "web")
         self.tool("certs", "revoke", "--dir", "web")

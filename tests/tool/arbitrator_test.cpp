@@ -59,6 +59,16 @@ TEST_F(Arbitrator, KeepsOneOfTwoGoingAndTellsSystemdHowItIs) {
   EXPECT_EQ(nodes_[2]->out(), "");
 }
 
+TEST_F(Arbitrator, TellsSystemdWhyItIsRefused) {
+  write_config(0);
+  start(0, true);
+  more_ = "socket.ssl_identity=ca\n";
+  start_arbitrator();
+  EXPECT_TRUE(tells("STATUS=waits for the cluster g; link to " + address(0) +
+                    ": the peer says: policy differs: socket.ssl_identity"))
+      << nodes_[2]->err();
+}
+
 TEST_F(Arbitrator, LeavesAtTerm) {
   write_config(0);
   start(0, true);

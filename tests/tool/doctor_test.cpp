@@ -184,6 +184,20 @@ TEST_F(Doctor, SharedSerialsAndNames) {
   EXPECT_THAT(ask(options(files("a"), "a")).got("member"), HasSubstr("called 'a', too"));
 }
 
+TEST_F(Doctor, TellsALiveMemberOfItsNameFromItself) {
+  const auto one = member(options(db1_, "db1"));
+  const std::string copied = options(db1_, "db1") + "; gmcast.peers=" + peer() + "; gmcast.listen_addr=",
+                    elsewhere = copied + "127.0.0.1:" + std::to_string(free_port());
+  for (const verdict& said :
+       {ask(elsewhere), ask(elsewhere, false), ask(elsewhere + "; node.address=" + peer(), false)}) {
+    EXPECT_EQ(said.code, 5);
+    EXPECT_EQ(said.bad(), peer() + " member: 'db1' is the name of the node that runs there\n");
+  }
+  const verdict itself = ask(copied + peer());
+  EXPECT_EQ(itself.code, 0) << itself.bad();
+  EXPECT_EQ(itself.got("member"), "this node itself, which is running");
+}
+
 /// The rules of this machine's openssl.cnf for all programs, for processes that begin while it is there.
 class machine_rules {
  public:

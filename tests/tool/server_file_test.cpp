@@ -69,7 +69,13 @@ TEST_F(ServerFile, WithGalerasProviderIsAServersOnlyForAnArbitrator) {
   const std::string lines =
       "wsrep_provider=/nowhere/libgalera_smm.so\nwsrep_cluster_address=gcomm://a\n"
       "wsrep_provider_options='base_dir=/var/lib/mysql'\n";
-  EXPECT_THAT(value_of(read(lines), "group.name"), HasSubstr("add --options node.profile=mariadb"));
+  EXPECT_THAT(value_of(read(lines), "group.name"),
+              testing::AllOf(testing::StartsWith(folder_ / "my.cnf loads Galera's provider"),
+                             HasSubstr("add --options node.profile=mariadb")));
+  EXPECT_THAT(value_of(read_options(write("plain.cnf", "[mysqld]\nport=3306\n"), {}), "group.name"),
+              testing::StartsWith(folder_ / "plain.cnf makes this server load no provider"));
+  EXPECT_THAT(value_of(read_options(write("node.cnf", "node.name=a\n"), {}), "group.name"),
+              testing::StartsWith("option group.name is missing"));
   EXPECT_EQ(value_of(read(lines, {}, purpose::arbitrate), "group.name"), "my_wsrep_cluster");
   EXPECT_EQ(value_of(read(lines, {}, purpose::arbitrate), "node.state_dir"), "/var/lib/hauberk");
   EXPECT_EQ(value_of(read(lines, "node.state_dir=/srv", purpose::arbitrate), "node.state_dir"), "/srv");

@@ -1,6 +1,9 @@
 // `hauberk setup`, and what `hauberk doctor` says about a server's own settings.
 #include <gmock/gmock.h>
+#include <pwd.h>
+#include <unistd.h>
 
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -29,14 +32,53 @@ class ClusterSetup : public testing::Test {
   }
   [[nodiscard]] std::string path(const std::string& name) const { return folder_ / ("my cluster/" + name); }
 
+  void SetUp() override {
+    for (const char* program : {"wsrep_sst_rsync", "wsrep_sst_mariabackup", "wsrep_sst_mysqldump", "rsync"})
+      add_program(program, "");
+    std::ofstream(folder_ / "libhauberk_wsrep.so") << "only its name counts";
+  }
+  /// Doctor finds only these programs, and install.sh finds them first.
+  void add_program(const std::string& name, const std::string& script) {
+    std::filesystem::create_directories(folder_ / "bin");
+    std::ofstream(folder_ / ("bin/" + name)) << "#!/bin/sh\n" << script << '\n';
+    std::filesystem::permissions(folder_ / ("bin/" + name), std::filesystem::perms::owner_all);
+  }
+  std::string doctor(std::vector<std::string> arguments, int code) {
+    arguments.insert(arguments.begin(), {"doctor", "--config", folder_ / "my.cnf"});
+    const std::string usual = std::getenv("PATH");
+    ::setenv("PATH", (folder_ / "bin").c_str(), 1);
+    std::string said = tool(std::move(arguments), code);
+    ::setenv("PATH", usual.c_str(), 1);
+    return said;
+  }
+  /// The text for people about the file of the last `doctor_says`.
+  std::string doctor_text(int code = 0) { return doctor({}, code); }
+
+  /// Runs install.sh at a machine with this name and address, whose files are in our folder.
+  outcome install(const std::string& server, const std::string& host, const std::string& address,
+                  const std::string& flag = "") {
+    add_program("id", "echo 0");
+    add_program("hostname",
+                "if [ $# = 0 ]; then echo " + host + "; else echo '" + address + " fd00::9 '; fi");
+    add_program("getent", "case $2 in db?) echo \"10.0.0.${2#db} STREAM\";; 10.*) echo \"$2 STREAM\";; esac");
+    std::filesystem::create_directories(folder_ / "mariadb.conf.d");
+    for (const char* file : {"/install.sh", "/90-hauberk.cnf"}) {
+      std::string text = content_of(path(server + file));
+      text = std::regex_replace(text, std::regex("/etc/mysql|/usr/lib/hauberk"), folder_.path());
+      std::ofstream(path(server + file)) << std::regex_replace(text, std::regex("-o mysql -g mysql"), "");
+    }
+    return run("PATH=" + (folder_ / "bin") + ":$PATH sh '" + path(server + "/install.sh") + "' " + flag);
+  }
+
   /// Each check that is not good, as GRADE:CHECK, for the file of db1 with these lines behind it.
   std::string doctor_says(const std::string& lines, int code = 0) {
     const std::string installed = std::regex_replace(content_of(path("db1/90-hauberk.cnf")),
                                                      std::regex("/etc/mysql/hauberk"), path("db1"));
     std::ofstream(folder_ / "my.cnf")
-        << installed << "[mysqld]\ndatadir=" << folder_.path() << "\nwsrep_cluster_address=gcomm://\n"
+        << installed << "[mysqld]\ndatadir=" << folder_.path() << "\nwsrep_cluster_address=gcomm://" << own_
+        << "\nwsrep_node_address=" << own_ << "\nwsrep_provider=" << folder_ / "libhauberk_wsrep.so" << '\n'
         << lines;
-    std::istringstream said(tool({"doctor", "--json", "--config", folder_ / "my.cnf"}, code));
+    std::istringstream said(doctor({"--json"}, code));
     std::string found;
     for (std::string line; std::getline(said, line);) {
       const auto one = nlohmann::json::parse(line);
@@ -47,6 +89,7 @@ class ClusterSetup : public testing::Test {
   }
 
   temp_dir folder_;
+  const std::string own_ = "127.0.0.1:" + std::to_string(free_port());
 };
 
 TEST_F(ClusterSetup, GivesEachServerItsOwnKeyAndNoOther) {
@@ -87,6 +130,110 @@ TEST_F(ClusterSetup, CanBeRepeatedForMoreServersAndAfterARenewal) {
   std::filesystem::remove_all(path("authority"));
   EXPECT_THAT(set_up({"db1", "db2"}, 3), HasSubstr("put the folder of that CA back"));
   EXPECT_EQ(content_of(path("db1/db1-key.pem")), key);
+}
+
+TEST_F(ClusterSetup, CountsOnlyTheMembersThatItHasMade) {
+  EXPECT_THAT(set_up({"db1", "db2"}), HasSubstr("mariadb-server, hauberk and hauberk-wsrep"));
+  tool({"certs", "--node", "watcher", "--dir", path("authority")});
+  set_up({"db1", "db2", "db3"});
+  std::filesystem::remove_all(path("db3"));
+  EXPECT_THAT(set_up({"db1", "db2"}, 2), HasSubstr("db3 is missing"));
+  std::filesystem::remove(path("authority/members.txt"));
+  EXPECT_THAT(set_up({"db1", "db3"}, 2), HasSubstr("db2 is missing"));
+}
+
+TEST_F(ClusterSetup, InstallerRefusesTheMachineOfAnotherServer) {
+  set_up({"db1", "db2", "db3,10.0.1.3"});
+  for (const auto& [host, address, meant] : {std::tuple{"DB2.example.org", "192.0.2.1", "db2"},
+                                             {"vm7", "10.0.0.2", "db2"},
+                                             {"db1", "10.0.1.3", "db3"}}) {
+    const outcome said = install("db1", host, address);
+    EXPECT_EQ(said.status, 1) << host;
+    EXPECT_THAT(said.text, HasSubstr(std::string("this machine seems to be ") + meant + "."));
+    EXPECT_FALSE(std::filesystem::exists(folder_ / "hauberk"));
+  }
+  for (const auto& [host, address, flag] : {std::tuple{"vm7", "10.0.0.22", ""},
+                                            {"db1", "192.0.2.1", ""},
+                                            {"db2", "10.0.0.1", ""},
+                                            {"db2", "10.0.0.2", "--here"}}) {
+    const outcome said = install("db1", host, address, flag);
+    EXPECT_EQ(said.status, 0) << host << ": " << said.text;
+  }
+}
+
+TEST_F(ClusterSetup, InstallerKeepsAnEditedFileButNotThatOfAnotherServer) {
+  set_up({"db1", "db2"});
+  const std::string config = folder_ / "mariadb.conf.d/90-hauberk.cnf";
+  ASSERT_EQ(install("db1", "vm7", "192.0.2.1").status, 0);
+  std::ofstream(config, std::ios::app) << "# edited\n";
+  EXPECT_THAT(install("db1", "vm7", "192.0.2.1").text, HasSubstr("kept " + config));
+  EXPECT_THAT(install("db2", "vm7", "192.0.2.1").text, HasSubstr("To rename the server"));
+  std::filesystem::remove_all(folder_ / "hauberk");
+  EXPECT_EQ(install("db2", "vm7", "192.0.2.1").status, 0);
+  EXPECT_EQ(content_of(config), content_of(path("db2/90-hauberk.cnf")));
+  EXPECT_THAT(content_of(config + ".old"), HasSubstr("# edited"));
+}
+
+TEST_F(ClusterSetup, DoctorDoesNotSayThatAServerCanJoinIfItCannot) {
+  set_up({"db1"});
+  // The empty label makes the resolver fail without a query.
+  for (const auto& [lines, checks] : std::initializer_list<std::pair<const char*, const char*>>{
+           {"wsrep-on = OFF", "bad:wsrep_on "},
+           {"WSREP_ON=yes", "bad:wsrep_on "},
+           {"wsrep_on=", "bad:wsrep_on "},
+           {"wsrep_provider=/nowhere/libhauberk_wsrep.so", "bad:wsrep_provider "},
+           {"wsrep_sst_method=mariabackup", "bad:wsrep_sst_method "},
+           {"wsrep_sst_method=xtrabackup-v2", "bad:wsrep_sst_method "},
+           {"wsrep_cluster_address=gcomm://a..b,c..d", "warning:reach warning:reach bad:peers "}}) {
+    EXPECT_EQ(doctor_says(lines, 3), checks) << lines;
+    EXPECT_THAT(doctor_text(3), HasSubstr("as it is, this node cannot join")) << lines;
+  }
+  EXPECT_THAT(doctor_text(3), testing::Not(HasSubstr("not started yet")));
+  EXPECT_EQ(doctor_says("wsrep_cluster_address=" + own_, 3), "bad:wsrep_cluster_address ");
+  EXPECT_EQ(doctor_says("wsrep_cluster_address=gcomm://a..b,127.0.0.1:" + std::to_string(free_port())),
+            "warning:reach warning:reach ");
+  add_program("mariadb-backup", "");
+  EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup"), "warning:wsrep_sst_method ");
+  add_program("socat", "");
+  EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup"), "");
+
+  for (const std::string& lines :
+       std::vector<std::string>{"wsrep_cluster_address=gcomm://", "wsrep-new-cluster",
+                                "wsrep_cluster_address=gcomm://" + own_ + "?pc.bootstrap=yes"}) {
+    EXPECT_EQ(doctor_says(lines), "warning:wsrep_cluster_address ") << lines;
+    EXPECT_THAT(doctor_text(), HasSubstr("bootstrap a cluster instead of joining one"));
+  }
+  const std::string file = path("db1/90-hauberk.cnf"), text = content_of(file);
+  std::ofstream(file) << std::regex_replace(text, std::regex("wsrep_on=ON"), "");
+  EXPECT_EQ(doctor_says(""), "warning:wsrep_on ");
+  EXPECT_THAT(doctor_text(), HasSubstr("cannot join, unless its command line sets wsrep_on\n"));
+}
+
+TEST_F(ClusterSetup, DoctorReadsWithTheRightsOfTheServer) {
+  const passwd* const nobody = ::getpwnam("nobody");
+  if (::geteuid() != 0 || nobody == nullptr) GTEST_SKIP() << "it needs root, and the user nobody";
+  set_up({"db1"});
+  const std::string key = path("db1/db1-key.pem");
+  ASSERT_EQ(run("chmod -R go+rX " + folder_.path() + " && chmod 600 '" + key + "'").status, 0);
+  EXPECT_EQ(doctor_says("user=nobody", 3), "bad:account ");
+  EXPECT_THAT(doctor_text(3), HasSubstr(key + " with owner root and mode 0600"));
+  ASSERT_EQ(::chown(folder_.path().c_str(), nobody->pw_uid, nobody->pw_gid), 0);
+  EXPECT_EQ(doctor_says("", 3), "bad:account ") << "the owner of the data folder runs the server";
+  ASSERT_EQ(::chown(key.c_str(), nobody->pw_uid, nobody->pw_gid), 0);
+  EXPECT_EQ(doctor_says(""), "");
+  std::filesystem::permissions(path("db1"), std::filesystem::perms::owner_all);
+  EXPECT_EQ(doctor_says("", 3), "bad:account bad:account bad:account ");
+}
+
+TEST_F(ClusterSetup, DoctorReadsOnlyTheGroupsOfTheInstalledVersion) {
+  set_up({"db1"});
+  const std::string lines =
+      "[mariadb-10.11]\nbinlog_format=mixed\nwsrep_provider_options='gcache.size=plenty'\n"
+      "[mysqld-11.8]\nwsrep_sync_wait=0\n[mariadb-11.80]\nwsrep_on=OFF\n[mariadb]\nlog_bin\n";
+  add_program("mariadbd", "echo 'mariadbd  Ver 11.8.3-MariaDB-0+deb13u1 for debian-linux-gnu'");
+  EXPECT_EQ(doctor_says(lines), "warning:wsrep_sync_wait warning:sync_binlog ");
+  add_program("mariadbd", "echo 'mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu'");
+  EXPECT_THAT(doctor_text(2), HasSubstr("plenty"));
 }
 
 TEST_F(ClusterSetup, GivesAnArbitratorItsOwnKindOfFile) {
@@ -134,9 +281,6 @@ TEST_F(ClusterSetup, WritesNothingForANameThatCouldBeTakenForMore) {
 TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
   set_up({"db1"});
   for (const auto& [lines, check] : std::initializer_list<std::pair<const char*, std::string>>{
-           {"wsrep-on = OFF", "wsrep_on"},
-           {"WSREP_ON=yes", "wsrep_on"},
-           {"wsrep_on=", "wsrep_on"},
            {"innodb_flush_log_at_trx=0", "innodb_flush_log_at_trx_commit"},
            {"innodb-autoinc-lock-mode=1 # old", "innodb_autoinc_lock_mode"},
            {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},

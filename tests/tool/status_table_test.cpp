@@ -50,6 +50,25 @@ TEST(StatusTable, IsAlignedAndSaysWhoIsBehind) {
                 "\ndb2: is catching up; dé3: its application is 70 MiB behind\n"));
 }
 
+TEST(StatusTable, NamesAbsentPeersOnlyAsFarAsItIsCertain) {
+  answer said = an_answer();
+  for (std::size_t i = 0; i < said.members.size(); ++i)
+    said.members[i].process.bytes[0] = static_cast<std::uint8_t>(i + 1);
+  said.members[2].address = "[::1]:5003";
+  const auto last_line = [&](std::vector<std::string> peers) {
+    config::values node;
+    node.peers = std::move(peers);
+    const std::string text = status_of(said, "g", now, 0, false, find_absent_peers(node, "", said)).text;
+    return text.substr(text.rfind("\n\n") + 2);
+  };
+  EXPECT_EQ(last_line({"DB1:4567", "db2:4567", "127.0.0.1:5003"}), "all well\n")
+      << "dé3 may have two addresses";
+  EXPECT_THAT(last_line({"db1:4567", "db2:4567", "[0::1]:5003", "[::1]:5004"}),
+              HasSubstr("lacks the configured peer [::1]:5004\n"));
+  EXPECT_THAT(last_line({"db1:4567", "db2:4567", "127.0.0.1:5003", "127.0.0.1:5004"}),
+              HasSubstr("lacks 1 of the configured peers 127.0.0.1:5003, 127.0.0.1:5004\n"));
+}
+
 TEST(StatusTable, AnOlderMemberLeavesFieldsUnknown) {
   answer said = an_answer();
   said.last.group.reset();

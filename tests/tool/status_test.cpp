@@ -74,7 +74,13 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
   EXPECT_THAT(more.out, HasSubstr("\n3 of 4 members\n"));
   kill(2);
   EXPECT_THAT(status_once(0, 8, {"--members", "3"}).out, HasSubstr("n1"));
-  EXPECT_EQ(status_once(0, 0).code, 0) << "two of three are a group";
+  // Two of three are a group.
+  const std::string lacks =
+      "\nthe members are well, but the group lacks the configured peer " + address(2) + "\n";
+  EXPECT_THAT(status_once(0, 0).out, HasSubstr(lacks));
+  EXPECT_THAT(status_once(0, 0, {"--peer", address(1)}).out, HasSubstr(lacks));
+  EXPECT_THAT(status_once(0, 0, {"--json"}).out, HasSubstr(R"("absent_peers":[")" + address(2) + "\"]"));
+  EXPECT_THAT(status_once(0, 0, {"--members", "2"}).out, HasSubstr("\nall well\n"));
   const said dead = status(2);
   EXPECT_EQ(dead.code, 5);
   EXPECT_THAT(dead.err, HasSubstr(address(2) + ": cannot be reached: Connection refused"));

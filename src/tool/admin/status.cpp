@@ -16,6 +16,7 @@
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/node/signals.hpp"
+#include "tool/options.hpp"
 #include "tool/output.hpp"
 
 namespace hauberk::tool {
@@ -31,7 +32,9 @@ class status_reader {
 
   int once() {
     const auto failed = [&](const error& why) { return say(exit_code_of(why.code), why.text); };
-    const auto with = asking_with(what_.config_file, what_.options, what_.peer);
+    const auto node = read_options(what_.config_file, what_.options);
+    if (!node) return failed(node.error());
+    const auto with = asking_with(*node, what_.peer);
     if (!with) return failed(with.error());
     mesh::visitor_request wish;
     wish.asks_links = true;  // what this asks for has come with the answer to that since there is a status
@@ -39,8 +42,12 @@ class status_reader {
     if (!said) return say(not_admitted, with->address + ": " + said.error().text);
     if (const errc reason = reason_of(said->last); reason != errc::ok && reason != errc::not_primary)
       return failed({reason, with->address + ": " + link::printable(said->last.text)});
-    const status_table made =
-        status_of(std::move(*said), with->who.mine.group, std::time(nullptr), what_.members, what_.json);
+    // The number that the user expects goes before the list of peers.
+    const bool has_enough = what_.members > 0 && said->members.size() >= what_.members;
+    const absent_peers absent =
+        has_enough ? absent_peers{} : find_absent_peers(node->inside(), what_.peer, *said);
+    const status_table made = status_of(std::move(*said), with->who.mine.group, std::time(nullptr),
+                                        what_.members, what_.json, absent);
     const std::lock_guard whole(printing_);
     out_.add((is_first_ || what_.json ? "" : "\n") + made.text);
     is_first_ = false;

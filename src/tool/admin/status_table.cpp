@@ -33,8 +33,9 @@ void add(std::string& list, const std::string& word) { list += (list.empty() ? "
 
 class group_report {
  public:
-  group_report(answer said, std::string group, std::int64_t now, std::size_t members_least)
-      : said_(std::move(said)), group_(std::move(group)), now_(now) {
+  group_report(answer said, std::string group, std::int64_t now, std::size_t members_least,
+               absent_peers absent)
+      : said_(std::move(said)), group_(std::move(group)), now_(now), absent_(std::move(absent)) {
     std::ranges::sort(said_.members, {}, &mesh::member_report::name);
     for (const mesh::member_report& one : said_.members)
       if (one.state) newest_ = std::max(newest_, one.state->position);
@@ -67,6 +68,7 @@ class group_report {
          {"history", group ? json(to_string(group->history)) : json()},
          {"members", said_.members.size()},
          {"newest", newest_ == 0 ? json() : json(newest_)},
+         {"absent_peers", absent_.addresses},
          {"well", is_well()},
          {"words", words()}});
     return made;
@@ -161,12 +163,19 @@ class group_report {
   }
 
   [[nodiscard]] std::string words() const {
-    return problems_.empty() ? "all well" : base::join(problems_, "; ");
+    if (absent_.count == 0) return problems_.empty() ? "all well" : base::join(problems_, "; ");
+    const std::string peers = base::join(absent_.addresses, ", ");
+    return (problems_.empty() ? "the members are well, but " : base::join(problems_, "; ") + "; ") +
+           (absent_.count < absent_.addresses.size()
+                ? fmt::format("the group lacks {} of the configured peers {}", absent_.count, peers)
+                : fmt::format("the group lacks the configured peer{} {}", absent_.count > 1 ? "s" : "",
+                              peers));
   }
 
   answer said_;
   const std::string group_;
   const std::int64_t now_;
+  const absent_peers absent_;
   position_t newest_ = 0;
   std::vector<std::string> problems_;
 };
@@ -174,8 +183,8 @@ class group_report {
 }  // namespace
 
 status_table status_of(answer said, const std::string& group, std::int64_t now, std::size_t members_least,
-                       bool as_json) {
-  const group_report made(std::move(said), group, now, members_least);
+                       bool as_json, const absent_peers& absent) {
+  const group_report made(std::move(said), group, now, members_least, absent);
   return {as_json ? made.objects() : made.text(), made.is_well()};
 }
 

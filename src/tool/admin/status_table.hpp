@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 
+#include "tool/admin/absent_peers.hpp"
 #include "tool/client/request.hpp"
 
 namespace hauberk::tool {
@@ -15,7 +16,9 @@ struct status_table {
 };
 
 /// `group` is its name, `now` in seconds since 1970; fewer than `members_least` members are not all well.
+/// The last line names the `absent` peers, but they do not count for `is_well`: a list may be out of date.
 [[nodiscard]] status_table status_of(answer said, const std::string& group, std::int64_t now,
-                                     std::size_t members_least, bool as_json);
+                                     std::size_t members_least, bool as_json,
+                                     const absent_peers& absent = {});
 
 }  // namespace hauberk::tool

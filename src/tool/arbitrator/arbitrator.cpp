@@ -21,18 +21,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-result<std::string> file_of_service() {
-  const std::string own = "/etc/hauberk/arbitrator.cnf", of_garbd = "/etc/default/garb";
-  std::error_code unknown;
-  if (std::filesystem::exists(own, unknown) || unknown) return own;
-  if (garb_text_of(of_garbd)) return of_garbd;
-  return error(errc::bad_option,
-               "there is no " + own + ", and no settings in " + of_garbd +
-                   ": hauberk setup --arbitrator makes the file, or name one with --config");
-}
-
-void tell_systemd(const view& now, const std::string& own_name) {
-  if (!now.primary) return service_status::show("has no quorum, and waits for other members");
+void tell_systemd(const view& now, const std::string& own_name, waiting_status& waiting) {
+  if (!now.primary) return waiting.begin("has no quorum, and waits for other members");
+  waiting.end();
   const auto own = std::ranges::find(now.members, own_name, &member::name);
   const bool is_in = own != now.members.end() && !own->catching_up;
   service_status::show(fmt::format("{}; members: {}", is_in && own->weight > 0 ? "votes" : "has no vote",
@@ -45,7 +36,8 @@ struct wishes {
 };
 
 /// Until its farewell.
-int arbitrate(group& seat, const std::string& name, reloader& files, wishes& asked, const logger& log) {
+int arbitrate(group& seat, const std::string& name, reloader& files, wishes& asked, waiting_status& waiting,
+              const logger& log) {
   std::future<result<void>> leaving;
   for (;;) {
     const bool has_left = leaving.valid() && leaving.wait_for(0s) == std::future_status::ready;
@@ -55,7 +47,7 @@ int arbitrate(group& seat, const std::string& name, reloader& files, wishes& ask
       leaving = std::async(std::launch::async, [&] { return seat.leave(10s); });
     if (asked.to_reload.exchange(false) && !files.begin(seat)) asked.to_reload = true;
     if (!next) continue;
-    if (const auto* now = std::get_if<view>(&*next)) tell_systemd(*now, name);
+    if (const auto* now = std::get_if<view>(&*next)) tell_systemd(*now, name, waiting);
     if (const auto* last = std::get_if<farewell>(&*next)) {
       if (!last->reason) return done;
       return log.said(exit_code_of(last->reason), last->text.empty() ? last->reason.message() : last->text);
@@ -65,9 +57,21 @@ int arbitrate(group& seat, const std::string& name, reloader& files, wishes& ask
 
 }  // namespace
 
+result<std::string> file_of_service() {
+  const std::string own = "/etc/hauberk/arbitrator.cnf", of_garbd = "/etc/default/garb";
+  std::error_code unknown;
+  if (std::filesystem::exists(own, unknown) || unknown) return own;
+  if (garb_text_of(of_garbd)) return of_garbd;
+  return error(errc::bad_option,
+               "there is no " + own + ", and no settings in " + of_garbd +
+                   ": hauberk setup --arbitrator makes the file, or name one with --config");
+}
+
 int run_arbitrator(const arbitrator_request& what) {
   const logger log(what.log_level, what.log_json);
+  waiting_status waiting;
   const auto failed = [&](const error& problem) {
+    waiting.end();
     service_status::show(problem.text);
     return log.said(exit_code_of(problem.code), problem.text);
   };
@@ -90,14 +94,17 @@ int run_arbitrator(const arbitrator_request& what) {
   if (const auto allowed = check_beside_server(*options); !allowed) return failed(allowed.error());
 
   const service_status service(10s);
-  service_status::show("waits for the cluster " + *options->get("group.name"));
+  waiting.begin("waits for the cluster " + *options->get("group.name"));
   host hooks;
-  hooks.write = log.hook_with_fields();
+  hooks.write = [&](const log_line& line) {
+    log(line);
+    waiting.handle_log(line.text);
+  };
   auto seat = group::join(*options, std::nullopt, std::move(hooks));
   if (!seat) return failed(seat.error());
   asked.is_member = true;
   reloader files(read, log);
-  return arbitrate(*seat, *options->get("node.name"), files, asked, log);
+  return arbitrate(*seat, *options->get("node.name"), files, asked, waiting, log);
 }
 
 }  // namespace hauberk::tool

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "hauberk/result.hpp"
+
 namespace hauberk::tool {
 
 struct arbitrator_request {
@@ -12,6 +14,12 @@ struct arbitrator_request {
   std::string log_level = "info";
   bool log_json = false;
 };
+
+/// The user of the package's service.
+inline constexpr const char* arbitrator_account = "hauberk";
+
+/// The option file that the service reads at this machine. Errors: bad_option if there is none.
+[[nodiscard]] result<std::string> file_of_service();
 
 /// Returns the exit code.
 int run_arbitrator(const arbitrator_request& what);

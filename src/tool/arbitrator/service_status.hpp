@@ -2,7 +2,9 @@
 #pragma once
 
 #include <chrono>
+#include <mutex>
 #include <string>
+#include <string_view>
 #include <thread>
 
 #include "tool/stop.hpp"
@@ -27,6 +29,21 @@ class service_status {
  private:
   stop end_;
   std::thread timer_;
+};
+
+/// The status of a service that waits for its cluster, with the reason that its log gives. For any thread.
+class waiting_status {
+ public:
+  void begin(const std::string& words);
+  /// From now on it shows nothing.
+  void end();
+  /// Lines about a failed link become the reason. A peer's refusal goes before a peer that is out of reach.
+  void handle_log(std::string_view line);
+
+ private:
+  std::mutex mutex_;
+  std::string words_;    ///< empty = it does not wait
+  std::string refuser_;  ///< the address whose refusal is shown, if one is
 };
 
 }  // namespace hauberk::tool

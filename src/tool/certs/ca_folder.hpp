@@ -6,6 +6,7 @@
 //   ca-bundle.pem                           what the nodes shall trust, once a rotation has begun
 //   crl.pem                                 the newest revocation list of each authority
 //   NAME.pem NAME-key.pem                   a node
+//   members.txt                             the nodes that `hauberk setup` has made
 #pragma once
 
 #include <string>

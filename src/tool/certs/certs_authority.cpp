@@ -162,9 +162,11 @@ result<void> revoke(const certs_request& where, const revoke_request& what) {
   for (const revoked& one : *targets)
     if (auto noted = note_revoked(one, what.reason, now); !noted) return noted;
   if (auto written = write_lists(folder, what.crl_days, now); !written) return written;
-  std::cout << "put it at one node as socket.ssl_crl and let it read it again (socket.ssl_reload=1): the "
-               "others hear of it"
-            << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n");
+  std::cout
+      << "put it at one node as socket.ssl_crl and let it read it again (socket.ssl_reload=1): the "
+         "others hear of it"
+      << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
+      << "if this is the CA of a monitor's web clients, give it to hauberk monitor as --tls-crl instead\n";
   return {};
 }
 

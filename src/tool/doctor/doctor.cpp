@@ -7,16 +7,20 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
+#include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "api/options/option_file.hpp"
 #include "api/options/values.hpp"
+#include "base/format.hpp"
 #include "engine/history_file/history_opening.hpp"
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
+#include "tool/arbitrator/arbitrator.hpp"
+#include "tool/client/request.hpp"
+#include "tool/doctor/account.hpp"
 #include "tool/doctor/own_address.hpp"
 #include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/visit.hpp"
@@ -42,6 +46,7 @@ class report {
   /// `is_obstacle`: if it is bad, the node cannot join.
   void add(const std::string& where, const finding& one, bool is_obstacle = true) {
     ++counts_[static_cast<std::size_t>(one.how)];
+    is_bad_here_ = is_bad_here_ || (where == here && one.how == grade::bad);
     has_obstacle_ = has_obstacle_ || (is_obstacle && one.how == grade::bad);
     const char* how = grades[static_cast<std::size_t>(one.how)];
     if (json_) {
@@ -68,18 +73,23 @@ class report {
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) std::cout << "           " << line << '\n';
   }
+  /// What the last line says instead of "this node can join".
+  void doubt(std::string verdict) { doubt_ = std::move(verdict); }
   void sum_up() const {
     if (json_) {
       print({{"event", "summary"}, {"good", counts_[0]}, {"warning", counts_[1]}, {"bad", counts_[2]}});
       return;
     }
-    const char* verdict = has_obstacle_     ? "as it is, this node cannot join"
-                          : counts_[2] == 0 ? "this node can join"
-                                            : "this node can join, but correct what is bad first";
+    const std::string verdict = has_obstacle_     ? "as it is, this node cannot join"
+                                : !doubt_.empty() ? doubt_
+                                : counts_[2] == 0 ? "this node can join"
+                                                  : "this node can join, but correct what is bad first";
     std::cout << counts_[0] << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ")
               << counts_[2] << " bad: " << verdict << '\n';
   }
-  [[nodiscard]] std::size_t bad() const { return counts_[2]; }
+  [[nodiscard]] int code() const {
+    return is_bad_here_ ? bad_material : counts_[2] > 0 ? not_admitted : done;
+  }
 
   static constexpr const char* here = "here";
 
@@ -90,7 +100,8 @@ class report {
 
   bool json_;
   std::array<std::size_t, 3> counts_{};
-  bool has_obstacle_ = false;
+  bool has_obstacle_ = false, is_bad_here_ = false;
+  std::string doubt_;
 };
 
 /// Certificates are judged by the clock: a wrong one makes good ones expired or not yet valid.
@@ -156,33 +167,91 @@ void examine_here(const config& options, const own_policy& by, std::int64_t now,
   into.add(report::here, examine_clock(now));
 }
 
-/// If the file is one of a MariaDB server. A pipe has nothing left when it is read again.
-void examine_server_file(const config::values& values, const std::string& path, report& into) {
-  if (!values.is_server || values.arbitrator || path.empty()) return;
-  const auto lines = options::read_option_file(path, base::options::server_lines::all);
-  const auto names_provider = [](const base::options::assignment& one) {
-    return one.key == "wsrep_provider";
-  };
-  if (!lines || std::ranges::none_of(*lines, names_provider)) return;
-  for (const finding& one : examine_server(*lines)) into.add(report::here, one);
+/// If the file is one of a MariaDB server.
+server_findings examine_server_file(const config::values& values, const std::string& path, report& into) {
+  if (!values.is_server || values.arbitrator) return {};
+  const auto lines = all_server_lines(path);
+  if (std::ranges::find(lines, "wsrep_provider", &base::options::assignment::key) == lines.end()) return {};
+  server_findings server = examine_server(lines, values.bootstrap);
+  for (const finding& one : server.all) into.add(report::here, one);
+  if (server.bootstraps)
+    into.doubt("as it is, this node tries to bootstrap a cluster instead of joining one");
+  if (!server.missing.empty())
+    into.doubt("this node cannot join, unless its command line sets " + base::join(server.missing, ", "));
+  return server;
+}
+
+/// Root can read files that the service of a server or an arbitrator cannot.
+void examine_account(const config::values& values, const std::string& path, const server_findings& server,
+                     report& into) {
+  const auto of_service = file_of_service();
+  std::error_code unknown;
+  const bool is_service = of_service && std::filesystem::equivalent(path, *of_service, unknown);
+  if (!is_service && !values.is_server && !values.arbitrator) return;
+  const std::string account = is_service               ? arbitrator_account
+                              : server.account.empty() ? owner_of(values.state_dir)
+                                                       : server.account;
+  const tls::settings& security = values.security;
+  std::vector<std::string> files = server.files;
+  files.insert(files.end(), {path, security.cert_file, security.key_file, security.ca_file, security.crl_file,
+                             security.password_file});
+  if (values.encryption.is_on) files.push_back(values.encryption.key_file);
+  for (const finding& one : examine_access(account, files)) into.add(report::here, one);
+}
+
+/// A server that goes by its host name adds a suffix if that name is taken.
+bool may_be_renamed(const config& options) {
+  const config::values& node = options.inside();
+  return node.is_server && options.given().find("node.name = ") == std::string::npos &&
+         (!node.encrypted || node.security.identity == "ca");
+}
+
+/// Whether this process is the one that listens where these options say, seen from this machine.
+std::optional<bool> runs_here(const config& options, const uuid& process) {
+  const auto own = asking_with(options, "");
+  if (!own || own->address.ends_with(":0")) return std::nullopt;
+  auto line = caller::dial(own->address, own->who.dial_patience);
+  if (!line) return line.error().code == errc::refused ? std::optional(false) : std::nullopt;
+  mesh::visitor_request wish;
+  wish.asks_links = true;
+  const auto said = ask_over(std::move(*line), own->who, wish, own->who.patience);
+  return said ? std::optional(said->process == process) : std::nullopt;
+}
+
+/// The node's own address may be that of a router in front of it, or, in a copied file, that of another node.
+finding examine_own_address(const config::values& node, const visitor& who, const std::string& peer) {
+  if (!listens_at(node, peer))
+    for (const finding& one : visit(who, peer))
+      if (one.check == "member" && one.how == grade::bad) return one;
+  return {grade::good, "reach", {}, "this node's own address"};
 }
 
 /// All of gmcast.peers. One that is not there is no fault: the group may be about to start.
 void ask_configured(const config::values& node, visitor who, report& into) {
   who.may_meet_itself = true;
+  std::size_t others = 0, unresolved = 0;
   for (const std::string& peer : node.peers) {
     if (is_own_address(node, peer)) {
-      into.add(peer, {grade::good, "reach", {}, "this node's own address"});
+      into.add(peer, examine_own_address(node, who, peer));
       continue;
     }
+    ++others;
     for (finding& one : visit(who, peer)) {
       if (one.check == "reach" && one.how == grade::bad) {
         one.how = grade::warning;
-        one.change = "nothing, if it is not started yet; else " + one.change;
+        if (is_unresolved(one))
+          ++unresolved;
+        else
+          one.change = "nothing, if it is not started yet; else " + one.change;
       }
       into.add(peer, one);
     }
   }
+  if (others > 0 && unresolved == others)
+    into.add(report::here,
+             {grade::bad, "peers", "another node whose name resolves", "none",
+              std::string("correct ") + (node.is_server ? "wsrep_cluster_address" : "gmcast.peers") +
+                  ", or add the names to DNS or /etc/hosts"});
 }
 
 }  // namespace
@@ -201,10 +270,12 @@ int run_doctor(const doctor_request& what) {
   examine_options((as_group ? *as_group : *options).inside(), all);
   examine_here(*options, by, now, all);
   examine_history(values, all);
-  examine_server_file(values, what.config_file, all);
-  const std::size_t bad_here = all.bad();
+  const server_findings server = examine_server_file(values, what.config_file, all);
+  examine_account(values, what.config_file, server, all);
   if (!by.problem) {
-    const visitor who = visitor_of(*options, std::move(by), now);
+    visitor who = visitor_of(*options, std::move(by), now);
+    if (!may_be_renamed(*options))
+      who.runs_here = [&](const uuid& process) { return runs_here(*options, process); };
     all.add_policy(who.mine.policy_text, who.mine.policy_digest);
     for (const std::string& peer : what.peers)
       for (const finding& one : visit(who, peer)) all.add(peer, one);
@@ -216,8 +287,7 @@ int run_doctor(const doctor_request& what) {
                "correct what is bad here, then ask again"});
   }
   all.sum_up();
-  if (bad_here > 0) return bad_material;
-  return all.bad() > 0 ? not_admitted : done;
+  return all.code();
 }
 
 }  // namespace hauberk::tool

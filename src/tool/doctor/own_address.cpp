@@ -53,11 +53,24 @@ bool is_here(const place& where) {
 }  // namespace
 
 bool is_own_address(const config::values& node, const std::string& peer) {
-  if (peer == node.address) return true;
+  return peer == node.address || listens_at(node, peer);
+}
+
+std::vector<std::string> endpoints_of(const std::string& address) {
+  const auto parts = base::options::parse_address(address);
+  if (!parts) return {};
+  std::vector<std::string> keys;
+  for (const place& where : places_of(parts->host))
+    keys.push_back(std::string(reinterpret_cast<const char*>(&where.at), where.size) +
+                   std::to_string(parts->port.value_or(usual_port)));
+  return keys;
+}
+
+bool listens_at(const config::values& node, const std::string& peer) {
   const auto wanted = base::options::parse_address(peer);
   if (!wanted) return false;
   const std::vector<place> all = places_of(wanted->host);
-  const auto listens_at = [&](const place& where) {
+  const auto is_listened_at = [&](const place& where) {
     return std::ranges::any_of(node.listen, [&](const std::string& each) {
       const auto own = base::options::parse_address(each);
       if (!own || own->port.value_or(usual_port) != wanted->port.value_or(usual_port)) return false;
@@ -65,7 +78,7 @@ bool is_own_address(const config::values& node, const std::string& peer) {
       return std::ranges::any_of(places_of(own->host), [&](const place& one) { return is_same(one, where); });
     });
   };
-  return !all.empty() && std::ranges::all_of(all, listens_at);
+  return !all.empty() && std::ranges::all_of(all, is_listened_at);
 }
 
 }  // namespace hauberk::tool

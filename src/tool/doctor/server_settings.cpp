@@ -1,13 +1,18 @@
 #include "tool/doctor/server_settings.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <optional>
 #include <set>
+#include <sstream>
 #include <string>
 
 #include "mesh/address.hpp"
+#include "tool/server_file.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -20,17 +25,22 @@ class server_variables {
  public:
   explicit server_variables(const std::vector<base::options::assignment>& lines) : lines_(lines) {}
 
-  /// In lower case; nothing if no line sets it. `skip_NAME` and the like count as a value.
-  [[nodiscard]] std::optional<std::string> find(const std::string& name) const {
+  /// Nothing if no line sets it. `skip_NAME` and the like count as a value.
+  [[nodiscard]] std::optional<std::string> as_written(const std::string& name) const {
     for (auto line = lines_.rbegin(); line != lines_.rend(); ++line) {
       const std::string key = base::options::lower(line->key);
       const bool is_it =
           name.starts_with(key) && 3 * key.size() > 2 * name.size();  // the server allows a prefix
-      if (is_it) return base::options::lower(line->value);
+      if (is_it) return line->value;
       if (key == "enable_" + name) return "on";
       if (key == "skip_" + name || key == "disable_" + name) return "off";
     }
     return std::nullopt;
+  }
+  /// The same in lower case.
+  [[nodiscard]] std::optional<std::string> find(const std::string& name) const {
+    const auto value = as_written(name);
+    return value ? std::optional(base::options::lower(*value)) : std::nullopt;
   }
   /// The server takes "yes" for off.
   [[nodiscard]] bool is_on(const std::string& name) const {
@@ -83,6 +93,58 @@ finding examine_receive_address(const server_variables& set) {
                    "other machines can reach the script that takes a full copy");
 }
 
+finding examine_provider(const std::string& path, bool is_galera) {
+  const std::string name = "wsrep_provider", usual = "/usr/lib/hauberk/libhauberk_wsrep.so";
+  std::error_code unknown;
+  if (is_galera) return {grade::warning, name, "Hauberk's provider", "Galera's", "set " + name + "=" + usual};
+  // The loader searches for a name without a folder.
+  const bool is_missing = path.starts_with('/') && !std::filesystem::is_regular_file(path, unknown);
+  if (!is_missing && !path.empty() && base::options::lower(path) != "none")
+    return {grade::good, name, {}, path};
+  return {grade::bad, name, "the provider's file", "'" + path + "', which is no file",
+          "install the package hauberk-wsrep, and set " + name + "=" + usual};
+}
+
+/// `bootstrap` is the setting that makes the server bootstrap, if any does.
+finding examine_cluster_address(const std::optional<std::string>& address, const std::string& bootstrap) {
+  const std::string name = "wsrep_cluster_address", expected = "gcomm:// and the list of all servers";
+  if (!address || !address->starts_with("gcomm://"))
+    return {address ? grade::bad : grade::warning, name, expected, address ? "'" + *address + "'" : "nothing",
+            "the server does not join: write it as in " + name + "=gcomm://db1,db2,db3"};
+  if (bootstrap.empty()) return {grade::good, name, {}, *address};
+  return {grade::warning, name, expected + ", and no setting that bootstraps", bootstrap,
+          "the server tries to bootstrap at every start, and can become a second primary cluster: correct "
+          "the file, and bootstrap with galera_new_cluster only"};
+}
+
+bool is_installed(const std::string& program) {
+  const char* const path = std::getenv("PATH");
+  std::istringstream folders(path == nullptr ? "" : path);
+  for (std::string folder; std::getline(folders, folder, ':');)
+    if (::access((std::filesystem::path(folder) / program).c_str(), X_OK) == 0) return true;
+  return false;
+}
+
+/// It says nothing if MariaDB's own scripts are not in the PATH: the server then has another one.
+void examine_sst_method(const server_variables& set, std::vector<finding>& found) {
+  const std::string name = "wsrep_sst_method", method = set.as_written(name).value_or("rsync");
+  if (method == "skip" || !is_installed("wsrep_sst_rsync")) return;
+  const auto lacks = [&](grade how, const std::string& program, const std::string& change) {
+    if (is_installed(program)) return false;
+    found.push_back({how, name, "the program " + program + " for " + method, "none in the PATH",
+                     "the server can neither take nor give a full copy: " + change});
+    return true;
+  };
+  if (lacks(grade::bad, "wsrep_sst_" + method, "set " + name + " to rsync or mariabackup")) return;
+  if (method.starts_with("rsync") && lacks(grade::bad, "rsync", "install the package rsync")) return;
+  if (method == "mariabackup" &&
+      ((!is_installed("mariabackup") &&
+        lacks(grade::bad, "mariadb-backup", "install the package mariadb-backup")) ||
+       lacks(grade::warning, "socat", "install the package socat, unless [sst] has another transferfmt")))
+    return;
+  found.push_back({grade::good, name, {}, method});
+}
+
 /// Files that this tool reads, and a server does not.
 void examine_files(const std::vector<base::options::assignment>& lines, std::vector<finding>& found) {
   namespace fs = std::filesystem;
@@ -104,12 +166,23 @@ void examine_files(const std::vector<base::options::assignment>& lines, std::vec
 
 }  // namespace
 
-std::vector<finding> examine_server(const std::vector<base::options::assignment>& lines) {
+server_findings examine_server(const std::vector<base::options::assignment>& lines,
+                               bool has_bootstrap_option) {
   const server_variables set(lines);
+  const std::string provider = set.as_written("wsrep_provider").value_or("");
+  const std::optional<std::string> address = set.as_written("wsrep_cluster_address");
+  const auto url = base::options::parse_cluster_url(address.value_or(""));
+  const std::string bootstrap = url && url->hosts.empty()        ? "gcomm:// without servers"
+                                : set.is_on("wsrep_new_cluster") ? "wsrep_new_cluster"
+                                : has_bootstrap_option           ? "pc.bootstrap"
+                                                                 : "";
   const std::optional<std::string> format = set.find("binlog_format");  // else its command line may have it
   constexpr std::uint64_t waits_before_reads = 1;
   std::vector<finding> found{
-      set.judge("wsrep_on", set.is_on("wsrep_on"), "ON", "OFF", "the server does not replicate"),
+      set.judge("wsrep_on", set.is_on("wsrep_on"), "ON", "OFF", "the server does not replicate",
+                set.find("wsrep_on") ? grade::bad : grade::warning),
+      examine_provider(provider, loads_galera(lines)),
+      examine_cluster_address(address, bootstrap),
       set.judge("binlog_format", format == "row" || format == "2", "ROW", "MIXED",
                 "the server does not start", format ? grade::bad : grade::warning),
       set.judge("innodb_autoinc_lock_mode", set.number("innodb_autoinc_lock_mode", 1) == 2, "2", "1",
@@ -130,8 +203,15 @@ std::vector<finding> examine_server(const std::vector<base::options::assignment>
     found.push_back(set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
                               "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  examine_sst_method(set, found);
   examine_files(lines, found);
-  return found;
+
+  server_findings server{
+      std::move(found), {}, !bootstrap.empty(), set.as_written("user").value_or(""), {provider}};
+  for (const char* needed : {"wsrep_on", "wsrep_cluster_address", "binlog_format"})
+    if (!set.find(needed)) server.missing.emplace_back(needed);
+  for (const auto& line : lines) server.files.push_back(line.file);
+  return server;
 }
 
 }  // namespace hauberk::tool

@@ -1,6 +1,7 @@
 // What `hauberk doctor` says about the settings of a MariaDB server that are not the provider's.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "base/options.hpp"
@@ -8,8 +9,16 @@
 
 namespace hauberk::tool {
 
-/// `lines` are those of its option files, with `server_lines::all`. Only what keeps the server from starting
-/// is bad.
-[[nodiscard]] std::vector<tls::finding> examine_server(const std::vector<base::options::assignment>& lines);
+struct server_findings {
+  std::vector<tls::finding> all;     ///< only what keeps the server from starting or joining is bad
+  std::vector<std::string> missing;  ///< needed variables that no file sets; its command line may do so
+  bool bootstraps = false;           ///< at every start
+  std::string account;               ///< its `user`; often empty
+  std::vector<std::string> files;    ///< its option files and its provider
+};
+
+/// `lines` are those of its option files, with `server_lines::all`. `has_bootstrap_option`: pc.bootstrap.
+[[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
+                                             bool has_bootstrap_option);
 
 }  // namespace hauberk::tool

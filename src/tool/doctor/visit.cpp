@@ -26,6 +26,8 @@ uuid draw_process() {
 using tls::finding;
 using tls::grade;
 
+constexpr const char* resolvable = "a name that resolves";
+
 class visiting {
  public:
   visiting(const visitor& who, caller line) : who_(who), with_(std::move(line), who.security, who.mine) {}
@@ -54,7 +56,7 @@ class visiting {
   void judge_hello(const mesh::hello& theirs);
   void judge_clock(std::int64_t ahead);
   void judge_lists(const std::vector<base::list_id>& theirs);
-  void judge_name(const std::string& theirs);
+  void judge_name(const std::string& theirs, const uuid& process);
   [[nodiscard]] bool meets_itself(const tls::certificate& shown) const {
     return who_.may_meet_itself && who_.security && shown.fingerprint == who_.security->own().fingerprint;
   }
@@ -161,9 +163,15 @@ void visiting::judge_lists(const std::vector<base::list_id>& theirs) {
   }
 }
 
-void visiting::judge_name(const std::string& theirs) {
+void visiting::judge_name(const std::string& theirs, const uuid& process) {
   if (theirs != who_.mine.name) return;
-  if (const auto peer = with_.peer(); peer && meets_itself(*peer))
+  const std::optional<bool> runs_here = who_.runs_here ? who_.runs_here(process) : std::nullopt;
+  if (runs_here == false)
+    return add_bad("member", "a name that no other running node has",
+                   "'" + link::printable(theirs) + "' is the name of the node that runs there",
+                   "these may be the files of that node: give this one its own name and certificate, or run "
+                   "doctor at that node's machine");
+  if (const auto peer = with_.peer(); runs_here || (peer && meets_itself(*peer)))
     return add(grade::good, "member", {}, "this node itself, which is running");
   add(grade::warning, "member", "a peer with another name than ours",
       "it is called '" + link::printable(theirs) + "', too",
@@ -186,7 +194,7 @@ void visiting::judge_hello(const mesh::hello& theirs) {
   }
   if (theirs.clock != 0) judge_clock(theirs.clock - std::time(nullptr));
   judge_lists(theirs.lists);
-  judge_name(theirs.name);
+  judge_name(theirs.name, theirs.process);
   [[maybe_unused]] const auto last =
       with_.say(mesh::goodbye{static_cast<std::uint32_t>(errc::closed), "hauberk doctor was only looking"});
 }
@@ -250,6 +258,9 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
 
 std::vector<finding> visit(const visitor& who, const std::string& address) {
   auto line = caller::dial(address, who.dial_patience);
+  if (!line && line.error().code == errc::bad_address)
+    return {{grade::bad, "reach", resolvable, link::printable(line.error().text),
+             "correct the name, or add it to DNS or /etc/hosts"}};
   if (!line)
     return {{grade::bad, "reach", "a node that listens there", link::printable(line.error().text),
              "start it, or correct the address, the network or the firewall"}};
@@ -258,5 +269,7 @@ std::vector<finding> visit(const visitor& who, const std::string& address) {
   if (one.is_speechless()) look_closer(who, address, all);
   return all;
 }
+
+bool is_unresolved(const tls::finding& found) { return found.expected == resolvable; }
 
 }  // namespace hauberk::tool

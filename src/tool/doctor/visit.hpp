@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,6 +23,9 @@ struct visitor {
   std::chrono::milliseconds dial_patience{3000}, patience{5000};
   std::int64_t now = 0;          ///< seconds since 1970
   bool may_meet_itself = false;  ///< the peer may be this very node, which runs: nothing is wrong with that
+  /// For a peer that has our name: whether that process runs at this machine, as this node. Nothing = not
+  /// known.
+  std::function<std::optional<bool>(const uuid& process)> runs_here;
 };
 
 /// Who greets as the node of these options; `by` is its policy, without a problem.
@@ -29,5 +33,7 @@ struct visitor {
 
 /// What was found at host:port.
 [[nodiscard]] std::vector<tls::finding> visit(const visitor& who, const std::string& address);
+/// The visit has failed because the peer's name has no address.
+[[nodiscard]] bool is_unresolved(const tls::finding& found);
 
 }  // namespace hauberk::tool

@@ -78,6 +78,32 @@ std::string host_of(const server& one) {
   return one.address.find(':') == std::string::npos ? one.address : "[" + one.address + "]";
 }
 
+/// Lines of install.sh that fail at another machine of the cluster. A machine that looks like none passes.
+std::string machine_check(const server& one, const std::vector<server>& all) {
+  const auto name_and_host = [](const server& each) {
+    return each.name + "," + (each.address.empty() ? each.name : each.address);
+  };
+  return fmt::format(R"sh(# Which member is this machine? Its addresses decide, and else its host name.
+short() {{ echo "${{1%%.*}}" | tr '[:upper:]' '[:lower:]'; }}
+if [ "${{1-}}" != --here ]; then
+  addresses=$(hostname -I 2>/dev/null | tr -s ' ' '\n') by_address='' by_name=''
+  for member in {members}; do
+    name=${{member%,*}} host=${{member#*,}}
+    if timeout 5 getent ahosts "$host" | cut -d ' ' -f 1 | grep -qFx "$addresses"; then
+      by_address="$by_address $name"
+    fi
+    case $(short "$(hostname)") in "$(short "$name")" | "$(short "$host")") by_name="$by_name $name" ;; esac
+  done
+  found=${{by_address:-$by_name}}
+  case "$found " in
+    ' ' | *' {name} '*) ;;
+    *) fail "this folder is for {name}, but this machine seems to be$found. If it really is {name}, add --here" ;;
+  esac
+fi
+)sh",
+                     fmt::arg("name", one.name), fmt::arg("members", base::join(all, " ", name_and_host)));
+}
+
 std::string config_for_arbitrator(const server& one, const std::vector<server>& all) {
   return fmt::format(
       R"(# The arbitrator {name} of a MariaDB cluster that replicates with Hauberk. Check it with:
@@ -148,6 +174,7 @@ wsrep_sync_wait=1
 loose-innodb_snapshot_isolation=ON
 
 # Full copies travel over the provider's encrypted port, so their scripts listen on this machine only.
+# At each start MariaDB warns that this address is not reachable from other servers. That is harmless.
 wsrep_sst_receive_address=127.0.0.1:4444
 [sst]
 sockopt=bind=127.0.0.1
@@ -157,7 +184,7 @@ sockopt=bind=127.0.0.1
       fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));
 }
 
-std::string installer_for(const server& one) {
+std::string installer_for(const server& one, const std::vector<server>& all) {
   const destination& to = destination_of(one);
   const std::string provider_check =
       fmt::format("[ -e {} ] || fail \"install the package hauberk-wsrep first\"\n", provider_file);
@@ -168,7 +195,7 @@ cd "$(dirname "$0")"
 fail() {{ echo "install.sh: $*" >&2; exit 1; }}
 [ "$(id -u)" = 0 ] || fail "run this with sudo"
 [ -d {config_folder} ] && id {owner} >/dev/null 2>&1 || fail "install the package {package} first"
-{provider_check}for key in {folder}/*-key.pem; do
+{provider_check}{machine_check}for key in {folder}/*-key.pem; do
   [ ! -e "$key" ] || [ "$key" = {folder}/{name}-key.pem ] ||
     fail "this folder is for {name}, and this machine has $key. To rename the server, remove {folder} first"
 done
@@ -184,6 +211,11 @@ install -m 644 {name}.pem ca.pem {folder}
 echo "installed the key and the certificates of {name} in {folder}"
 
 config={config_folder}/{config}
+keys=$(grep -s '^[^#]*{folder}/[^/]*-key\.pem' $config || true)
+if [ -n "$keys" ] && ! echo "$keys" | grep -qF {folder}/{name}-key.pem; then
+  mv $config $config.old
+  echo "moved $config to $config.old: it names the key of another member"
+fi
 if [ -e $config ] && ! cmp -s {config} $config; then
   echo "kept $config as it is: it differs from {config} in this folder, so compare the two"
 else
@@ -192,7 +224,7 @@ else
 fi
 echo "remove $PWD now: it holds a private key"
 )sh",
-                     fmt::arg("name", one.name),
+                     fmt::arg("name", one.name), fmt::arg("machine_check", machine_check(one, all)),
                      fmt::arg("provider_check", one.is_arbitrator ? "" : provider_check),
                      fmt::arg("folder", to.certificates), fmt::arg("config", to.config),
                      fmt::arg("config_folder", to.config_folder), fmt::arg("owner", to.owner),

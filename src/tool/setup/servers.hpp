@@ -23,6 +23,6 @@ struct server {
 /// The lines for MariaDB's configuration, or the arbitrator's.
 [[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all);
 /// A script that puts the files beside it in their places.
-[[nodiscard]] std::string installer_for(const server& one);
+[[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all);
 
 }  // namespace hauberk::tool

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <ctime>
 #include <filesystem>
+#include <fstream>
 #include <iostream>
+#include <set>
 
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
@@ -16,6 +18,8 @@
 
 namespace hauberk::tool {
 namespace {
+
+constexpr const char* members_file = "members.txt";  ///< in the authority's folder
 
 /// Only its owner can enter a new one.
 result<void> make_private_folder(const std::filesystem::path& path) {
@@ -47,11 +51,30 @@ void drop_lone_key(const tls::pair_files& files) {
   if (!exists(files.cert)) std::filesystem::remove(files.key, none);
 }
 
+/// The names that this command has been given so far. Other certificates of the CA, such as a monitor's, are
+/// not those of members.
+std::set<std::string> read_members(const ca_folder& authority) {
+  std::set<std::string> names;
+  std::ifstream file(authority.file(members_file));
+  for (std::string name; file >> name;) names.insert(name);
+  return names;
+}
+
+result<void> note_members(const ca_folder& authority, const std::vector<server>& all) {
+  std::set<std::string> names = read_members(authority);
+  for (const server& one : all) names.insert(one.name);
+  return tls::replace_by_text(base::join(names, "\n") + "\n", authority.file(members_file), 0644);
+}
+
 /// The configuration of a server that lacks the others would make it a cluster of its own.
-result<void> check_all_are_named(const ca_folder& authority, const std::vector<server>& all) {
+result<void> check_all_are_named(const std::filesystem::path& folder, const ca_folder& authority,
+                                 const std::vector<server>& all) {
   const auto known = authority.nodes();
   if (!known) return known.error();
+  const std::set<std::string> members = read_members(authority);
   for (const node_in_folder& one : *known) {
+    // Earlier versions kept no list, so a server's folder counts, too.
+    if (!members.contains(one.name) && !exists((folder / one.name / "install.sh").string())) continue;
     const auto is_revoked = authority.is_revoked(one);
     if (!is_revoked) return is_revoked.error();
     if (*is_revoked || std::ranges::find(all, one.name, &server::name) != all.end()) continue;
@@ -101,7 +124,7 @@ result<void> write_folder(const std::filesystem::path& into, const ca_folder& au
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
   if (good) good = tls::replace_by_text(config_for(one, all), into / config_name_for(one), 0644);
-  if (good) good = tls::replace_by_text(installer_for(one), into / "install.sh", 0755);
+  if (good) good = tls::replace_by_text(installer_for(one, all), into / "install.sh", 0755);
   return good;
 }
 
@@ -110,15 +133,17 @@ void say_what_follows(const std::filesystem::path& folder, const std::vector<ser
   const auto end_of_servers = std::ranges::find(all, true, &server::is_arbitrator);
   const std::span<const server> others(all.begin() + 1, end_of_servers);
   const std::string arbitrators = base::join(std::span(end_of_servers, all.end()), ", ", &server::name);
-  std::cout << "wrote "
-            << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
-            << "\nKeep " << (folder / "authority").string()
-            << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
-            << "1. Install the packages mariadb-server and hauberk-wsrep at each server, and open its TCP "
-               "port 4567 to the others.\n"
-            << (arbitrators.empty() ? "" : "   At " + arbitrators + ", install hauberk-arbitrator instead.\n")
-            << "2. Copy each folder to its server, and run its script there. At " << first
-            << ":\n     sudo sh " << first << "/install.sh\n";
+  std::cout
+      << "wrote " << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
+      << "\nKeep " << (folder / "authority").string()
+      << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
+      << "1. Install the packages mariadb-server, hauberk and hauberk-wsrep at each server, and open its "
+         "TCP port 4567 to the others.\n"
+      << (arbitrators.empty()
+              ? ""
+              : "   At " + arbitrators + ", install hauberk and hauberk-arbitrator instead.\n")
+      << "2. Copy each folder to its server, and run its script there. At " << first << ":\n     sudo sh "
+      << first << "/install.sh\n";
   if (!is_new) {
     std::cout
         << "   A running server loads a new certificate with the statement FLUSH SSL.\n"
@@ -156,9 +181,10 @@ result<void> set_up(const setup_request& what) {
     drop_lone_key(ca);
     if (const auto made = tls::make_ca({.name = "hauberk-ca"}, ca, now); !made) return made.error();
   }
-  if (auto good = check_all_are_named(authority, *all); !good) return good;
+  if (auto good = check_all_are_named(folder, authority, *all); !good) return good;
   for (const server& one : *all)
     if (auto good = provide_certificate(authority, one, now); !good) return good;
+  if (auto good = note_members(authority, *all); !good) return good;
   for (const server& one : *all)
     if (auto good = write_folder(folder / one.name, authority, one, *all); !good) return good;
   say_what_follows(folder, *all, is_new);

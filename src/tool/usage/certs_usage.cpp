@@ -53,7 +53,8 @@ void describe(CLI::App& command, certs_command& certs) {
       "the list before it expires");
   certs.revoke->footer(
       "Each authority in the folder signs its own list, and crl.pem has all of them. Give the file to one\n"
-      "member as socket.ssl_crl: within seconds the revoked nodes lose all their links. Example:\n"
+      "member as socket.ssl_crl: within seconds the revoked nodes lose all their links. For web clients,\n"
+      "give it to hauberk monitor as --tls-crl. Example:\n"
       "  hauberk certs revoke db2 --reason keyCompromise --dir certs\n");
   std::vector<std::string> reasons;
   for (const auto& one : hauberk::tls::revocation_reasons) reasons.emplace_back(one);

@@ -103,12 +103,13 @@ def check_monitor(servers):
             status = json.load(connection.getresponse())
             return status["health"] == "well" and [one["desynced"] for one in status["members"]]
     with step("the monitor shows the cluster, and a server under a read lock"):
-        servers[0].run("systemd-run --uid=mysql " + TOOL.format("monitor"))
+        servers[0].run(pages.blocks("docs/monitor.md", "Run it as a service", 1)[0])
         wait("all is well", lambda: members() == [False, False, False], every=0.3)
         with servers[1].connect() as backup:
             backup.query("FLUSH TABLES WITH READ LOCK")
             wait("db2 is desynced", lambda: members() == [False, True, False], every=0.3)
         wait("db2 is synced", lambda: members() == [False, False, False], every=0.3)
+        servers[0].run("systemctl disable --now hauberk-monitor")
 
 
 def check_purge(machine, kept):
@@ -131,6 +132,11 @@ def three_servers(site):
         said = servers[0].run(TOOL.format("doctor"))
         has_warning = re.search(r"^(bad|warning +(?! |clock))", said, re.M)
         demand(f"no warning in: {said}", "wsrep_sync_wait" in said and not has_warning)
+        demand(f"it has tried the server's rights: {said}", "mysql can read the files" in said)
+    with step("install.sh refuses the folder of another server"):
+        servers[1].path("/srv/install.sh").write_text(servers[0].path("/srv/db1/install.sh").read_text())
+        said = servers[1].run("sh install.sh 2>&1 || true")
+        demand(f"it names the machine: {said}", "this machine seems to be db2" in said)
     with Load(servers) as load:
         check_monitor(servers)
         go_through_faults(site, load, setup)
@@ -166,8 +172,9 @@ def two_servers_and_arbitrator(site):
         exposure = re.search(r"service: ([\d.]+)", analysis)[1]
         result.note(f"systemd-analyze rates its exposure {exposure} of 10")
         demand("that is below 2.5", float(exposure) < 2.5)
-        arbitrator.run("hauberk doctor --config /etc/hauberk/arbitrator.cnf\n"
-                       "hauberk status --members 3 --config /etc/hauberk/arbitrator.cnf\n"
+        said = arbitrator.run("hauberk doctor --config /etc/hauberk/arbitrator.cnf")
+        demand(f"doctor has tried its rights: {said}", "hauberk can read the files" in said)
+        arbitrator.run("hauberk status --members 3 --config /etc/hauberk/arbitrator.cnf\n"
                        f"systemctl reload {ARBITRATOR}")
     with Load(servers) as load:
         with survives("one server goes on with the arbitrator", load):

@@ -4,6 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstring>
@@ -35,6 +36,29 @@ mesh::host_port numeric_address(const void* address, socklen_t size) {
                     port.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0)
     return {};
   return {host.data(), static_cast<std::uint16_t>(std::stoul(port.data()))};
+}
+
+/// The TLS module explains a failure between two nodes, and advises their options.
+std::string for_web_client(std::string reason) {
+  constexpr auto known = std::to_array<std::pair<std::string_view, const char*>>({
+      {"presented no certificate",
+       "it has no client certificate: give it one that the CA in --tls-ca has signed"},
+      {"refused our certificate", "it does not accept the certificate in --tls-cert: does it trust that CA?"},
+      {"expected TLS but", "it does not speak TLS: use https://"},
+      {"no TLS version in common", "it does not speak TLS 1.3"},
+  });
+  for (const auto& [sign, words] : known)
+    if (reason.find(sign) != std::string::npos) return words;
+  for (const std::string file : {"ca", "crl"}) {
+    const std::string option = "socket.ssl_" + file + " here";
+    if (const auto at = reason.find(option); at != std::string::npos)
+      reason.replace(at, option.size(), "--tls-" + file);
+  }
+  const std::size_t option = reason.find("socket.ssl");
+  if (option == std::string::npos) return reason;
+  const std::size_t advice = reason.rfind(". ", option);  // in a sentence of its own, or else in a clause
+  reason.resize(std::min(option, advice != std::string::npos ? advice : reason.find_last_of(":;", option)));
+  return reason;
 }
 
 /// One request and its response on an accepted socket, which it closes.
@@ -151,10 +175,18 @@ result<void> server::listen(const std::string& address, bool has_tls) {
       ::getsockname(socket_, reinterpret_cast<sockaddr*>(&bound), &size) != 0)
     return error(errc::bad_address, "--listen: cannot listen at " + address + ": " + std::strerror(errno));
   has_tls_ = has_tls;
-  const mesh::host_port local = numeric_address(&bound, size);
-  url_ = (has_tls ? "https://" : "http://") +
-         base::options::join_address(has_tls ? where->host : local.host, local.port) + "/";
+  local_ = numeric_address(&bound, size);
+  if (has_tls) local_.host = where->host;
   return {};
+}
+
+std::string server::url() const {
+  std::string host = local_.host;
+  if (const auto security = security_(); security && mesh::is_wildcard(host)) {
+    const std::vector<std::string>& names = security->own().names;
+    host = names.empty() ? "localhost" : names.front();
+  }
+  return (has_tls_ ? "https://" : "http://") + base::options::join_address(host, local_.port) + "/";
 }
 
 void server::serve(site documents, tls_source security) {
@@ -181,7 +213,7 @@ void server::work() {
     }
     try {
       if (const auto served = exchange(accepted, security_()).run(*responder_); !served)
-        log_refusal(client, served.error().text);
+        log_refusal(client, for_web_client(served.error().text));
     } catch (const std::exception& problem) {
       log_refusal(client, problem.what());
     }

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "hauberk/result.hpp"
+#include "mesh/address.hpp"
 #include "tls/context.hpp"
 #include "tool/monitor/web/http.hpp"
 
@@ -26,7 +27,8 @@ class server {
   /// Starts the threads. They run until the process ends, so this object must last as long. `security` is
   /// asked for each connection.
   void serve(site documents, tls_source security);
-  [[nodiscard]] const std::string& url() const { return url_; }
+  /// For a browser. If it listens at all addresses, the host is a name in its certificate. After `serve`.
+  [[nodiscard]] std::string url() const;
 
  private:
   [[noreturn]] void work();
@@ -36,7 +38,7 @@ class server {
 
   int socket_ = -1;
   bool has_tls_ = false;
-  std::string url_;
+  mesh::host_port local_;
   std::unique_ptr<http_responder> responder_;
   tls_source security_;
   std::mutex mutex_;
