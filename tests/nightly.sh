@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos (default: all)
 # HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -35,6 +35,12 @@ step_mutants() { tests/mutants.sh; }
 
 # The protocol's core as a model, in every order of its steps; seeded bugs that must be found.
 step_model() { tests/model/check.sh; }
+
+# The history file on a disk that tears and loses unsynced sectors, with more seeds than CI.
+step_history() {
+  cmake/build.sh release -- unit_history
+  HAUBERK_RING_SEEDS=5000 build/release/tests/unit_history --gtest_filter='labelled_ring.*'
+}
 
 # A thousand reloads, during which links are made anew again and again, 300 changes of the group's policy,
 # and members killed and frozen in the middle of forty more, on three nodes under load.
@@ -179,7 +185,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

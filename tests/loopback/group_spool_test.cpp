@@ -230,7 +230,7 @@ TEST_F(GroupSpool, AJoinerNeedsOneCopyHoweverMuchIsWrittenMeanwhile) {
 
 TEST_F(GroupSpool, IsEncryptedLikeTheHistoryFileWhoseKeyCanBeChangedMeanwhile) {
   const auto key_file = [&](char digit) {
-    const std::string path = folder_ + "/key" + digit;
+    std::string path = folder_ + "/key" + digit;
     std::ofstream(path) << std::string(64, digit) << "\n";
     return path;
   };

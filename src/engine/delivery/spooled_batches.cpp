@@ -56,11 +56,11 @@ result<void> spooled_batches::push(const batch& events) {
   std::vector<std::span<const std::byte>> pieces;
   std::size_t added = 0;
   for (const auto& [place, payload] : large) {
-    pieces.push_back(std::span(copied).subspan(added, place - added));
+    pieces.emplace_back(std::span(copied).subspan(added, place - added));
     pieces.push_back(payload);
     added = place;
   }
-  pieces.push_back(std::span(copied).subspan(added));
+  pieces.emplace_back(std::span(copied).subspan(added));
   const auto sealed = encrypts_ ? seal(pieces) : std::vector<std::byte>();
   if (!sealed) return sealed.error();
   if (encrypts_) pieces = {*sealed};
