@@ -1,4 +1,5 @@
 // `hauberk status` at real groups: what it says of them, and how it ends.
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <unistd.h>
 
