@@ -33,7 +33,7 @@ step_simulator() {
 # Every bug made on purpose, until something notices it.
 step_mutants() { tests/mutants.sh; }
 
-# The protocol's core as a model, in every order of its steps; seeded bugs that must be found.
+# The protocol's core and its durable layer as models, in every order of their steps; seeded bugs that must be found.
 step_model() { tests/model/check.sh; }
 
 # The history file on a disk that tears and loses unsynced sectors, with more seeds than CI.
