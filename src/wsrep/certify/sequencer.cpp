@@ -232,8 +232,11 @@ void sequencer::skip(const ordered& one, const received_set& got) {
 
 // The bytes count from the next message on: a very large one empties the history file, and is not in it.
 void sequencer::consider_checkpoint(const ordered& one, const received_set& got, std::size_t bytes) {
-  const bool is_due =
-      one.at >= checkpoint_at_ + interval_.positions || bytes_since_checkpoint_ >= interval_.bytes;
+  // The note comes between transactions if it can: scripts count fragments by wsrep_last_committed.
+  constexpr std::uint32_t whole = abi::begins | abi::ends;
+  const std::uint64_t bytes_max =
+      interval_.bytes + ((got.said.flags() & whole) == whole ? 0 : interval_.bytes / 2);
+  const bool is_due = one.at >= checkpoint_at_ + interval_.positions || bytes_since_checkpoint_ >= bytes_max;
   bytes_since_checkpoint_ += bytes;
   if (!is_due || got.is_note() || !is_sound() || !skips_.empty()) return;
   wire::Checkpoint& made = checkpoint_.emplace();

@@ -83,8 +83,8 @@ def lazy_flush(cluster, given):
     first, second, _ = cluster.servers
     first.query("CREATE TABLE hauberk.plain (id INT PRIMARY KEY, v LONGBLOB)")
     with step("all write a checkpoint"):
-        first.query("INSERT INTO hauberk.plain VALUES (0, REPEAT('x', 9000000))")
-        first.query("DELETE FROM hauberk.plain")
+        first.query("INSERT INTO hauberk.plain VALUES (-1, REPEAT('x', 5000000))")
+        second.query("DELETE FROM hauberk.plain", sync=True)
         files = [one.folder / "data/hauberk.checkpoint.gvwstate.dat" for one in cluster.servers]
         wait("the files are there", lambda: all(one.exists() for one in files))
     copies = cluster.full_copies()

@@ -82,6 +82,29 @@ TEST_F(Replay, needs_a_checkpoint_of_the_same_line_that_the_tables_have_passed) 
   EXPECT_FALSE(rebuild(12, later));
 }
 
+TEST_F(Replay, a_short_file_serves_for_transactions_that_had_seen_all_before_it) {
+  add("a", update_of(1, 10));
+  add("b", update_of(2, 10));
+  add("b", update_of(3, 9));
+  wire::Checkpoint longer = checkpoint();
+  longer.set_after(5);
+  longer.set_old_after(5);
+  EXPECT_TRUE(rebuild(12, longer));
+  EXPECT_FALSE(rebuild(13, longer)) << "position 10 may have had row 3";
+}
+
+TEST_F(Replay, a_sender_is_the_same_by_its_id_and_by_its_name) {
+  add("id of a", update_of(1, 10));
+  wire::Checkpoint named = checkpoint();
+  wire::Checkpoint::Member& member = *named.add_members();
+  member.set_name("a");
+  member.set_id("id of a");
+  auto made = rebuild(11, named);
+  ASSERT_TRUE(made);
+  EXPECT_EQ(made->index.judge(12, made->senders.number_of("a", 0), update_of(1, 10)).what, verdict::passed);
+  EXPECT_EQ(made->index.judge(13, made->senders.number_of("b", 0), update_of(1, 10)).what, verdict::refused);
+}
+
 TEST_F(Replay, does_not_lead_into_what_was_skipped) {
   add("a", update_of(1, 10));
   add("b", update_of(2, 11));
