@@ -68,6 +68,7 @@ clock=$(mktemp)
 trap 'rm -f "$log" "$clock"' EXIT
 
 late=" $(sed 's/#.*//' tests/mutants/late | tr -s ' \n' ' ') "
+mapfile -t durable < <(sed -n 's/^void \([a-z_]*\)(stage& s) {$/\1/p' tests/simulator/directed/durable.cpp)
 names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 
@@ -114,6 +115,10 @@ for name in "${names[@]}"; do
       look env HAUBERK_MUTANT="$name" "$parts" || look_at_rare "$name" ||
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||
       look "$provider" --mutant "$name" --no-replay --from 1 --seeds $((11 * seeds)) || unnoticed+=("$name")
+  elif [[ $name == durable_* ]]; then
+    look "$sim" --durable --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
+      look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||
+      look "$sim" --durable --mutant "$name" --from 11 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
       look "$directed" --mutant "$name" --seeds 1 ||

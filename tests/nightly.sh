@@ -23,6 +23,8 @@ step_simulator() {
   while [ $SECONDS -lt $until ]; do
     "$program" --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
+    "$program" --durable --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
+    tail -n 1 "$log"
     "${program%_sim}_provider_sim" --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
     from=$((from + 10000))

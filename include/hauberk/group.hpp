@@ -240,6 +240,12 @@ class HAUBERK_API group {
   /// with false the others may be slowed down until this application has caught up. Errors: closed.
   result<void> set_desynced(bool is_desynced);
 
+  /// With `pc.durable=yes`: says that the application's state up to `position` is on its disk. The history
+  /// file keeps all that follows, and grows beyond `gcache.size` for that. Call it after `join` with the
+  /// recovered position, and then after each save. Until the first call, what was delivered counts as saved.
+  /// It does not wait, and does nothing in other groups. Errors: closed.
+  result<void> saved(position_t position);
+
   /// Whether `receive` has returned the farewell.
   [[nodiscard]] bool closed() const noexcept;
   /// The newest view that was delivered, with `primary` as it is now. Nothing before the first view.

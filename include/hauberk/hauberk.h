@@ -48,7 +48,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 10
+#define HAUBERK_ABI 11
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.2.0". Do not free it. */
@@ -215,6 +215,9 @@ HAUBERK_C_API int hauberk_reconnect(hauberk_group* group, hauberk_error* error);
    Meanwhile this member keeps its vote and nobody waits for it: its events wait on disk, beside the history
    file, up to gcache.spool_size. Since HAUBERK_ABI 9. */
 HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* error);
+/** With pc.durable=yes: says that the program's state up to `position` is on its disk. The history file keeps
+   all that follows. Call it after joining, and after each save. Since HAUBERK_ABI 11. */
+HAUBERK_C_API int hauberk_saved(hauberk_group* group, uint64_t position, hauberk_error* error);
 /** Waits until every accepted broadcast is ordered, then leaves. After `timeout` it gives up, and this node
    is out as if it had crashed. The farewell comes through hauberk_receive. */
 HAUBERK_C_API int hauberk_leave(hauberk_group* group, int64_t timeout, hauberk_error* error);

@@ -293,6 +293,12 @@ void group::isolate() noexcept {
 
 result<void> group::reconnect() { return set_option("gmcast.isolate", "0"); }
 
+result<void> group::saved(position_t position) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  impl_->inside().note_saved(position);
+  return {};
+}
+
 result<void> group::set_desynced(bool is_desynced) {
   if (!is_usable(impl_)) return closed_handle(impl_);
   return guarded([&] { return impl_->inside().set_desynced(is_desynced); });

@@ -158,6 +158,10 @@ int hauberk_reconnect(hauberk_group* group, hauberk_error* error) {
   return on_group(group, error, [](stay& here) { return here->reconnect(); });
 }
 
+int hauberk_saved(hauberk_group* group, uint64_t position, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) { return here->saved(position); });
+}
+
 int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) { return here->set_desynced(is_desynced != 0); });
 }

@@ -82,6 +82,7 @@ class core final : private net::handler {
   void set_desynced(bool is_desynced);
   /// Not on the strand: it waits for the disk.
   result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
+  void note_saved(position_t position) { past_.own.note_saved(position); }
   certificate_files& files() { return files_; }
   [[nodiscard]] const certificate_files& files() const { return files_; }
   greetings& entry() { return greetings_; }
@@ -139,6 +140,11 @@ class core final : private net::handler {
   void note_recorded(std::uint64_t number, base::duration took, const result<void>& how);
   void carry_out(replica::apply_policy& one);
   void carry_out(replica::bring_history& one);
+  void carry_out(replica::label_file& one) { past_.own.relabel(one); }
+  void carry_out(replica::copy_file& one);
+  void fill_gap(const recovered_position& behind);
+  /// Why this node cannot be a member of a durable group; empty if it can.
+  [[nodiscard]] std::string obstacle_to_durability() const;
 
   // Where history goes that is brought here (start.cpp).
   past_sink sink_of_replica();
@@ -180,7 +186,8 @@ class core final : private net::handler {
   std::atomic<bool> awake_{true};  // a run is posted; true until `begin`, so that nothing runs before it
   std::vector<input> inputs_;      // of this run
   base::time_point alarm_ = base::never;
-  replica::settings tuned_;  // as this node is tuned: see `replication`
+  bool ignores_split_brain_ = settings_.ignores_split_brain;  // as it is now
+  replica::settings tuned_;                                   // as this node is tuned: see `replication`
 
   changes changes_;
   kept_state kept_;

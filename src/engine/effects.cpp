@@ -18,10 +18,15 @@ void core::advance() {
   past_.to_replica.advance();
   past_.to_file.advance();
   if (!past_.to_replica.is_under_way())
-    if (const auto behind = past_.own.take_gap()) past_.to_file.begin(*behind, *behind);
+    if (const auto behind = past_.own.take_gap()) fill_gap(*behind);
   strand_.replica->flush(strand_.now);
   while (drain_replica() || drain_mesh()) continue;
   sending_.send_queued();  // before the events: the others wait for this
+}
+
+void core::fill_gap(const recovered_position& behind) {
+  const std::string& from = past_.own.copied_from();
+  from.empty() ? past_.to_file.begin(behind, behind) : past_.to_file.begin_copy(behind, from);
 }
 
 bool core::drain_mesh() {
@@ -123,14 +128,22 @@ void core::note_recorded(std::uint64_t number, base::duration took, const result
 // A file that has more than is here brings that itself, once a member has said that the group went on from
 // its end.
 void core::carry_out(replica::bring_history& one) {
-  const recovered_position here = past_.own.beyond(one.from);
-  const auto own = here.history.is_nil() ? nullptr : past_.own.source(one.from, here);
-  if (one.is_own) return past_.to_replica.begin_with(one.from, own);
-  if (past_.to_file.is_under_way()) {  // a member brings it to each once
+  const bool is_for_founding = !one.upto.history.is_nil();
+  if ((!one.is_own || is_for_founding) && past_.to_file.is_under_way()) {  // a member brings it to each once
     past_.to_file.stop();
     past_.own.note_filled(true);
   }
+  const bool is_as_planned = past_.own.is_at_rest() && past_.own.kept().end == one.upto;
+  const recovered_position here = !is_for_founding ? past_.own.beyond(one.from)
+                                  : is_as_planned  ? one.upto
+                                                   : recovered_position{};
+  const auto own = here.history.is_nil() ? nullptr : past_.own.source(one.from, here);
+  if (one.is_own) return past_.to_replica.begin_with(one.from, own);
   past_.to_replica.begin(one.from, own ? here : one.from, own);
+}
+
+void core::carry_out(replica::copy_file& one) {
+  if (!past_.to_replica.is_under_way()) past_.own.begin_copy(one);
 }
 
 void core::carry_out(replica::apply_policy& one) { policy_.follow(std::move(one.what)); }

@@ -111,6 +111,8 @@ class engine {
   /// No links from now on; async-signal-safe.
   void isolate() noexcept;
   void set_isolated(bool wanted);
+  /// See `group::saved`.
+  void note_saved(position_t position) { core_.note_saved(position); }
   /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }

@@ -248,6 +248,7 @@ void core::handle_time() {
   reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
   revocations_.handle_time();
+  past_.own.warn_if_slow(2 * tuned_.suspect_timeout);
   past_.guests.handle_time();
   past_.to_replica.handle_time();
   past_.to_file.handle_time();

@@ -50,7 +50,8 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
       anchors_(settings, strand, guard, changes_, files_),
       policy_(settings, strand, guard, kept_, files_,
               {[this] { use_policies(); }, [this] { enter_policy(); },
-               [this](errc reason, const std::string& why) { give_up(reason, why); }}),
+               [this](errc reason, const std::string& why) { give_up(reason, why); },
+               [this] { return obstacle_to_durability(); }}),
       greetings_(settings, strand, guard, submissions),
       sending_(strand, links_, [this] { wake(); }),
       connections_(settings, strand, guard, numbers,
@@ -83,7 +84,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
 past_sink core::sink_of_replica() {
   return {[this] { return strand_.replica->has_room_for_past() && !past_.own.is_behind(); },
           [this](const replica::past& what, const replica::view_ptr& of) {
-            if (of) past_.own.take_brought(what, of);
+            if (of && !past_.own.is_keeper()) past_.own.take_brought(what, of);
             return strand_.replica->handle_past(strand_.now, what);
           },
           [this](const uuid& history) { strand_.replica->handle_past_end(strand_.now, history); }};
@@ -118,14 +119,20 @@ result<void> core::start() {
   identity.catches_up = past_.own.open(kept_.saved().known.decided, kept_.history_end());
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
-  if (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy)
-    identity.on_file = past_.own.beyond(recovered);
+  identity.file = past_.own.kept();
+  identity.can_replay =
+      !settings_.arbitrator &&
+      (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);
+  if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
   if (settings_.replay && !identity.on_file.history.is_nil())
     founding_.offer_file(identity.on_file, [this, recovered, end = identity.on_file.position] {
       return deliver_own_file(recovered.position, end);
     });
   identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
+  if (const std::string why = obstacle_to_durability();
+      !why.empty() && !settings_.is_guest && replica::wants_durability(identity.policy.text))
+    return error(errc::bad_option, why);
   guard_.settle_lists();
 
   settings_.sockets.door = settings_.entry.door;

@@ -33,6 +33,15 @@ replica::settings core::replication() const {
   return made;
 }
 
+std::string core::obstacle_to_durability() const {
+  if (settings_.weight > 0 && (settings_.history_file.empty() || settings_.state_dir.empty()))
+    return "pc.durable=yes needs a history file and a state file at each member with a vote: set "
+           "node.state_dir";
+  if (ignores_split_brain_)
+    return "pc.durable=yes is not allowed with pc.ignore_sb=yes, by which both halves of a group can commit";
+  return {};
+}
+
 void core::set_isolated(bool wanted) {
   if (wanted == strand_.transport->is_isolated()) return;
   settings_.log(base::level::info, wanted ? "this node is cut off (gmcast.isolate=1): it has no links and "
@@ -93,6 +102,7 @@ void core::use(const settings& wanted) {
   tuned_.payload_bytes_max = settings_.replication.payload_bytes_max;
   tuned_.recovers = settings_.replication.recovers;
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
+  ignores_split_brain_ = wanted.ignores_split_brain;
   use_timing();
   strand_.mesh->tune(strand_.now, wanted.meshing);
   past_.own.use(tuned_.batch_delay);

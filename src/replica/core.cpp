@@ -14,6 +14,13 @@ namespace {
 
 constexpr position_t empty_entries_max = 65536;  ///< that a founder makes up for
 
+durability durability_of(const view& now) {
+  const bool is_wanted = wants_durability(now.policy.text);
+  if (!is_wanted && !now.keepers.is_on()) return durability::off;
+  return is_wanted && now.keepers.is_binding() && !now.keepers.is_ending() ? durability::on
+                                                                           : durability::changing;
+}
+
 }  // namespace
 
 core::core(const settings& how, identity who, std::uint64_t seed, base::logger log)
@@ -22,8 +29,9 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       log_(my_, my_, my_.senders),
       recorder_(my_, out_, my_.disk, my_.identity.past),
       tickets_(my_, out_),
+      storing_(my_, out_, log_, my_.file),
       deaths_(my_, my_.dead),
-      primacy_(my_, out_, my_.primary),
+      primacy_(my_, out_, my_.primary, storing_),
       pledges_(my_),
       flow_(my_),
       heartbeats_(my_, out_, my_.peers, flow_, pledges_),
@@ -46,6 +54,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       catch_up_(my_, out_, log_, commits_, recorder_, joining_),
       claims_(my_, out_, recorder_, joining_, catch_up_),
       reforming_(my_, out_, recorder_, catch_up_, joining_, claims_),
+      refounding_(my_, out_, storing_, joining_, claims_),
       founding_(my_, out_, recorder_, joining_, claims_),
       delivery_(my_, out_, log_, tickets_, primacy_, batching_, founding_),
       requests_(my_, out_),
@@ -56,8 +65,9 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       evictions_(my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_),
       changes_(my_, requests_, evictions_, leaving_),
       rollout_(my_, out_, requests_),
+      keeper_changes_(my_, storing_, leaving_, requests_),
       membership_(my_, heartbeats_, roll_call_, flow_, admission_, changes_, rollout_, requests_, leaving_,
-                  placement_, primacy_, trimming_) {}
+                  placement_, primacy_, trimming_, keeper_changes_) {}
 
 result<void> core::force_half() {
   if (const std::string why = obstacle_to_half(my_); !why.empty()) return hauberk::error(errc::refused, why);
@@ -67,6 +77,11 @@ result<void> core::force_half() {
 void core::bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message) {
   HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
   HAUBERK_ASSERT(!my_.identity.arbitrator, "an arbitrator cannot begin a history: it would not keep it");
+  if (my_.file.can_claim() &&
+      my_.file.newest().keepers.is_binding()) {  // the keepers decide, or the operator
+    if (is_forced) refounding_.insist();
+    return begin_joining(from);
+  }
   const epoch_t epoch = recorder_.known().epoch + 1;
   // Members that left earlier lack only views: no-ops in their place let them join without a copy.
   const position_t since = from.position - std::min(last_message, from.position);
@@ -93,7 +108,7 @@ result<std::uint64_t> core::broadcast(std::vector<base::buffer> payloads) {
     return hauberk::error(errc::refused,
                           "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing");
   }
-  if (!my_.primary.is_held || !my_.primary.is_told || !my_.is_member()) {
+  if (!my_.primary.is_primary() || !my_.primary.is_told || !my_.is_member()) {
     return hauberk::error(errc::not_primary, "no quorum of the group is in reach of this member");
   }
   std::uint64_t bytes = 0;
@@ -137,6 +152,7 @@ void core::handle_link_up(uuid process, std::string name) {
   relaying_.note_links_changed();
   spread_.send_resume(p, asks::payloads);
   if (my_.in_history() && !my_.is_joiner()) out_.send_to(process, commits_.holding_now());
+  storing_.announce_again();
   heartbeats_.beat_all();  // the others learn of the new link at once: a joiner waits for that
   if (my_.is_joiner() && !catch_up_.is_under_way()) joining_.ask_now();
 }
@@ -204,11 +220,13 @@ void core::flush() {
   std::pair<position_t, position_t> views;
   do {  // what waits for a view goes on at once: no message may come that would wake it
     views = {my_.views.newest_at, my_.views.committed_at};
+    storing_.advance();
     consider_changes();
     consider_view();
     order_broadcasts();
     commits_.advance_held();
     commit();
+    storing_.advance();
     consider_view();
   } while (views != std::pair(my_.views.newest_at, my_.views.committed_at));
   batching_.choose(membership_.is_draining() || placement_.has_heir());
@@ -248,6 +266,9 @@ void core::consider_changes() {
 void core::order_broadcasts() {
   if (!my_.is_leader() || membership_.is_draining() || placement_.is_handing_over()) return;
   if (my_.pinned_bytes() > trimming_.unstable_max() || founding_.is_holding_back()) return;
+  // DURABLE 3.
+  if (my_.progress.unstored_bytes() > my_.settings.window_bytes / 4 || keeper_changes_.holds_messages())
+    return;
   ordering_.order_all();
 }
 
@@ -287,7 +308,14 @@ status core::current() const {
   s.as = my_.role();
   s.self = my_.self;
   s.history = my_.history.id;
-  s.primary = my_.primary.is_held && my_.primary.is_told;
+  s.primary = my_.primary.is_primary() && my_.primary.is_told;
+  s.is_committing = my_.primary.is_held;
+  s.view_at = my_.views.committed_at;
+  s.released = my_.progress.released();
+  s.are_keepers_changing =
+      my_.views.newest && (my_.views.newest->keepers.is_changing ||
+                           (my_.progress.is_durable() && my_.progress.released() < my_.views.newest_at));
+  if (my_.views.committed) s.durable = durability_of(*my_.views.committed);
   s.epoch = my_.epoch();
   s.leader = my_.is_leader() ? my_.self.process : my_.leader();
   s.view_number = my_.views.committed ? my_.views.shown : 0;
@@ -350,6 +378,7 @@ void core::take_turn() {
   choose_routes();
   heartbeats_.beat_all();
   commits_.announce_in_turn();
+  storing_.announce_again();
   relaying_.begin_turn();
   for (const auto& [process, p] : my_.peers) {
     if (!p.via.is_nil()) repeat_to(p);

@@ -15,6 +15,9 @@
 #include "replica/delivery/flow.hpp"
 #include "replica/delivery/history_feed.hpp"
 #include "replica/delivery/tickets.hpp"
+#include "replica/durable/keeper_changes.hpp"
+#include "replica/durable/refounding.hpp"
+#include "replica/durable/storing.hpp"
 #include "replica/leadership/election.hpp"
 #include "replica/leadership/fences.hpp"
 #include "replica/leadership/followers.hpp"
@@ -91,6 +94,10 @@ class core {
   [[nodiscard]] bool handle_past(const past& what) { return catch_up_.take(what); }
   [[nodiscard]] bool has_room_for_past() const { return !catch_up_.is_under_way() || catch_up_.has_room(); }
   void handle_past_end(const uuid& history);
+  void handle_file(file_state state, std::uint64_t answers) {
+    storing_.handle_file(std::move(state), answers);
+    if (!my_.is_gone() && !my_.is_idle()) judge_primacy();
+  }
   void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
   void advance(time_point now);  ///< every input begins with it
 
@@ -104,6 +111,8 @@ class core {
   [[nodiscard]] time_point next_deadline() const;
   [[nodiscard]] std::optional<past> next_past(position_t after) { return history_feed_.next(after); }
 
+  [[nodiscard]] view_ptr view_for_file() const { return storing_.view_for_file(); }
+  [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;
   [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
@@ -152,11 +161,14 @@ class core {
   // Of seats.
   void begin_joining(const recovered_position& from);
   void end_seat(const step::end_seat& how);
+  [[nodiscard]] recovered_position drop_unstored();
   void take_new_seat();
   void begin_catch_up(std::string text);
   // Of histories.
   void consider_reforming();
   void reform(const reform_plan& plan);
+  void fill_from_file();
+  void refound();
   result<void> force(base::level told);
   void found(view first, epoch_t epoch);
 
@@ -170,6 +182,7 @@ class core {
   recorder recorder_;
   outbox outbox_;
   tickets tickets_;
+  storing storing_;
 
   // Who is there.
   deaths deaths_;
@@ -200,6 +213,7 @@ class core {
   catch_up catch_up_;
   claims claims_;
   reforming reforming_;
+  refounding refounding_;
   founding founding_;
   delivery delivery_;
 
@@ -212,6 +226,7 @@ class core {
   evictions evictions_;
   changes changes_;
   rollout rollout_;
+  keeper_changes keeper_changes_;
   membership membership_;
 };
 

@@ -80,6 +80,10 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const evict_notice& m) { leaving_.handle(from, m); },
                  [&](const evict_consent& m) { evictions_.handle(from, m); },
                  [&](const policy_proof& m) { rollout_.handle(from, m); },
+                 [&](const synced& m) {
+                   storing_.handle(from, m);
+                   judge_primacy();
+                 },
              },
              what);
 }
@@ -94,6 +98,7 @@ void core::take(peer& from, const beat& m, bool is_relayed) {
   if (!my_.in_history() || my_.is_joiner()) return;
   if (m.history == my_.history.id) yields_to(from, m.epoch);
   outsiders_.notice(from);
+  carry_out(seats_.notice(from));
 }
 
 void core::take(peer& from, const resume& m, bool is_relayed) {
@@ -102,6 +107,7 @@ void core::take(peer& from, const resume& m, bool is_relayed) {
   // What is committed was told to all who were of this history by then: where nobody speaks and stable stands
   // still, a newcomer would never hear that its admission was.
   if (is_met) out_.send_to(from.process, commits_.holding_now());
+  if (is_met) storing_.announce_again();
   if (from.process == my_.leader() && m.of == my_.self) relaying_.take_receipt(m);
   spread_.handle(from, m, is_relayed);
   if (my_.is_leader() && !yields_to(from, m.epoch)) followers_.handle(from, m);

@@ -10,6 +10,7 @@
 
 #include "base/bytes.hpp"
 #include "base/ids.hpp"
+#include "replica/file_state.hpp"
 #include "replica/view.hpp"
 
 namespace hauberk::replica {
@@ -138,6 +139,7 @@ struct epoch_start {
   position_t window_start = 0;       ///< first position that the leader can still send
   position_t log_end = 0;            ///< last position of the leader's log
   std::vector<boundary> boundaries;  ///< rising; the first covers window_start - 1 (if > 0) or window_start
+  bool is_durable = false;           ///< entries before the first view in the window have to be stored, too
 
   bool operator==(const epoch_start&) const = default;
 };
@@ -175,8 +177,9 @@ struct join {
   bool arbitrator = false;        ///< see `member`
   protocols speaks{};
   std::string card{};
-  lineage line{};           ///< by my state file; empty: I bring only a history and a position
-  bool needs_copy = false;  ///< see `identity`
+  lineage line{};              ///< by my state file; empty: I bring only a history and a position
+  bool needs_copy = false;     ///< see `identity`
+  std::uint64_t promised = 0;  ///< see `file_state`
   bool operator==(const join&) const = default;
 };
 /// Why a `join` cannot be granted now, for a person. `final` ends the attempt.
@@ -231,6 +234,9 @@ struct claim {
       false;                ///< it follows a founder that has no weight in the view; older versions do not
   bool needs_copy = false;  ///< see `identity`, for this and the next
   bool has_unplaced_state = false;
+  file_state file{};        ///< with its newest mark only
+  bool can_replay = false;  ///< that file has all that follows `recovered`, and the application can take it
+  bool is_committing = false;  ///< its group has a quorum of members, and lacks one of keepers
 
   bool operator==(const claim&) const = default;
 };
@@ -338,9 +344,20 @@ struct policy_proof {
   bool operator==(const policy_proof&) const = default;
 };
 
-using body = std::variant<data, order, held, beat, resume, vote_request, vote, epoch_start, fetch, fetched,
-                          join, join_refused, leave, removed, handover, fence_request, fence_answer, claim,
-                          promise, change_request, change_answer, evict_notice, evict_consent, policy_proof>;
+/// In a durable group: my history file counts as the keeper `id`, and has this history on disk up to `upto`.
+/// I know that everything up to `stored` is on the disks of a quorum.
+struct synced {
+  uuid id;  ///< nil: it does not count
+  position_t upto = 0;
+  position_t stored = 0;
+
+  bool operator==(const synced&) const = default;
+};
+
+using body =
+    std::variant<data, order, held, beat, resume, vote_request, vote, epoch_start, fetch, fetched, join,
+                 join_refused, leave, removed, handover, fence_request, fence_answer, claim, promise,
+                 change_request, change_answer, evict_notice, evict_consent, policy_proof, synced>;
 
 /// Where a message comes from and goes to that travels over a third member, because the direct link between
 /// the two is broken (PROTOCOL 13). One hop only: the middle passes on what it got from the origin itself.

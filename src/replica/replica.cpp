@@ -95,6 +95,12 @@ void replica::handle_past_end(time_point now, const uuid& history) {
   core_->advance(now);
   core_->handle_past_end(history);
 }
+void replica::handle_file(time_point now, file_state state, std::uint64_t answers) {
+  core_->advance(now);
+  core_->handle_file(std::move(state), answers);
+}
+view_ptr replica::view_for_file() const { return core_->view_for_file(); }
+std::vector<keeper_status> replica::keeper_statuses() const { return core_->keeper_statuses(); }
 void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }
 std::optional<past> replica::next_past(position_t after) { return core_->next_past(after); }
 void replica::handle_time(time_point now) { core_->advance(now); }

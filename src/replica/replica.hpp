@@ -98,6 +98,8 @@ struct identity {
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
   /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
   bool has_left_last = false;
+  file_state file{};        ///< of the owner's history file
+  bool can_replay = false;  ///< its application can take entries without the help of other members
 };
 
 // ---- effects: what the owner must do ----
@@ -138,8 +140,26 @@ struct apply_policy {
 struct bring_history {
   recovered_position from;
   bool is_own = false;
+  recovered_position upto{};  ///< with `is_own`, in a durable group: the end of the file
 };
-using effect = std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history>;
+/// Change the label of the history file, behind all that was handed to it, sync it, and say so by
+/// `handle_file`; also if that has failed.
+struct label_file {
+  enum class step : std::uint8_t { take_new_id, drop_id, promise };
+
+  step does = step::promise;
+  std::uint64_t era = 0;  ///< of a promise, like `to`
+  uuid to{};
+  std::uint64_t number = 0;  ///< rises
+};
+/// Make the history file a copy of that of the node `from`, whose newest mark is `by`. It is repeated until
+/// that is done.
+struct copy_file {
+  std::string from;
+  view_ptr by;
+};
+using effect =
+    std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history, label_file, copy_file>;
 
 // ---- events: what the application sees, in this order ----
 
@@ -208,6 +228,8 @@ struct farewell_event {
 using event = std::variant<view_event, policy_event, message_event, filler_event, outcome_event, fence_event,
                            change_event, farewell_event>;
 
+enum class durability : std::uint8_t { off, changing, on };
+
 enum class role { idle, joiner, follower, candidate, leader, gone };
 
 /// What an observer (metrics, simulator, tests) may know.
@@ -220,6 +242,11 @@ struct status {
   uuid leader;                    ///< nil when unknown
   std::uint64_t view_number = 0;  ///< of the last committed view of members
   position_t log_start = 0, log_end = 0, held = 0, committed = 0, delivered = 0, stable = 0;
+  position_t released = 0;  ///< the application may have this much: what is stored, or else committed
+  position_t view_at = 0;   ///< of the last committed view
+  durability durable = durability::off;
+  bool are_keepers_changing = false;
+  bool is_committing = false;         ///< it has a quorum of members; `primary` also needs one of keepers
   std::uint64_t window_bytes = 0;     ///< payload bytes in the log and in the pools
   std::uint64_t in_flight = 0;        ///< own broadcasts not yet committed
   std::uint64_t in_flight_bytes = 0;  ///< of these
@@ -240,6 +267,13 @@ struct member_status {
   bool is_suspected = false;        ///< it does not answer
   bool is_behind = false;           ///< its application is, by the group's limit
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by its application
+};
+
+/// The same for a keeper.
+struct keeper_status {
+  std::string name;
+  bool is_present = false;  ///< its node answers, and its file counts
+  position_t synced = 0;
 };
 
 /// While this lease lasts, a fence may be answered at once.
@@ -318,6 +352,9 @@ class replica {
   /// That was all. It came from a member that is in `history` now, and this one may join with it; nil:
   /// nothing came.
   void handle_past_end(time_point now, const uuid& history);
+  /// The history file has this on its disk: after each sync of a file with an id, and when it has failed.
+  /// `answers`: the newest `label_file` that was carried out.
+  void handle_file(time_point now, file_state state, std::uint64_t answers);
   /// So many bytes of the events that were taken wait in the owner's spool. They are part of the backlog that
   /// others are told, and a member without weight is behind until none is left. Nobody waits for them.
   void handle_spooled(std::uint64_t bytes);
@@ -342,8 +379,12 @@ class replica {
   /// Committed entries behind `after`, for this node's history file; what has left the window is passed over.
   /// Nothing = there are no more now. A quarter of a window behind `after` stays for the next call.
   [[nodiscard]] std::optional<past> next_past(position_t after);
+  /// By which the history file is cut, before it gets `next_past`. Null: it has to stay as it is for now.
+  [[nodiscard]] view_ptr view_for_file() const;
 
   [[nodiscard]] status current() const;
+  /// Empty unless the group is durable.
+  [[nodiscard]] std::vector<keeper_status> keeper_statuses() const;
   /// Of the members of `current_view`, in that order.
   [[nodiscard]] std::vector<member_status> member_statuses() const;
   /// The farewell, as soon as it is certain.

@@ -138,6 +138,7 @@ void core::follow(peer& from, const epoch_start& m, position_t prefix) {
   if (!is_admission) return spread_.send_resume(from, asks::payloads);
   joining_.note_matched();
   claims_.note_in_group();
+  refounding_.note_in_group();
   reforming_.take_back_promise();
   for (const auto& [process, p] : my_.peers) {
     spread_.begin_with(p);
@@ -215,7 +216,8 @@ void core::end_seat(const step::end_seat& how) {
   // Nobody may remember where this seat ended: what does not come back before the next view of mine is
   // unknown.
   if (how.is_known) tickets_.end_above(how.last);
-  tickets_.end_stay(how.is_known);
+  tickets_.end_stay(how.is_known && !my_.progress.is_durable());  // what is committed may never be stored
+  refounding_.note_seat_ended();
   seats_.end();
   outbox_ = {};
   reforming_.take_back_promise();
@@ -224,13 +226,26 @@ void core::end_seat(const step::end_seat& how) {
   primacy_.await_view();
   cut(my_.committed());
   log_.drop_pool(my_.self);
-  joining_.begin_again({my_.history.id, my_.progress.held()});
+  joining_.begin_again(my_.progress.is_durable() ? drop_unstored()
+                                                 : recovered_position{my_.history.id, my_.progress.held()});
   my_.become_joiner();
   forget_epoch();
   election_.stop_standing();
   admission_.forget_all();
   if (my_.is_leaving) return farewell(errc::ok, "left the group");
   take_new_seat();
+}
+
+// Another history may lack what is not stored (DURABLE 2). Returns what the application has, by a name that
+// each later history knows.
+recovered_position core::drop_unstored() {
+  const position_t has = my_.progress.delivered();
+  const recovered_position named{
+      my_.views.committed && has != 0 ? my_.views.committed->history_at(has) : joining_.recovered().history,
+      has};
+  log_.skip_to(has + 1);
+  commits_.enter_history({});
+  return named;
 }
 
 void core::take_new_seat() {
@@ -253,6 +268,10 @@ void core::begin_catch_up(std::string text) {
 }
 
 void core::handle_past_end(const uuid& history) {
+  if (refounding_.planned() && !my_.is_gone()) {
+    (void)catch_up_.end({});
+    return refound();
+  }
   catch_up::ending end = catch_up_.end(history);
   for (const seat_id& seat : end.gone) forget_member(seat);
   carry_out(std::move(end.instead));
@@ -274,6 +293,8 @@ void core::consider_reforming() {
   if (my_.primary.is_held) reforming_.note_primary();
   claims_.say();
   if (!claims_.mine().is_open) return;
+  if (refounding::decision decided = refounding_.consider(); decided.is_durable)
+    return decided.founds ? fill_from_file() : carry_out(std::move(decided.step));
   const std::optional<reform_plan> plan = reforming_.make_plan();
   if (!plan && !reforming_.has_promised()) my_.thaw();  // it was to be me
   if (!plan) return;
@@ -287,9 +308,39 @@ void core::reform(const reform_plan& plan) {
   found(founding_.by_plan(plan), plan.epoch + 1);
 }
 
+// With a new seat, no leader that has heard of the old one can make this node its follower meanwhile.
+void core::fill_from_file() {
+  const refounding::plan& plan = *refounding_.planned();
+  log_.set_durable(true);
+  log_.store_upto(plan.stored);
+  if (plan.end.position == my_.log.end()) return refound();
+  catch_up_.begin_here(plan.end);
+  take_new_seat();
+}
+
+void core::refound() {
+  const refounding::plan plan = refounding_.take_plan();
+  if (my_.log.end() == joining_.recovered().position && my_.log.end() != plan.end.position &&
+      refounding_.may_try_again())
+    return;  // the file was still being changed
+  if (my_.log.end() != plan.end.position)
+    return farewell(errc::bad_file,
+                    "the group is to go on from this node's history file, which cannot be read "
+                    "behind position " +
+                        std::to_string(my_.log.end()));
+  view first = founding_.by_plan(plan.history);
+  first.keepers = plan.keepers;
+  found(std::move(first), plan.history.epoch + 1);
+}
+
 result<void> core::force(base::level told) {
   if (my_.is_gone() || my_.is_leaving)
     return hauberk::error(errc::closed, "this member is leaving or has left the group");
+  if (my_.is_joiner() && !my_.identity.arbitrator &&
+      file_assembly(claims_.all(claims_.mine())).is_durable()) {
+    refounding_.insist();
+    return {};
+  }
   if (my_.is_joiner() && !recorder_.known().is_empty()) {
     const result<reform_plan> plan = reforming_.force_plan();
     if (!plan) return plan.error();
@@ -316,7 +367,10 @@ void core::found(view first, epoch_t epoch) {
   log_.append_view(epoch, std::make_shared<const view>(std::move(first)));
   recorder_.hold_view(my_.log.end());
   lead();
+  // Before the claim is taken back, or the others would choose another founder.
+  if (my_.views.newest->keepers.is_on()) heartbeats_.beat_all();
   claims_.note_in_group();
+  refounding_.note_in_group();
   claims_.say();
 }
 

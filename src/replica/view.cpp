@@ -98,6 +98,12 @@ position_t view::shares(const recovered_position& point) const {
   return fork == forks.end() ? 0 : std::min(fork->position, point.position);
 }
 
+const uuid& view::history_at(position_t position) const {
+  const auto fork =
+      std::ranges::find_if(forks, [&](const recovered_position& one) { return position <= one.position; });
+  return fork == forks.end() ? history : fork->history;
+}
+
 std::optional<position_t> view::parts_from(const lineage& other) const {
   const position_t at = reach(other, *this);
   const bool is_forgotten =

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/ids.hpp"
+#include "replica/keepers.hpp"
 
 namespace hauberk::replica {
 
@@ -68,8 +69,9 @@ struct ban {
 /// What an entry does to the group's policy.
 enum class policy_step : std::uint8_t { none, prepare, activate, abort };
 
-/// The settings that must be the same at all members, as a view knows them (PROTOCOL 11). The text is not
-/// looked into here. A view that takes a step changes nothing else: its members are those of the one before.
+/// The settings that must be the same at all members, as a view knows them (PROTOCOL 11). Of the text only
+/// `wants_durability` is read here. A view that takes a step changes nothing else: its members are those of
+/// the one before.
 struct group_policy {
   std::uint64_t number = 0;              ///< of the one in force; rises with each activation
   std::string text;                      ///< the one in force, at most limits::policy_bytes_max
@@ -123,6 +125,7 @@ struct view {
   std::vector<removal> removed;  ///< newest last, at most limits::removed_max
   group_policy policy;
   std::vector<launch> launches{};  ///< newest last, at most limits::launches_max. An older leader drops them
+  keeper_set keepers{};
 
   bool operator==(const view&) const = default;
 
@@ -142,6 +145,8 @@ struct view {
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.
   [[nodiscard]] position_t shares(const recovered_position& point) const;
+  /// The history in which the entry at that position was ordered, as far as the forks tell.
+  [[nodiscard]] const uuid& history_at(position_t position) const;
   /// See `parting`: whether a node has followed another line of this history, or of one before it.
   [[nodiscard]] std::optional<position_t> parts_from(const lineage& other) const;
   /// Makes this the first view since a bootstrap.

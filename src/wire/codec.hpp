@@ -63,6 +63,9 @@ inline constexpr std::size_t copied_bytes_most = 4096;
 /// A view alone, as it stands in frames. It is checked like them.
 [[nodiscard]] std::string bytes_of(const replica::view& what);
 [[nodiscard]] result<replica::view_ptr> view_from(const std::string& bytes);
+/// The same for the label of a keeper's history file.
+[[nodiscard]] std::string bytes_of(const replica::file_state& what);
+[[nodiscard]] result<replica::file_state> file_state_from(const std::string& bytes);
 
 /// The longest frame that `base::limits` allow, without its 0x0A and length.
 inline constexpr std::size_t frame_bytes_most =

@@ -183,7 +183,8 @@ replica::epoch_start take(taker& with, const EpochStart& from) {
           with.list("the number of boundaries", from.boundaries(), limits::boundaries_max,
                     [](const Boundary& one) {
                       return replica::boundary{one.epoch(), one.first()};
-                    })};
+                    }),
+          from.is_durable()};
 }
 
 replica::handover take(taker&, const Handover& from) {
@@ -203,7 +204,8 @@ replica::join take(taker& with, const Join& from) {
           with.protocols(from.protocol_min(), from.protocol_max()),
           with.card(from.card()),
           take(with, from.line()),
-          from.needs_copy()};
+          from.needs_copy(),
+          from.promised()};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {
@@ -249,6 +251,9 @@ replica::claim take(taker& with, const Claim& from) {
   made.knows_departures = from.knows_departures();
   made.needs_copy = from.needs_copy();
   made.has_unplaced_state = from.has_unplaced_state();
+  if (from.has_file()) made.file = take(with, from.file());
+  made.can_replay = from.can_replay();
+  made.is_committing = from.is_committing();
   return made;
 }
 
@@ -372,6 +377,8 @@ std::optional<replica::body> take_body(taker& with, const Frame& head, const bas
       return replica::evict_consent{head.evict_consent().epoch()};
     case Frame::kPolicyProofFieldNumber:
       return take(with, head.policy_proof());
+    case Frame::kSyncedFieldNumber:
+      return replica::synced{with.id(head.synced().id()), head.synced().upto(), head.synced().stored()};
     case 0:
       with.fail("a frame has one kind, got none");
       return std::nullopt;

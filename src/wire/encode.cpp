@@ -161,6 +161,7 @@ void put(Frame& frame, const replica::epoch_start& what) {
   into.set_seat_number(what.seat_number);
   into.set_window_start(what.window_start);
   into.set_log_end(what.log_end);
+  into.set_is_durable(what.is_durable);
   for (const auto& boundary : what.boundaries) {
     auto& made = *into.add_boundaries();
     made.set_epoch(boundary.epoch);
@@ -190,6 +191,7 @@ void put(Frame& frame, const replica::join& what) {
   into.set_arbitrator(what.arbitrator);
   if (what.line != replica::lineage()) put(into.mutable_line(), what.line);
   into.set_needs_copy(what.needs_copy);
+  into.set_promised(what.promised);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);
@@ -253,6 +255,16 @@ void put(Frame& frame, const replica::claim& what) {
   into.set_needs_copy(what.needs_copy);
   into.set_has_unplaced_state(what.has_unplaced_state);
   into.set_committed(what.committed);
+  if (what.file != replica::file_state()) put(into.mutable_file(), what.file);
+  into.set_can_replay(what.can_replay);
+  into.set_is_committing(what.is_committing);
+}
+
+void put(Frame& frame, const replica::synced& what) {
+  auto& into = *frame.mutable_synced();
+  put(into.mutable_id(), what.id);
+  into.set_upto(what.upto);
+  into.set_stored(what.stored);
 }
 
 void put(Frame& frame, const replica::promise& what) {

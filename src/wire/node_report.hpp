@@ -49,6 +49,14 @@ struct membership_change {
   bool operator==(const membership_change&) const = default;
 };
 
+/// A node whose history file counts in a durable group.
+struct keeper_report {
+  std::string name;
+  bool is_present = false;  ///< it answers, and its file works
+
+  bool operator==(const keeper_report&) const = default;
+};
+
 /// Counters start at 0 with the process.
 struct node_report {
   position_t committed = 0, delivered = 0;
@@ -62,6 +70,8 @@ struct node_report {
   std::vector<round_trip> round_trips;
   std::vector<membership_change> changes;  ///< the newest ones, oldest first
   bool is_desynced = false;                ///< see `group::set_desynced`
+  bool is_durable = false;
+  std::vector<keeper_report> keepers;  ///< while they change, the old and the new ones
 
   bool operator==(const node_report&) const = default;
 };

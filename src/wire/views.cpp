@@ -77,7 +77,58 @@ std::vector<replica::launch> take_launches(taker& with, const auto& from) {
   });
 }
 
+void put(Keeper* into, const replica::keeper& what) {
+  put_name(into->mutable_name(), what.name);
+  put(into->mutable_id(), what.id);
+  into->set_weight(what.weight);
+}
+
+void put(Keepers* into, const replica::keeper_set& what) {
+  HAUBERK_ASSERT(what.now.size() <= limits::members_max && what.next.size() <= limits::members_max,
+                 "a view is bounded");
+  into->set_era(what.era);
+  for (const auto& one : what.now) put(into->add_now(), one);
+  for (const auto& one : what.next) put(into->add_next(), one);
+  into->set_is_changing(what.is_changing);
+}
+
+replica::keeper_set take(taker& with, const Keepers& from) {
+  const auto keeper = [&](const Keeper& one) {
+    return replica::keeper{with.name(one.name()), with.id(one.id()), with.weight(one.weight())};
+  };
+  return {from.era(), with.list("the number of keepers", from.now(), limits::members_max, keeper),
+          with.list("the number of keepers", from.next(), limits::members_max, keeper), from.is_changing()};
+}
+
 }  // namespace
+
+void put(FileState* into, const replica::file_state& what) {
+  put(into->mutable_id(), what.id);
+  into->set_promised(what.promised);
+  put(into->mutable_promised_to(), what.promised_to);
+  into->set_stored(what.stored);
+  into->set_first(what.first);
+  put(into->mutable_end_history(), what.end.history);
+  into->set_end_position(what.end.position);
+  for (const replica::file_mark& one : what.marks) {
+    auto& made = *into->add_marks();
+    made.set_at(one.at);
+    put(made.mutable_view(), *one.what);
+  }
+}
+
+replica::file_state take(taker& with, const FileState& from) {
+  return {with.id(from.id()),
+          from.promised(),
+          with.id(from.promised_to()),
+          from.stored(),
+          from.first(),
+          {with.id(from.end_history()), from.end_position()},
+          with.list("the number of marks", from.marks(), replica::file_state::marks_max,
+                    [&](const FileMark& one) {
+                      return replica::file_mark{one.at(), take(with, one.view())};
+                    })};
+}
 
 void put(Lineage* into, const replica::lineage& what) {
   put_launches(into, what.launches);
@@ -124,6 +175,7 @@ void put(View* into, const replica::view& what) {
   for (const auto& seat : what.dead) put(into->add_dead(), seat);
   into->set_protocol(what.protocol);
   if (what.policy != replica::group_policy()) put(into->mutable_policy(), what.policy);
+  if (what.keepers != replica::keeper_set()) put(into->mutable_keepers(), what.keepers);
   put(into->mutable_root(), what.root);
   put_launches(into, what.launches);
   for (const auto& fork : what.forks) {
@@ -156,6 +208,7 @@ replica::view_ptr take(taker& with, const View& from) {
     return replica::ban{with.name(one.name()), with.name(one.by()), with.ban_text(one.text())};
   });
   if (from.has_policy()) made.policy = take(with, from.policy());
+  if (from.has_keepers()) made.keepers = take(with, from.keepers());
   return std::make_shared<const replica::view>(std::move(made));
 }
 
@@ -170,6 +223,21 @@ result<replica::view_ptr> view_from(const std::string& bytes) {
   if (bytes.empty() || !read.ParseFromString(bytes)) return error(errc::refused, "it is no view");
   taker with;
   replica::view_ptr made = take(with, read);
+  if (!with.problem.empty()) return error(errc::refused, with.problem);
+  return made;
+}
+
+std::string bytes_of(const replica::file_state& what) {
+  FileState made;
+  put(&made, what);
+  return made.SerializeAsString();
+}
+
+result<replica::file_state> file_state_from(const std::string& bytes) {
+  FileState read;
+  if (!read.ParseFromString(bytes)) return error(errc::refused, "it is no label of a history file");
+  taker with;
+  replica::file_state made = take(with, read);
   if (!with.problem.empty()) return error(errc::refused, with.problem);
   return made;
 }

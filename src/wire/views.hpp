@@ -1,6 +1,7 @@
 // Views as they stand in frames.
 #pragma once
 
+#include "replica/file_state.hpp"
 #include "replica/view.hpp"
 #include "wire/taker.hpp"
 
@@ -10,6 +11,8 @@ void put(Removal* into, const replica::removal& what);
 void put(View* into, const replica::view& what);
 [[nodiscard]] replica::removal take(taker& with, const Removal& from);
 [[nodiscard]] replica::view_ptr take(taker& with, const View& from);
+void put(FileState* into, const replica::file_state& what);
+[[nodiscard]] replica::file_state take(taker& with, const FileState& from);
 void put(Lineage* into, const replica::lineage& what);
 [[nodiscard]] replica::lineage take(taker& with, const Lineage& from);
 

@@ -64,6 +64,7 @@ struct node {
   std::atomic<bool> is_optimistic{true};  ///< `cert.optimistic_pa`
   std::atomic<bool> has_failed{false};
   std::atomic<bool> is_inconsistent{false};  ///< it has failed for good
+  std::atomic<bool> is_chosen{false};        ///< by an operator, to begin the cluster with its data
   std::atomic<bool> is_leaving{false};       ///< the server wants it, and is told of no other state any more
   /// It needs a copy, which a running server cannot take: its process ends once it is out of the group.
   std::atomic<bool> must_restart{false};

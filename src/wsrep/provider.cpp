@@ -164,6 +164,7 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   const config how = *config::parse(settings);
   state.choose_donors(donors, how, hooks);
   hooks.may_found = founds && is_chosen();
+  node_.is_chosen = hooks.may_found;
   if (const auto taken = take_over(how, founds, hooks); !taken) {
     node_.host.log(log_level::error, taken.error().text);
     end_connect(abi::node_failed);

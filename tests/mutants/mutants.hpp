@@ -231,6 +231,24 @@
   M(provider_late_vote_blind, "excuses an error in what another server has in its tables")                  \
   M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
+  /* durable groups */                                                                                      \
+  M(durable_old_era_counts, "counts what a file has of an earlier history")                                 \
+  M(durable_own_disk_enough, "takes what its own disk has for stored")                                      \
+  M(durable_delivers_at_once, "delivers what is committed in memory")                                       \
+  M(durable_keeps_unstored, "keeps what is not stored when it gives up its seat")                           \
+  M(durable_always_backed, "is primary without a quorum of keepers")                                        \
+  M(durable_new_keepers_alone, "a change of keepers needs only the new ones")                               \
+  M(durable_old_keepers_alone, "a change of keepers needs only the old ones")                               \
+  M(durable_half_is_quorum, "half of the keepers are a quorum")                                             \
+  M(durable_finishes_at_once, "ends a change of keepers before its first view is stored")                   \
+  M(durable_crash_drops, "drops a keeper that has crashed")                                                 \
+  M(durable_longest_file, "ranks files by their length, not by their era")                                  \
+  M(durable_promise_ignored, "counts for an era below the one that it has promised")                        \
+  M(durable_founds_unpromised, "founds without the promises of a quorum")                                   \
+  M(durable_founds_without_copy, "founds from its own file, though another is higher")                      \
+  M(durable_any_file_counts, "takes a new file under an old name for the keeper")                           \
+  M(durable_cut_by_old_era, "cuts its file for a group of an earlier era")                                  \
+  M(durable_ticket_committed, "tells a broadcast that was not stored as committed")                         \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")

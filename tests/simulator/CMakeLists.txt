@@ -14,6 +14,9 @@ add_executable(hauberk_sim main.cpp)
 target_link_libraries(hauberk_sim PRIVATE hauberk_simulator hauberk_warnings)
 add_test(NAME simulator.seeds COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600} --jobs 2")
+add_test(NAME simulator.durable COMMAND sh -c
+  "exec $<TARGET_FILE:hauberk_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} / 6))")
+set_tests_properties(simulator.durable PROPERTIES LABELS simulator TIMEOUT 1800)
 add_executable(hauberk_directed ${directed})
 target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
 hauberk_unite(hauberk_directed)

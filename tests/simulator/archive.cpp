@@ -14,12 +14,17 @@ std::size_t bytes_of(const replica::past& what) {
 }  // namespace
 
 result<void> archive::append(replica::past what) {
+  if (auto done = call(); !done) return done;
   const uuid before = history_;
   history_ = what.history_after(history_);
   last_ = what.last();
   bytes_ += bytes_of(what);
   all_.push_back({before, std::move(what)});
-  while (bytes_ > bytes_max_) {
+  // A ring syncs before it overwrites anything.
+  const auto is_retained = [&] {
+    return retained_from_ != 0 && all_.front().what.last() >= std::min(retained_from_, synced_last_);
+  };
+  while (bytes_ > bytes_max_ && !is_retained()) {
     bytes_ -= bytes_of(all_.front().what);
     all_.pop_front();
   }
@@ -27,19 +32,70 @@ result<void> archive::append(replica::past what) {
 }
 
 result<void> archive::cut(position_t upto) {
+  if (auto done = call(); !done) return done;
+  remember();
+  drop_behind(upto);
+  return {};
+}
+
+void archive::drop_behind(position_t upto) {
   while (!all_.empty() && all_.back().what.last() > upto) {
     const kept newest = std::move(all_.back());
     all_.pop_back();
     bytes_ -= bytes_of(newest.what);
     history_ = newest.before;
     last_ = newest.what.first() - 1;
-    if (newest.what.first() <= upto) (void)append(newest.what.until(upto));
+    if (newest.what.first() > upto) continue;
+    all_.push_back({newest.before, newest.what.until(upto)});
+    bytes_ += bytes_of(all_.back().what);
+    history_ = all_.back().what.history_after(history_);
+    last_ = upto;
   }
   if (all_.empty()) last_ = 0;
+}
+
+result<void> archive::call() {
+  if (!calls_left_ || label_.empty()) return {};
+  if (*calls_left_ == 0) return error(errc::bad_file, "the disk fails");
+  --*calls_left_;
   return {};
 }
 
+void archive::remember() {
+  if (!label_.empty() && !uncut_) uncut_ = all_;
+}
+
+result<void> archive::sync() {
+  if (auto done = call(); !done) return done;
+  synced_label_ = label_;
+  synced_last_ = last_;
+  uncut_.reset();
+  return {};
+}
+
+result<void> archive::relabel(std::string_view bytes) {
+  if (auto done = call(); !done) return done;
+  label_ = bytes;
+  return {};
+}
+
+void archive::cut_power(base::random& chance) {
+  if (chance.percent(50)) label_ = synced_label_;
+  if (uncut_ && !uncut_->empty() && chance.percent(50)) {
+    all_ = std::move(*uncut_);
+    last_ = all_.back().what.last();
+    history_ = all_.back().what.history_after(all_.back().before);
+    bytes_ = 0;
+    for (const kept& one : all_) bytes_ += bytes_of(one.what);
+  }
+  if (last_ > synced_last_)
+    drop_behind(synced_last_ + (chance.percent(50) ? 0 : chance.below(last_ - synced_last_ + 1)));
+  mend();
+  (void)sync();
+}
+
 void archive::clear(const uuid& history) {
+  remember();
   all_.clear();
   bytes_ = 0;
   last_ = 0;

@@ -4,12 +4,14 @@
 
 #include <deque>
 #include <optional>
+#include <string>
 
-#include "history/store.hpp"
+#include "base/random.hpp"
+#include "history/durable_store.hpp"
 
 namespace hauberk::simulator {
 
-class archive final : public history::store {
+class archive final : public history::durable_store {
  public:
   explicit archive(std::size_t bytes_max) : bytes_max_(bytes_max) {}
 
@@ -19,6 +21,16 @@ class archive final : public history::store {
   result<void> append(replica::past what) override;
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;
+  result<void> sync() override;
+  [[nodiscard]] const std::string& label() const override { return label_; }
+  result<void> relabel(std::string_view bytes) override;
+  void retain_from(position_t first) override { retained_from_ = first; }
+
+  /// Of a file with a label: what was not synced is lost, all or in part.
+  void cut_power(base::random& chance);
+  /// The call after so many more fails, and all behind it until `mend`.
+  void fail_after(std::size_t calls) { calls_left_ = calls; }
+  void mend() { calls_left_.reset(); }
 
   void resize(std::size_t bytes_max) { bytes_max_ = bytes_max; }
   [[nodiscard]] position_t last_message() const;
@@ -34,11 +46,20 @@ class archive final : public history::store {
     replica::past what;
   };
 
+  [[nodiscard]] result<void> call();
+  void drop_behind(position_t upto);
+  void remember();
+
   std::size_t bytes_max_;
   std::size_t bytes_ = 0;
   std::deque<kept> all_;
   position_t last_ = 0;
   uuid history_;
+
+  std::string label_, synced_label_;
+  position_t synced_last_ = 0, retained_from_ = 0;
+  std::optional<std::deque<kept>> uncut_;  ///< before a cut that is not synced
+  std::optional<std::size_t> calls_left_;
 };
 
 }  // namespace hauberk::simulator

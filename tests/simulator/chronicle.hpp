@@ -106,6 +106,13 @@ struct chronicle {
   [[nodiscard]] const entry* at(position_t where) const {
     return where == 0 || where > log.size() ? nullptr : &log[where - 1];
   }
+  /// That position, with the history of the last view up to it.
+  [[nodiscard]] recovered_position named(position_t where) const {
+    for (position_t each = std::min(where, newest()); each != 0; --each) {
+      if (at(each)->view) return {at(each)->view->history, where};
+    }
+    return {};
+  }
   [[nodiscard]] witness* find(const uuid& id) const {
     const auto found = by_id.find(id);
     return found == by_id.end() ? nullptr : found->second;

@@ -17,6 +17,11 @@ std::string words(const replica::view& v) {
   if (p != replica::group_policy()) text += " policy " + to_string(p.number) + " " + p.text;
   if (!p.prepared.empty()) text += " prepared in " + to_string(p.prepared_in) + " " + p.prepared;
   if (p.step == replica::policy_step::abort) text += " aborted";
+  if (!v.keepers.is_on()) return text + "}";
+  text += " era " + to_string(v.keepers.era);
+  for (const auto& each : v.keepers.now) text += " " + each.name + "/" + to_string(each.id).substr(0, 4);
+  if (v.keepers.is_changing) text += " ->";
+  for (const auto& each : v.keepers.next) text += " " + each.name + "/" + to_string(each.id).substr(0, 4);
   return text + "}";
 }
 std::string words(const replica::order_run& run) {
@@ -109,9 +114,17 @@ struct teller {
     if (m.known.pending)
       text += ", pending e" + to_string(m.known.pending_epoch) + "@" + to_string(m.known.pending_at) + " " +
               words(*m.known.pending);
+    if (m.file.can_claim())
+      text += ", file " + to_string(m.file.id).substr(0, 4) + " " + to_string(m.file.first) + ".." +
+              to_string(m.file.end.position) + " stored " + to_string(m.file.stored) + " promised " +
+              to_string(m.file.promised) + " " + words(m.file.newest());
     if (!m.is_alive) return text + ", recovered " + to_string(m.recovered.position);
     return text + ", alive, held e" + to_string(m.held_epoch) + "@" + to_string(m.held) + " committed " +
            to_string(m.committed);
+  }
+  std::string operator()(const replica::synced& m) const {
+    return "synced " + to_string(m.id).substr(0, 4) + " upto " + to_string(m.upto) + " stored " +
+           to_string(m.stored);
   }
   std::string operator()(const replica::promise& m) const {
     return "promise upon " + to_string(m.upon.size()) + " claims";

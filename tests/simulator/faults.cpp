@@ -61,6 +61,8 @@ void faults::stop() {
   for (machine_index i = 0; i < group_.count(); ++i) {
     group_.at(i).resume();
     group_.at(i).set_appetite(0, 0us);
+    if (group_.at(i).has_history_failed()) group_.at(i).crash(false);  // its node has to be started again
+    group_.at(i).mend_history();
   }
   group_.end_ailments();
 }
@@ -197,6 +199,8 @@ void faults::kill(fault how) {
   const machine_index victim = any();
   if (!may_die(victim)) return;
   machine& home = group_.at(victim);
+  if (how == fault::crash_between_effects && drawn_.is_durable && chance_.percent(50))
+    return home.fail_history_after(chance_.below(12));
   if (how == fault::crash_between_effects) {
     // The guard has to hold when it happens, not only now.
     const std::size_t effects = 1 + chance_.below(8);
@@ -261,7 +265,7 @@ void faults::split(fault how) {
   }
   const bool is_cut = how == fault::partition || how == fault::isolate;
   // Who is told to be the group beside a living one makes two: only safety can be judged then.
-  if (is_cut && !drawn_.is_guarded && !drawn_.is_hostile && chance_.percent(50)) {
+  if (is_cut && !drawn_.is_guarded && !drawn_.is_hostile && drawn_.is_forced && chance_.percent(50)) {
     const bool is_first = side.size() < rest.size() || chance_.percent(25);
     const duration wait = drawn_.settings.suspect_timeout + chance_.below(drawn_.settings.inactive_timeout);
     later(wait, [this, which = is_first ? side.front() : rest.front()] { staff_.force(which); });
@@ -324,10 +328,11 @@ void faults::black_out(bool loses_file) {
       const auto view = home.core()->current_view();
       const bool is_member = view && view->find(home.who()->status.self) != nullptr;
       if (is_member && chance_.percent(spared)) continue;
-      home.crash(chance_.percent(20));
+      home.crash(chance_.percent(drawn_.is_durable ? 80 : 20));
       staff_.bring_back(i, 50ms + chance_.below(duration(8s)));
     }
     if (i == bereft) home.lose_file();
+    if (i == bereft && drawn_.is_durable && chance_.percent(70)) home.lose_history();
   }
 }
 
@@ -405,7 +410,8 @@ void faults::propose() {
   if (open >= 3) return;
   const auto view = home.core()->current_view();
   const bool is_known = chance_.percent(10), is_trial = chance_.percent(20);
-  const std::string fresh = drawn_policy + std::to_string(++proposed_);
+  const bool is_durable = drawn_.is_durable && (!drawn_.is_switched || chance_.percent(50));
+  const std::string fresh = drawn_policy + std::to_string(++proposed_) + (is_durable ? durable_line : "");
   home.ask(replica::policy_change{is_known ? view->policy.text : fresh, view->policy.number, is_trial});
 }
 

@@ -120,6 +120,8 @@ message_ptr hostile_voice::change_numbers(const replica::envelope& what) {
   } else if (auto* proof = std::get_if<replica::policy_proof>(&made.what)) {
     change(proof->prepared_in);
     if (chance_.percent(30)) proof->state = replica::proof::proved;
+  } else if (auto* file = std::get_if<replica::synced>(&made.what)) {
+    change(file->upto, file->stored);
   } else if (auto* fence = std::get_if<replica::fence_answer>(&made.what)) {
     change(fence->id, fence->epoch, fence->position);
   }

@@ -74,8 +74,9 @@ void machine::start(const start_mode& how) {
   if (how.has_state_file) me.past = file_;
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);
-  if (around_.has_files && !how.is_arbitrator && (!how.needs_copy || how.replays))
-    me.on_file = beyond(how.recovered);
+  me.file = open_keeper(how);
+  me.can_replay = !how.is_arbitrator && (!how.needs_copy || how.replays);
+  if (around_.has_files && me.can_replay) me.on_file = beyond(how.recovered);
   protection_.start(me.past);
   me.policy = protection_.known();
   const seat_id before = me.past.seat();
@@ -130,6 +131,8 @@ recovered_position machine::state() const {
   const witness& who = *process_->who;
   const uuid history = process_->core.current().history;
   const uuid lived = history.is_nil() ? who.recovered.history : history;
+  if (keeper_->has_id() && who.delivered() > who.recovered.position)
+    return around_.record.seen().named(who.delivered());
   return who.delivered() > who.recovered.position ? recovered_position{lived, who.delivered()}
                                                   : who.recovered;
 }
@@ -268,6 +271,8 @@ void machine::step() {
     process_->inbox.pop_front();
     hand_in(what, now);
   }
+  if (auto news = std::exchange(keeping_.news, std::nullopt))
+    process_->core.handle_file(now, std::move(*news), keeping_.answered);
   if (now >= process_->core.next_deadline()) process_->core.handle_time(now);
   finish_step(now);
 }
@@ -361,7 +366,11 @@ void machine::carry_out(const replica::effect& what) {
   } else if (const auto* next = std::get_if<replica::apply_policy>(&what)) {
     apply(next->what->policy);
   } else if (const auto* wanted = std::get_if<replica::bring_history>(&what)) {
-    wanted->is_own ? bring_own(wanted->from) : bring_past(wanted->from);
+    wanted->is_own ? bring_own(*wanted) : bring_past(wanted->from);
+  } else if (const auto* label = std::get_if<replica::label_file>(&what)) {
+    keeping_.requests.push_back(*label);
+  } else if (const auto* copy = std::get_if<replica::copy_file>(&what)) {
+    keeping_.copy = *copy;
   }
 }
 

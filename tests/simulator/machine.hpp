@@ -9,6 +9,7 @@
 #include <string>
 #include <unordered_map>
 
+#include "history/keeper.hpp"
 #include "simulator/archive.hpp"
 #include "simulator/dialer.hpp"
 #include "simulator/hostile.hpp"
@@ -90,6 +91,20 @@ class machine {
   void start(const start_mode& how);
   /// Its disk was replaced, or its file lost its contents.
   void lose_file() { file_ = file_before_ = {}; }
+  /// The same for its history file.
+  void lose_history();
+  /// What its history file has, if that has an id.
+  [[nodiscard]] replica::file_state kept_history() const {
+    return keeper_ ? keeper_->state() : replica::file_state{};
+  }
+  /// Up to here its application has its state on disk for certain, in a durable group.
+  [[nodiscard]] position_t saved() const { return saved_; }
+  /// The disk of its history file fails, or the power does, after so many more calls.
+  void fail_history_after(std::size_t calls) { archive_.fail_after(calls); }
+  [[nodiscard]] bool has_history_failed() const { return keeping_.has_failed; }
+  /// Its history file syncs nothing more until the process ends.
+  void hang_history() { keeping_.hangs = true; }
+  void mend_history() { archive_.mend(); }
   /// Its folder is restored from a backup with this state file, and without a history file.
   void restore_file(const replica::record& older) {
     file_ = file_before_ = older;
@@ -165,13 +180,22 @@ class machine {
   bool fill_gap(const replica::view& by);
   void judge_copy(const replica::farewell_event& why) const;
   [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
-  void bring_own(const recovered_position& from);
+  void bring_own(const replica::bring_history& wanted);
   void bring_own_next(position_t next, const recovered_position& upto, std::function<void()> then);
   /// What the replica lacks comes from one machine after the other, a record at a time.
   void bring_past(const recovered_position& from);
   void bring_next(const recovered_position& at, const uuid& history);
   [[nodiscard]] std::optional<machine_index> find_archive(const recovered_position& from,
                                                           position_t next) const;
+  // machine_keeper.cpp
+  [[nodiscard]] replica::file_state open_keeper(const start_mode& how);
+  void work_keeper();
+  void copy_file(const replica::copy_file& what);
+  void after_sync(std::function<result<void>()> sync);
+  void fail_keeper();
+  /// The record with that position, as far as a joiner may have it.
+  [[nodiscard]] replica::past served(position_t from) const;
+
   void count_message(const replica::send& out);
   void take_events(time_point now);
   void set_timer(time_point now);
@@ -185,6 +209,16 @@ class machine {
   hostile_voice voice_;
   protection protection_;
   archive archive_;
+  std::optional<history::keeper> keeper_;
+  struct {
+    std::deque<replica::label_file> requests;
+    std::optional<replica::copy_file> copy;
+    std::optional<replica::file_state> news;  // the process has yet to hear of it
+    std::uint64_t answered = 0;
+    time_point gap_since = base::never;
+    bool is_syncing = false, has_failed = false, hangs = false;
+  } keeping_;
+  position_t saved_ = 0;
   recovered_position filed_;  // up to where it was brought history, as a file names that
   bool is_brought_ = false;   // its replica gets history that it lacks
   bool is_archive_perfect_ = false;

@@ -8,6 +8,7 @@ namespace hauberk::simulator {
 
 // Written behind the delivery, so a crash costs it something; a power off more.
 void machine::lose_newest(bool is_silent) {
+  if (!archive_.label().empty()) return is_silent ? archive_.cut_power(chance_) : void();
   const position_t kept = archive_.last();
   if (kept == 0 || is_archive_perfect_ || chance_.percent(40)) return;
   if (is_silent && chance_.percent(10)) return archive_.clear({});
@@ -30,6 +31,8 @@ std::vector<const replica::past*> machine::history_around(const recovered_positi
 }
 
 void machine::keep_past() {
+  work_keeper();
+  if (keeper_->has_id() || keeping_.is_syncing || keeping_.has_failed) return;
   const auto by = process_->core.current_view();
   if (!by || is_brought_ || history::is_older(*by, decided_)) return;
   (void)history::settle(archive_, *by);
@@ -44,19 +47,24 @@ bool machine::fill_gap(const replica::view& by) {
   const auto donor = find_archive({archive_.history(), archive_.last()}, archive_.last() + 1);
   if (!donor) return false;
   around_.seen.reach(state::history_filled);
-  return bool(history::keep(archive_, (*around_.machines)[*donor].archive_.at(archive_.last() + 1), by));
+  return bool(history::keep(archive_, (*around_.machines)[*donor].served(archive_.last() + 1), by));
 }
 
 /// Who is reached, is in a group whose history goes on from there, and has what comes next.
 std::optional<machine_index> machine::find_archive(const recovered_position& from, position_t next) const {
   for (machine_index i = 0; i < around_.machines->size(); ++i) {
     const machine& there = (*around_.machines)[i];
-    const bool lives = there.is_running() && !there.is_paused() && there.core()->current().primary;
+    const replica::status now =
+        there.is_running() && !there.is_paused() ? there.core()->current() : replica::status{};
+    const bool is_keeper = there.is_running() && there.keeper_->has_id();
+    const bool lives =
+        is_keeper ? now.is_committing && now.released >= next && !there.keeping_.has_failed : now.primary;
     const auto view = lives ? there.core()->current_view() : nullptr;
     const bool is_near =
         i != index_ && view && !around_.wires.is_blocked(i, index_) && !around_.wires.is_blocked(index_, i);
     if (is_near && view->continues(from) && there.archive_.covers(next) &&
-        history::kept_by(*view, {there.archive_.history(), there.archive_.last()}) >= next)
+        (is_keeper ? there.keeper_->state().shared_with(*view)
+                   : history::kept_by(*view, {there.archive_.history(), there.archive_.last()})) >= next)
       return i;
   }
   return std::nullopt;
@@ -77,6 +85,12 @@ void machine::judge_copy(const replica::farewell_event& why) const {
 
 /// As far as its state file shows that the group went on from there.
 recovered_position machine::beyond(const recovered_position& from) const {
+  if (const replica::file_state kept = keeper_->state(); !kept.id.is_nil()) {
+    const bool has_more = kept.can_claim() && !from.history.is_nil() && kept.newest().continues(from) &&
+                          kept.first <= from.position + 1 && kept.stored > from.position;
+    return has_more ? recovered_position{kept.newest().history_at(kept.stored), kept.stored}
+                    : recovered_position{};
+  }
   if (!decided_ || from.history.is_nil() || !decided_->continues(from) || !archive_.covers(from.position + 1))
     return {};
   const position_t upto =
@@ -84,10 +98,15 @@ recovered_position machine::beyond(const recovered_position& from) const {
   return upto > from.position ? recovered_position{decided_->history, upto} : recovered_position{};
 }
 
-void machine::bring_own(const recovered_position& from) {
+void machine::bring_own(const replica::bring_history& wanted) {
+  const recovered_position& from = wanted.from;
   is_brought_ = true;
   around_.seen.reach(state::own_history);
-  const recovered_position upto = beyond(from);
+  keeping_.copy.reset();
+  const bool is_as_planned = !keeping_.is_syncing && keeper_->state().end == wanted.upto;
+  const recovered_position upto = wanted.upto.history.is_nil() ? beyond(from)
+                                  : is_as_planned              ? wanted.upto
+                                                               : recovered_position{};
   bring_own_next(from.position + 1, upto, [this, upto] {
     is_brought_ = false;
     process_->core.handle_past_end(local(), upto.history);
@@ -153,12 +172,16 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
       return finish_step(now);
     }
     const machine& there = (*around_.machines)[*donor];
-    const uuid lives_in = there.core()->current_view()->history;
-    const replica::past& one = there.archive_.at(at.position + 1);
+    const replica::past one = there.served(at.position + 1);
+    const replica::view& its = *there.core()->current_view();
+    const uuid lives_in = its.keepers.is_on() ? its.history_at(one.last()) : its.history;
     const recovered_position behind{lives_in, one.last()};
     const replica::view line = history::line_from(lives_in, {at, filed_});
-    (void)history::settle(archive_, line);
-    if (archive_.last() == 0 || one.first() <= archive_.last() + 1) (void)history::keep(archive_, one, line);
+    if (!keeper_->has_id()) {
+      (void)history::settle(archive_, line);
+      if (archive_.last() == 0 || one.first() <= archive_.last() + 1)
+        (void)history::keep(archive_, one, line);
+    }
     if (!process_->core.handle_past(now, one)) {
       if (!around_.hostile)
         throw violation("archive", name_ + " is brought what does not go on from what it has");

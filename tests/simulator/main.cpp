@@ -33,7 +33,7 @@ using namespace hauberk::simulator;
 struct command {
   std::uint64_t from = 1, seeds = 1, seconds = 60, jobs = 1;
   bool is_single = false, is_traced = false, is_minimised = false, is_left_large = false, is_list = false;
-  bool is_wired = false;
+  bool is_wired = false, is_durable = false;
   selection chosen;
 };
 
@@ -53,6 +53,7 @@ bool set_flag(const std::string& word, command& made) {
                : word == "--no-minimise" ? &made.is_left_large
                : word == "--mutants"     ? &made.is_list
                : word == "--wire"        ? &made.is_wired
+               : word == "--durable"     ? &made.is_durable
                                          : nullptr;
   if (flag != nullptr) *flag = true;
   return flag != nullptr;
@@ -93,6 +94,10 @@ std::optional<command> parse(int count, char** words) {
 thread_local std::uint64_t current_seed = 0;
 std::string same_options;  // that every replay needs, too
 
+std::string switches_of(const command& how) {
+  return std::string(how.is_wired ? " --wire" : "") + (how.is_durable ? " --durable" : "");
+}
+
 void handle_abort(int signal) {
   char line[160];
   const int size = std::snprintf(
@@ -120,7 +125,7 @@ class summary {
   }
 
   /// States that so many seeds should have reached, and did not.
-  [[nodiscard]] std::string missed() const { return reached_.missed_by(seeds_); }
+  [[nodiscard]] std::string missed(bool is_durable) const { return reached_.missed_by(seeds_, is_durable); }
   [[nodiscard]] bool is_clean() const { return violations_ == 0; }
   [[nodiscard]] std::uint64_t first_broken() const { return first_broken_; }
 
@@ -157,6 +162,7 @@ run_options options_of(const command& how) {
   options.length = std::chrono::seconds(how.seconds);
   options.chosen = how.chosen;
   options.is_wired = how.is_wired;
+  options.is_durable = how.is_durable;
   return options;
 }
 
@@ -192,7 +198,7 @@ bool make_small(const command& how, std::uint64_t seed, std::chrono::seconds bud
   std::printf("seed %llu, made small: %s\n  replay: hauberk_sim --seed %llu --time %llu%s%s --trace\n",
               static_cast<unsigned long long>(seed), small.violation.c_str(),
               static_cast<unsigned long long>(seed), static_cast<unsigned long long>(small.how.length / 1s),
-              how.is_wired ? " --wire" : "", small.how.chosen.options().c_str());
+              switches_of(how).c_str(), small.how.chosen.options().c_str());
   return true;
 }
 
@@ -201,13 +207,15 @@ bool make_small(const command& how, std::uint64_t seed, std::chrono::seconds bud
 int main(int count, char** words) {
   auto how = parse(count, words);
   if (!how) {
-    std::fprintf(stderr,
-                 "usage: hauberk_sim --seed N [--time SECONDS] [--trace] [--machines M] [--only ACTIONS]\n"
-                 "                   [--messages TURNS]\n"
-                 "       hauberk_sim --seed N [--time SECONDS] --minimise\n"
-                 "       hauberk_sim --from N --seeds K [--time SECONDS] [--jobs J] [--no-minimise]\n"
-                 "       hauberk_sim --mutants | --mutant NAME …\n"
-                 "       with --wire every frame goes through the codec\n");
+    std::fprintf(
+        stderr,
+        "usage: hauberk_sim --seed N [--time SECONDS] [--trace] [--machines M] [--only ACTIONS]\n"
+        "                   [--messages TURNS]\n"
+        "       hauberk_sim --seed N [--time SECONDS] --minimise\n"
+        "       hauberk_sim --from N --seeds K [--time SECONDS] [--jobs J] [--no-minimise]\n"
+        "       hauberk_sim --mutants | --mutant NAME …\n"
+        "       with --wire every frame goes through the codec\n"
+        "       with --durable the group has pc.durable=yes, and any number of its machines may die\n");
     return 2;
   }
   if (how->is_list) {
@@ -215,7 +223,7 @@ int main(int count, char** words) {
     return 0;
   }
   if (how->is_single) how->seeds = how->jobs = 1;
-  same_options = " --time " + std::to_string(how->seconds) + (how->is_wired ? " --wire" : "");
+  same_options = " --time " + std::to_string(how->seconds) + switches_of(*how);
   if (how->is_minimised) {
     if (make_small(*how, how->from, minimise_asked)) return 1;
     std::printf("seed %llu keeps all promises\n", static_cast<unsigned long long>(how->from));
@@ -231,7 +239,8 @@ int main(int count, char** words) {
   for (auto& each : threads) each.join();
   all.print(std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
   // A bug may well keep it from some, and so does a short run.
-  const std::string missed = has_mutant() || how->seconds < command().seconds ? "" : all.missed();
+  const std::string missed =
+      has_mutant() || how->seconds < command().seconds ? "" : all.missed(how->is_durable);
   if (!missed.empty())
     std::printf(
         "so many seeds always reach these states, and these did not: %s: look for what is not tested "

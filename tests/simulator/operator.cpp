@@ -23,6 +23,11 @@ void operator_in_charge::promise_proof(machine_index which, const seat_id& seat)
 // refuses: engine/probe.hpp decides that, probe_test.cpp and group_reform_test.cpp have the races. What comes
 // of one that could ask nobody is a directed scenario (`clone_begins_its_own_group`).
 void operator_in_charge::found() {
+  for (machine_index i = 0; drawn_.is_durable && !drawn_.is_switched && i < group_.count(); ++i) {
+    replica::group_policy policy = group_.at(i).protected_by().known();
+    policy.text += durable_line;
+    group_.at(i).configure(policy);
+  }
   started_[0] = true;
   start_mode first;
   first.is_bootstrap = true;
@@ -46,10 +51,31 @@ bool operator_in_charge::is_last_with_data(machine_index which) {
   return false;
 }
 
+// The application of a durable group has at least what it said it had saved. A copy is of any state that is
+// newer.
+recovered_position operator_in_charge::choose_saved(machine_index which, base::random& chance) {
+  const machine& home = group_.at(which);
+  recovered_position best = home.durable();
+  if (!home.farewell() || home.farewell()->reason != errc::state_transfer_needed) {
+    const position_t least = std::min(home.saved(), best.position);
+    const position_t has = least + chance.below(best.position - least + 1);
+    return has == best.position || group_.seen().named(best.position) != best ? best
+                                                                              : group_.seen().named(has);
+  }
+  best = {};
+  for (machine_index i = 0; i < group_.count(); ++i) {
+    const recovered_position its = drawn_.arbitrator == i ? recovered_position{} : group_.at(i).state();
+    if (its.position > best.position && group_.seen().named(its.position) == its) best = its;
+  }
+  return best;
+}
+
 recovered_position operator_in_charge::choose_recovered(machine_index which, base::random& chance) {
   machine& home = group_.at(which);
   if (drawn_.arbitrator == which) return {};  // it has no application that keeps anything
   const auto& last = home.farewell();
+  if (!home.kept_history().id.is_nil() || (drawn_.is_durable && !drawn_.is_switched))
+    return choose_saved(which, chance);
   if (last && last->reason == errc::state_transfer_needed) {  // the state comes from a member, outside of us
     recovered_position best;
     for (machine_index i = 0; i < group_.count(); ++i) {
@@ -78,7 +104,7 @@ void operator_in_charge::start(machine_index which) {
   if (group_.at(which).is_running() || abandoned_[which]) return;
   base::random chance = chance_of(which);
   start_mode how;
-  how.has_state_file = chance.percent(60) || keeps_file_[which];
+  how.has_state_file = chance.percent(60) || keeps_file_[which] || drawn_.is_durable;
   how.weight = drawn_.weights[which];
   how.is_arbitrator = drawn_.arbitrator == which;
   // Upgraded, or back to the version before, whenever it is started again.

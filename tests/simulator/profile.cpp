@@ -171,6 +171,21 @@ profile draw_profile(base::random& chance) {
   return p;
 }
 
+void make_durable(profile& drawn, base::random chance) {
+  const auto set = [&](fault what, bool is_on) { drawn.faults[static_cast<std::size_t>(what)] = is_on; };
+  drawn.is_durable = true;
+  drawn.is_guarded = false;
+  drawn.is_switched = chance.percent(15);
+  drawn.is_forced = chance.percent(4);
+  drawn.bytes_max /= 4;
+  set(fault::blackout, chance.percent(60));
+  set(fault::power_off, chance.percent(60));
+  set(fault::lost_file, chance.percent(8));
+  set(fault::rolling_stop, false);
+  set(fault::propose, drawn.is_switched || chance.percent(15));
+  if (drawn.machines >= 3 && chance.percent(15)) drawn.arbitrator = 1 + chance.below(drawn.machines - 1);
+}
+
 const char* name_of(fault what) { return fault_names[static_cast<std::size_t>(what)]; }
 
 std::string describe(const profile& drawn) {
@@ -189,6 +204,7 @@ std::string describe(const profile& drawn) {
   if (drawn.settings.batch_delay != 0ms)
     text += ", batches of " + std::to_string(drawn.settings.batch_delay / 1ms) + " ms";
   if (drawn.has_one_writer) text += ", one writer";
+  if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);
   text += ", faults:";

@@ -53,9 +53,12 @@ struct profile {
   std::vector<std::uint8_t> weights;  ///< of the machines
   bool is_upgrading = false;          ///< members speak different versions of the protocol
   std::optional<std::size_t> arbitrator;
-  bool with_codec = true;   ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
-  bool is_hostile = false;  ///< one machine lies: then only crashes and bounds are judged
-  bool is_guarded = true;   ///< a quorum of what counts always survives; else only safety is judged
+  bool with_codec = true;    ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
+  bool is_hostile = false;   ///< one machine lies: then only crashes and bounds are judged
+  bool is_guarded = true;    ///< a quorum of what counts always survives; else only safety is judged
+  bool is_durable = false;   ///< its first policy has pc.durable=yes, unless that `is_switched`
+  bool is_switched = false;  ///< policies turn it on and off
+  bool is_forced = true;     ///< an operator may force a side of an unguarded group
   std::array<bool, fault_count> faults{};
   duration fault_gap = 2s;  ///< mean time between two faults
 
@@ -73,6 +76,8 @@ struct profile {
 enum class theme { none, chunks, slow_joiner };
 
 [[nodiscard]] profile draw_profile(base::random& chance);
+/// The same for a durable group, of which any number may die.
+void make_durable(profile& drawn, base::random chance);
 [[nodiscard]] const char* name_of(fault what);
 [[nodiscard]] std::string describe(const profile& drawn);
 

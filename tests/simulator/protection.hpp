@@ -17,6 +17,9 @@ inline constexpr char drawn_policy = 'p';
 [[nodiscard]] duration suspect_timeout_of(const std::string& policy, duration usual);
 inline constexpr const char* halving_policy = "half as long";
 
+/// Makes a policy of any name that of a durable group.
+inline constexpr const char* durable_line = "\npc.durable=yes\n";
+
 class protection {
  public:
   protection(const world& time, std::size_t owner);

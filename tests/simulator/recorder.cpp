@@ -226,6 +226,10 @@ bool recorder::is_out_of_reach(const witness& who, const witness& by) const {
 void recorder::handle_founded(const witness& by, const replica::view& first) {
   const position_t shared = first.forks.empty() ? 0 : first.forks.back().position;
   if (!founded_.emplace(first.history, first).second) return;
+  if (first.keepers.is_on()) {  // it may come to nothing: the oracle `durable` judges it once it is delivered
+    sometimes_.reach(state::refounded);
+    return;
+  }
   const replica::view* before = nullptr;
   for (const entry& each : chronicle_.log) {
     if (each.view) before = each.view.get();

@@ -4,6 +4,7 @@
 
 #include "simulator/faults.hpp"
 #include "simulator/guard.hpp"
+#include "simulator/keepers_return.hpp"
 #include "simulator/liveness.hpp"
 #include "simulator/operator.hpp"
 #include "simulator/profile.hpp"
@@ -42,7 +43,7 @@ class seed_run {
     group_.time().after(1s, [this] { faults_.start(); });
     group_.time().run_until(time_point(how_.length * 6 / 10));
     heal();
-    if (drawn_.is_guarded) {
+    if (drawn_.is_guarded || (drawn_.is_durable && await_keepers(group_, drawn_, staff_))) {
       liveness judge(group_, drawn_, staff_, load_);
       while (!judge.check()) group_.time().run_until(group_.time().now() + look_time);
     } else {
@@ -181,6 +182,7 @@ class seed_run {
 void run(std::uint64_t seed, const run_options& how, run_result& result) {
   base::random chance(seed);
   profile drawn = draw_profile(chance);
+  if (how.is_durable) make_durable(drawn, base::random(~seed));
   if (how.chosen.machines != 0) {
     drawn.machines = how.chosen.machines;
     drawn.founders = std::min(drawn.founders, drawn.machines);

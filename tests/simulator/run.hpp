@@ -15,7 +15,8 @@ struct run_options {
   duration length = 60s;  ///< simulated, about: the last part ends when the group has settled
   world::listener trace;
   selection chosen;
-  bool is_wired = false;  ///< every frame goes through the codec, not some
+  bool is_wired = false;    ///< every frame goes through the codec, not some
+  bool is_durable = false;  ///< see `make_durable`
 };
 
 struct run_result {

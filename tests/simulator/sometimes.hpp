@@ -101,6 +101,12 @@ enum class state : std::size_t {
   write_lost,
   sent_in_batches,
   delivered_in_batches,
+  // Only with `--durable`.
+  refounded,
+  file_copied,
+  cut_between_writes,
+  keeper_failed,
+  keepers_absent,
   count_
 };
 
@@ -193,6 +199,11 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "died while its state file was written",
     "sent in batches",
     "delivered in batches",
+    "re-formed from keepers",
+    "file copied to the founder",
+    "power cut between two writes",
+    "history file failed",
+    "going on without some keepers",
 };
 
 /// So many seeds of a minute, a piece of the night, reach every state; and so many, which is what CI runs,
@@ -213,9 +224,10 @@ class sometimes {
   }
   [[nodiscard]] const auto& counts() const { return counts_; }
   /// What was never reached although so many seeds always do, for a person; empty = nothing.
-  [[nodiscard]] std::string missed_by(std::uint64_t seeds) const {
+  [[nodiscard]] std::string missed_by(std::uint64_t seeds, bool is_durable = false) const {
     std::string names;
-    for (std::size_t i = 0; i < counts_.size(); ++i) {
+    constexpr auto durable = static_cast<std::size_t>(state::refounded);
+    for (std::size_t i = is_durable ? durable : 0; i < (is_durable ? counts_.size() : durable); ++i) {
       const bool is_rare = std::ranges::find(rare_states, static_cast<state>(i)) != rare_states.end();
       if (counts_[i] != 0 || seeds < (is_rare ? seeds_for_all : seeds_for_most)) continue;
       names += (names.empty() ? "" : ", ") + std::string(state_names[i]);

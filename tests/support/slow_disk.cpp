@@ -3,6 +3,8 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <atomic>
+#include <cerrno>
 #include <filesystem>
 #include <mutex>
 #include <system_error>
@@ -14,6 +16,7 @@ namespace {
 std::mutex mutex;
 std::string slow_path;
 std::chrono::milliseconds slow_by{};
+std::atomic<bool> is_failing{false};  // NOLINT(*-non-const-global-variables): `fdatasync` has no other way in
 
 std::chrono::milliseconds delay_of(int file) {
   std::error_code none;
@@ -36,10 +39,21 @@ slow_disk::~slow_disk() {
   slow_path.clear();
 }
 
+failing_disk::failing_disk(const std::string& path) : path_(path, std::chrono::milliseconds(1)) {
+  is_failing = true;
+}
+
+failing_disk::~failing_disk() { is_failing = false; }
+
 }  // namespace hauberk::test
 
 /// In the place of the system's own, which it calls.
 extern "C" int fdatasync(int file) {
-  std::this_thread::sleep_for(hauberk::test::delay_of(file));  // this is the disk
+  const std::chrono::milliseconds delay = hauberk::test::delay_of(file);
+  std::this_thread::sleep_for(delay);  // this is the disk
+  if (delay.count() != 0 && hauberk::test::is_failing) {
+    errno = EIO;
+    return -1;
+  }
   return static_cast<int>(::syscall(SYS_fdatasync, file));
 }

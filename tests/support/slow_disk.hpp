@@ -16,4 +16,16 @@ class slow_disk {
   ~slow_disk();
 };
 
+/// The same, but that `fdatasync` fails with EIO.
+class failing_disk {
+ public:
+  explicit failing_disk(const std::string& path);
+  failing_disk(const failing_disk&) = delete;
+  failing_disk& operator=(const failing_disk&) = delete;
+  ~failing_disk();
+
+ private:
+  slow_disk path_;
+};
+
 }  // namespace hauberk::test

@@ -237,6 +237,36 @@ constexpr auto history_metrics = std::to_array<metric_row>({
      .member = {"state_file_time", &metrics::state_file_time, &hauberk_metrics::state_file_time}},
 });
 
+constexpr auto durability_metrics = std::to_array<metric_row>({
+    {.name = "hauberk_durable",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t {
+       return from.group.durable == replica::durability::on ? 1 : 0;
+     },
+     .help = "1 while nothing is delivered before it is on the disks of a quorum."},
+    {.name = "hauberk_durable_changing",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t {
+       return from.group.durable == replica::durability::changing || from.group.are_keepers_changing ? 1 : 0;
+     },
+     .help = "1 while pc.durable is being switched on or off, or the keepers change."},
+    {.name = "hauberk_keepers",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t { return from.keepers.size(); },
+     .help = "The number of nodes whose history files count."},
+    {.name = "hauberk_keepers_present",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t {
+       return static_cast<std::uint64_t>(
+           std::ranges::count(from.keepers, true, &replica::keeper_status::is_present));
+     },
+     .help = "Of these, those that answer and whose file works."},
+    {.name = "hauberk_sync_seconds",
+     .type = metric_type::histogram,
+     .source = &snapshot::sync_time,
+     .help = "The duration of each write and sync of the history file in a durable group."},
+});
+
 constexpr auto link_metrics = std::to_array<metric_row>({
     {.name = "hauberk_links_up",
      .type = metric_type::gauge,
@@ -310,6 +340,7 @@ constexpr auto all_sections = std::to_array<metric_section>({
     {"Traffic", traffic_metrics},
     {"Flow control", flow_metrics},
     {"History and spool", history_metrics},
+    {"Durability", durability_metrics},
     {"Links", link_metrics},
     {"Certificates", certificate_metrics},
 });

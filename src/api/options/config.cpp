@@ -304,7 +304,7 @@ class parser {
   /// Beside the state file, unless the line names another folder, or none.
   void place_history() {
     auto& how = to_.replication;
-    if (!given_.contains("gcache.dir") && !to_.arbitrator) to_.history_dir = to_.state_dir;
+    if (!given_.contains("gcache.dir")) to_.history_dir = to_.state_dir;
     to_.in_force["gcache.dir"] = to_.history_dir;
     if (!given_.contains("gcache.name") && to_.state_file != engine::default_state_file)
       to_.history_name = "history." + to_.state_file;

@@ -112,6 +112,7 @@ std::vector<std::pair<std::string_view, std::string>> common_texts(const engine:
           {"socket.ssl_compression", std::string(algorithms[static_cast<std::size_t>(by.how)]) +
                                          (by.level != 0 ? ":" + std::to_string(by.level) : "")},
           {"gcs.fc_policy", std::string(replica::flow_policy_names[static_cast<std::size_t>(of.flow)])},
+          {"pc.durable", of.is_durable ? "yes" : "no"},
           {"evs.keepalive_period", base::options::text_of(of.timing.keepalive_period)},
           {"evs.suspect_timeout", base::options::text_of(of.timing.suspect_timeout)}};
 }
@@ -131,6 +132,7 @@ result<void> set_common(engine::common_settings& to, const std::string& key, con
   changed.security = to.security;
   changed.compression = to.compression;
   changed.replication.policy = to.flow;
+  changed.is_durable = to.is_durable;
   changed.wants_tls = to.is_encrypted;
   changed.replication.keepalive_period = to.timing.keepalive_period;
   changed.replication.suspect_timeout = to.timing.suspect_timeout;
@@ -141,6 +143,7 @@ result<void> set_common(engine::common_settings& to, const std::string& key, con
   to.security = std::move(changed.security);
   to.compression = changed.compression;
   to.flow = changed.replication.policy;
+  to.is_durable = changed.is_durable;
   to.is_encrypted = *changed.wants_tls;
   to.timing = {changed.replication.keepalive_period, changed.replication.suspect_timeout};
   return {};

@@ -119,6 +119,7 @@ verdict set_bootstrap(draft& to, const std::string& text) {
 verdict set_ignore_sb(draft& to, const std::string& text) {
   const auto read = grammar::parse_boolean(text);
   if (!read) return not_allowed();
+  to.ignores_split_brain = *read && to.is_server;
   return *read && !to.is_server ? no_effect("no effect: half of a group never goes on by itself") : good();
 }
 
@@ -250,6 +251,16 @@ section membership_options() {
        .apply = boolean_at([](draft& v) { return &v.replication.recovers; }),
        .meaning = "after a crash of all nodes the group re-forms by itself",
        .manual = "Lets the group re-form by itself after all nodes have crashed."},
+      {.key = "pc.durable",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .change = change_kind::group,
+       .apply = boolean_at([](draft& v) { return &v.is_durable; }),
+       .meaning = "nothing is delivered before it is on the disks of a quorum",
+       .manual =
+           "Makes commits [durable](../durability.md): nothing is delivered before it is on the disks of a "
+           "quorum."},
       {.key = "pc.weight",
        .type = option_type::integer,
        .fallback = "1",

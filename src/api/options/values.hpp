@@ -28,6 +28,7 @@ struct config::values : engine::node_options {
   bool encrypted = true;   ///< socket.ssl
   tls::settings security;  ///< meaningful when `encrypted`
   wire::compression compression;
+  bool is_durable = false;
 
   base::duration handshake_timeout = std::chrono::seconds(5);  ///< TLS and hellos together
 
@@ -59,7 +60,8 @@ struct config::values : engine::node_options {
             security,
             compression,
             replication.policy,
-            {replication.keepalive_period, replication.suspect_timeout}};
+            {replication.keepalive_period, replication.suspect_timeout},
+            is_durable};
   }
 };
 

@@ -1,6 +1,7 @@
 #include "engine/history_file/history_file.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <future>
 #include <utility>
 
@@ -79,7 +80,15 @@ class history_file::own_source final : public past_source {
 };
 
 bool history_file::open(replica::view_ptr decided, std::optional<position_t> end) {
-  if (settings_.history_file.empty() || settings_.arbitrator || settings_.is_guest) return false;
+  std::error_code unknown;
+  delivered_ = settings_.recovered ? settings_.recovered->position : 0;
+  if (settings_.arbitrator && !std::filesystem::exists(settings_.history_file, unknown))
+    return false;  // it needs one only in a durable group
+  return open_now(std::move(decided), end);
+}
+
+bool history_file::open_now(replica::view_ptr decided, std::optional<position_t> end) {
+  if (settings_.history_file.empty() || settings_.is_guest) return false;
   auto disk = open_history(settings_);
   if (!disk) {
     settings_.log(base::level::warning, disk.error().text + "; the history is kept only in memory");
@@ -87,7 +96,17 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
   }
   disk_ = std::move(*disk);
   ring_.emplace(*disk_, disk_->bytes());
-  if (end && !ring_->cut(*end)) ring_->clear({});
+  keeper_.emplace(*ring_, std::min(batch_bytes, settings_.replication.window_bytes / 8));
+  if (ring_->is_end_damaged())
+    settings_.log(base::level::warning, "the history file " + settings_.history_file +
+                                            " has lost entries that were synced: check its disk");
+  // What a killed process has written may not be on the disk yet.
+  if (const auto done = end == position_t{0} ? keeper_->forget() : keeper_->sync(0); !done) {
+    fail(done.error());
+    return false;
+  }
+  if (end && !keeper_->has_id() && !ring_->cut(*end)) ring_->clear({});
+  kept_ = keeper_->state();
   fed_ = {ring_->history(), ring_->last()};
   last_written_ = ring_->last();
   opened_ = {std::move(decided), ring_->first(), ring_->last_message()};
@@ -139,9 +158,12 @@ void history_file::forget() {
   fed_ = {};
   opened_ = {};
   first_ = last_written_ = 0;
-  thread_->run([this] {
-    if (ring_) ring_->clear({});
+  const bool reports = is_keeper();
+  if (reports) begin_work();
+  thread_->run([this, reports] {
+    if (const auto done = keeper_ ? keeper_->forget() : result<void>(); !done) fail(done.error());
     first_ = last_written_ = 0;
+    if (reports) report(0, {});
   });
 }
 
@@ -150,6 +172,10 @@ void history_file::hurry() { hurries_until_ = strand_.now + 1s; }
 bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max; }
 
 void history_file::feed() {
+  if (is_keeper()) {
+    if (is_open_ && gap_ == gap::none) (void)take_as_keeper();
+    return;
+  }
   const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
   const bool is_due = strand_.now >= fed_at_ + rest() || delivered_bytes() - fed_bytes_ >= enough;
   if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
@@ -157,7 +183,7 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
-  if (const auto by = strand_.replica->current_view(); by && is_open_ && gap_ == gap::none)
+  if (const auto by = strand_.replica->current_view(); by && is_open_ && gap_ == gap::none && !is_keeper())
     while (take(by)) continue;
 }
 
@@ -166,11 +192,19 @@ bool history_file::take(replica::view_ptr by) {
     fed_at_ = strand_.now + looks_again;
     return false;
   }
-  batch made{std::move(by), {}};
+  batch made{.by = std::move(by)};
   fed_at_ = strand_.now;
   fed_bytes_ = delivered_bytes();
   follow(*made.by);
-  while (made.bytes < batch_bytes_max) {
+  gather(made);
+  if (made.records.empty()) return false;
+  if (made.bytes >= batch_bytes_max) fed_at_ = {};  // there is more
+  hand_over(std::move(made));
+  return true;
+}
+
+void history_file::gather(batch& to) {
+  while (to.bytes < batch_bytes_max) {
     auto one = strand_.replica->next_past(fed_.position);
     if (!one) break;
     if (fed_.position != 0 && one->first() > fed_.position + 1 && !may_skip_) {
@@ -178,19 +212,15 @@ bool history_file::take(replica::view_ptr by) {
       break;
     }
     may_skip_ = false;
-    add(made, std::move(*one));
+    add(to, std::move(*one));
   }
-  if (made.records.empty()) return false;
-  if (made.bytes >= batch_bytes_max) fed_at_ = {};  // there is more
-  hand_over(std::move(made));
-  return true;
 }
 
 void history_file::take_brought(const replica::past& what, const replica::view_ptr& of) {
   if (!is_open_) return;
-  follow(*of);
+  if (!is_keeper()) follow(*of);
   if (what.last() <= fed_.position || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
-  batch made{of, {}};
+  batch made{.by = of, .is_brought = true};
   add(made, what);
   hand_over(std::move(made));
 }
@@ -200,7 +230,11 @@ void history_file::follow(const replica::view& by) {
   if (const position_t kept = last_of(by); kept != fed_.position) fed_ = {by.history, kept};
 }
 
-position_t history_file::last_of(const replica::view& by) const { return history::kept_by(by, fed_); }
+position_t history_file::last_of(const replica::view& by) const {
+  if (kept_.id.is_nil()) return history::kept_by(by, fed_);
+  const position_t shared = kept_.shared_with(by);
+  return shared < kept_.first ? 0 : shared;
+}
 
 void history_file::add(batch& to, replica::past what) {
   // What is passed over may have the view that began another history.
@@ -221,11 +255,15 @@ void history_file::note_age() {
 void history_file::hand_over(batch what) {
   note_age();
   waiting_bytes_ += what.bytes;
-  thread_->run([this, what = std::move(what)]() mutable {
+  const bool reports = is_keeper();
+  if (reports) begin_work();
+  thread_->run([this, what = std::move(what), reports]() mutable {
     const std::uint64_t bytes = what.bytes;
+    const auto began = net::transport::now();
     write(std::move(what));
     const bool was_behind = is_behind();
     waiting_bytes_ -= bytes;
+    if (reports) return report(0, net::transport::now() - began);
     if (was_behind && !is_behind()) strand_.post([] {});  // it takes more
   });
 }
@@ -246,17 +284,19 @@ void history_file::keep_from(position_t first) {
 }
 
 std::optional<recovered_position> history_file::take_gap() {
-  if (!is_open_ || gap_ != gap::found) return std::nullopt;
+  if (!is_open_ || gap_ != gap::found || !is_at_rest()) return std::nullopt;
   gap_ = gap::asked;
   return fed_;
 }
 
 void history_file::note_filled(bool is_filled) {
   gap_ = gap::none;
-  may_skip_ = !is_filled;
+  may_skip_ = std::exchange(copied_from_, {}).empty() && !is_filled;
 }
 
 recovered_position history_file::beyond(const recovered_position& from) const {
+  if (!kept_.id.is_nil())
+    return is_at_rest() && gap_ == gap::none ? stored_beyond(from) : recovered_position{};
   const auto& [decided, first, last_message] = opened_;
   if (!is_open_ || !decided || from.history.is_nil() || !decided->continues(from)) return {};
   const position_t upto = std::min(last_of(*decided), last_message);
@@ -265,9 +305,9 @@ recovered_position history_file::beyond(const recovered_position& from) const {
 }
 
 std::pair<position_t, position_t> history_file::range_around(const recovered_position& point) const {
-  if (!is_open_ || !opened_.decided || point.history.is_nil() || !opened_.decided->continues(point))
-    return {};
-  const position_t last = last_of(*opened_.decided);
+  const replica::view* line = kept_.can_claim() ? &kept_.newest() : opened_.decided.get();
+  if (!is_open_ || line == nullptr || point.history.is_nil() || !line->continues(point)) return {};
+  const position_t last = last_of(*line);
   if (opened_.first == 0 || point.position < opened_.first || point.position > last) return {};
   return {opened_.first, last};
 }
@@ -277,8 +317,9 @@ past_source_ptr history_file::source(const recovered_position& from, const recov
 }
 
 base::time_point history_file::next_deadline() const {
-  const bool is_waiting = is_open_ && gap_ == gap::none && !is_behind() && !strand_.is_out &&
-                          numbers_.count.group.committed > fed_.position && strand_.replica->current_view();
+  const bool is_waiting = is_open_ && !is_keeper() && !settings_.arbitrator && gap_ == gap::none &&
+                          !is_behind() && !strand_.is_out && numbers_.count.group.committed > fed_.position &&
+                          strand_.replica->current_view();
   return is_waiting ? std::max(fed_at_, strand_.now) + std::max(rest(), rest_least) : base::never;
 }
 
@@ -287,13 +328,8 @@ base::time_point history_file::next_deadline() const {
 void history_file::write(batch what) {
   if (!ring_) return;
   ring_->keep_from(kept_from_, spool_);
-  if (const auto done = keep(std::move(what)); !done) {
-    settings_.log(base::level::error, done.error().text + "; from now on the history is kept only in memory");
-    is_open_ = false;
-    first_ = 0;
-    ring_.reset();
-    return spool_.release(history::spool::everything);
-  }
+  if (const auto done = keeper_->has_id() ? keep_as_keeper(std::move(what)) : keep(std::move(what)); !done)
+    return fail(done.error());
   if (const auto loss = ring_->take_loss(); loss && !std::exchange(is_loss_told_, true))
     settings_.log(base::level::warning,
                   loss->text + ". A node that joins may need another copy of the state");
@@ -301,7 +337,25 @@ void history_file::write(batch what) {
   last_written_ = ring_->last();
 }
 
+void history_file::fail(const error& why) {
+  settings_.log(base::level::error,
+                why.text + "; from now on the history is kept only in memory" +
+                    (keeper_->has_id() ? ", and this node is no keeper until it is started again" : ""));
+  is_open_ = false;
+  first_ = 0;
+  keeper_.reset();
+  ring_.reset();
+  spool_.release(history::spool::everything);
+}
+
+void history_file::tell_gap(position_t next) {
+  if (ring_->last() != 0 && next > ring_->last() + 1 && !std::exchange(is_gap_told_, true))
+    settings_.log(base::level::info, "the history file begins anew at position " + std::to_string(next) +
+                                         ": no node in reach has the events before that");
+}
+
 result<void> history_file::keep(batch what) {
+  ring_->retain_from(0);
   if (std::exchange(settled_by_, what.by) != what.by) {
     if (auto done = history::settle(*ring_, *what.by); !done) {
       if (done.error().code != errc::refused) return done;
@@ -310,11 +364,7 @@ result<void> history_file::keep(batch what) {
     }
   }
   for (replica::past& one : what.records) {
-    const position_t last = ring_->last();
-    if (last != 0 && one.first() > last + 1 && !std::exchange(is_gap_told_, true))
-      settings_.log(base::level::info, "the history file begins anew at position " +
-                                           std::to_string(one.first()) +
-                                           ": no node in reach has the events before that");
+    tell_gap(one.first());
     if (auto done = history::keep(*ring_, std::move(one), *what.by); !done) return done;
   }
   return {};

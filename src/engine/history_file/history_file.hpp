@@ -1,5 +1,6 @@
 // What this node has committed, in a file: written behind the delivery, on a thread of its own, and read
-// there. Trouble with the disk is logged, and the group goes on without the file.
+// there. Trouble with the disk is logged, and the group goes on without the file. In a durable group the
+// delivery waits for the file (history_keeping.cpp).
 #pragma once
 
 #include <atomic>
@@ -18,6 +19,7 @@
 #include "engine/settings.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
+#include "history/keeper.hpp"
 #include "history/ring.hpp"
 #include "net/worker.hpp"
 
@@ -43,7 +45,7 @@ class history_range {
 
 class history_file {
  public:
-  history_file(const settings& settings, strand& strand, const numbers& numbers, spool_space& space)
+  history_file(const settings& settings, strand& strand, numbers& numbers, spool_space& space)
       : settings_(settings), strand_(strand), numbers_(numbers), spool_(space) {}
 
   /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
@@ -80,6 +82,23 @@ class history_file {
   /// False: nobody has it.
   void note_filled(bool is_filled);
 
+  // In a durable group.
+
+  /// It has an id, or is about to get one.
+  [[nodiscard]] bool is_keeper() const { return !kept_.id.is_nil() || work_.count != 0; }
+  /// As of its last sync.
+  [[nodiscard]] const replica::file_state& kept() const { return kept_; }
+  /// Nothing is on its way to the disk, so it is what `kept` says.
+  [[nodiscard]] bool is_at_rest() const { return work_.count == 0; }
+  void relabel(const replica::label_file& what);
+  /// Cuts the file, and then has `take_gap` ask for the rest.
+  void begin_copy(const replica::copy_file& what);
+  /// The node whose whole file is to fill the gap; empty = any member's stored entries will do.
+  [[nodiscard]] const std::string& copied_from() const { return copied_from_; }
+  void warn_if_slow(base::duration patience);
+  /// Any thread. See `group::saved`.
+  void note_saved(position_t position) { saved_ = position; }
+
   /// Up to here this node has it, or will in a moment.
   [[nodiscard]] const recovered_position& newest() const { return fed_; }
   /// The same, as far as it is of the history of `by`.
@@ -115,32 +134,49 @@ class history_file {
   class own_source;
   struct batch {
     replica::view_ptr by;  ///< in force when it was taken
-    std::vector<replica::past> records;
+    std::vector<replica::past> records{};
     std::uint64_t bytes = 0;
+    // For a keeper.
+    position_t by_at = 0, stored = 0;
+    bool is_brought = false;  ///< from another file: `by` says too little to cut by it
   };
 
+  static constexpr position_t never_saved = ~position_t{0};
+
+  [[nodiscard]] bool open_now(replica::view_ptr decided, std::optional<position_t> end);
   [[nodiscard]] base::duration rest() const;
   [[nodiscard]] std::uint64_t delivered_bytes() const;
   /// False: there was nothing.
   bool take(replica::view_ptr by);
+  void gather(batch& to);
   void follow(const replica::view& by);
   void add(batch& to, replica::past what);
   void hand_over(batch what);
   void note_age();
+  bool take_as_keeper();
+  void follow_as_keeper(const replica::view& by);
+  void begin_work();
+  void hear(const replica::file_state& state, const recovered_position& end, std::uint64_t answers);
+  [[nodiscard]] recovered_position stored_beyond(const recovered_position& from) const;
 
   // Its thread.
   void write(batch what);
   [[nodiscard]] result<void> keep(batch what);
+  [[nodiscard]] result<void> keep_as_keeper(batch what);
+  void tell_gap(position_t next);
+  void fail(const error& why);
+  void report(std::uint64_t answers, base::duration took);
 
   const settings& settings_;
   strand& strand_;
-  const numbers& numbers_;
+  numbers& numbers_;
 
   std::optional<net::worker> thread_;
   std::atomic<bool> is_open_{false};
   std::atomic<std::uint64_t> waiting_bytes_{0};
   std::atomic<position_t> kept_from_{0};
   std::atomic<position_t> first_{0}, last_written_{0};
+  std::atomic<position_t> saved_{never_saved}, delivered_{0};
 
   // The strand's.
   recovered_position fed_;  ///< up to here
@@ -158,11 +194,18 @@ class history_file {
   base::duration batch_delay_{};
   base::time_point hurries_until_{}, fed_at_{};
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
+  replica::file_state kept_;
+  std::string copied_from_;
+  struct {
+    std::size_t count = 0;  ///< tasks of the thread that will report
+    base::time_point since{}, warns_at{};
+  } work_;
 
   // Its thread's.
   std::unique_ptr<history_disk> disk_;
   spool_file spool_;
   std::optional<history::ring> ring_;
+  std::optional<history::keeper> keeper_;  ///< there is one as long as there is `ring_`
   replica::view_ptr settled_by_;
   bool is_gap_told_ = false, is_loss_told_ = false;
 };

@@ -19,29 +19,50 @@ constexpr auto claims_checked_after = 500ms;
 }  // namespace
 
 void history_guests::serve(stream_links::stream_ptr to, const recovered_position& behind) {
+  if (to->purpose() == stream_links::for_file_copy) return serve_copy(std::move(to), behind);
   const auto by = strand_.replica->current_view();
-  const auto refuse = [&](errc code, const std::string& why) {
-    strand_.transport->close(to->id(), error(code, settings_.name + " sends no history: " + why));
-  };
-  if (!strand_.is_primary || !by) return refuse(errc::not_primary, "it is not in the primary component");
+  const replica::status now = strand_.replica->current();
+  const bool is_durable = by && by->keepers.is_on();  // then it may be waiting for this very node
+  if (!by || !(is_durable ? now.is_committing : strand_.is_primary))
+    return refuse(*to, errc::not_primary, "it is not in the primary component");
   if (!by->continues(behind))
-    return refuse(errc::refused, "the history went on without position " + std::to_string(behind.position));
+    return refuse(*to, errc::refused,
+                  "the history went on without position " + std::to_string(behind.position));
   const position_t first = file_.first();
-  position_t last = std::min(file_.last_of(*by), file_.last_written());
+  position_t last = std::min({file_.last_of(*by), file_.last_written(), now.released});
   if (first == 0 || behind.position + 1 < first || behind.position > last) {
-    if (file_.is_settled() || !is_log_behind(behind.position))
-      return refuse(file_.is_settled() ? errc::refused : errc::window_full,
+    if ((file_.is_settled() && !is_durable) || !is_log_behind(behind.position))
+      return refuse(*to, file_.is_settled() ? errc::refused : errc::window_full,
                     "its file has " + range_text(first, last));
     last = behind.position;
   }
-  if (!has_place_for(to->peer())) return refuse(errc::window_full, "it is sending it to other nodes already");
+  // The newest history of a durable group may come to nothing.
+  begin(std::move(to), behind.position + 1, {is_durable ? by->history_at(last) : by->history, last});
+}
+
+// Reading begins before anything else can happen to the file, and fails if that is cut meanwhile.
+void history_guests::serve_copy(stream_links::stream_ptr to, const recovered_position& behind) {
+  const replica::file_state& kept = file_.kept();
+  if (!file_.is_at_rest() || !kept.can_claim() || !kept.newest().continues(behind) ||
+      behind.position + 1 < kept.first || behind.position >= kept.end.position)
+    return refuse(*to, errc::refused, "its file has " + range_text(kept.first, kept.end.position));
+  begin(std::move(to), behind.position + 1, kept.end);
+}
+
+void history_guests::begin(stream_links::stream_ptr to, position_t first, const recovered_position& upto) {
+  if (!has_place_for(to->peer()))
+    return refuse(*to, errc::window_full, "it is sending it to other nodes already");
   settings_.log(base::level::info, "sends " + to->peer() + " what it missed, from the history file: " +
-                                       range_text(behind.position + 1, last));
-  to->set_past({by->history, last});
-  const auto one = std::make_shared<guest>(std::move(to), behind.position + 1, last, strand_.now);
+                                       range_text(first, upto.position));
+  to->set_past(upto);
+  const auto one = std::make_shared<guest>(std::move(to), first, upto.position, strand_.now);
   guests_.push_back(one);
-  keep_for(one->to->peer(), behind.position + 1, nullptr);
+  keep_for(one->to->peer(), first, nullptr);
   file_.look([this, one](const history::ring* all) { serve_some(one, all); });
+}
+
+void history_guests::refuse(const byte_stream& whom, errc code, const std::string& why) {
+  strand_.transport->close(whom.id(), error(code, settings_.name + " sends no history: " + why));
 }
 
 // After a crash of all, the founder's file may lack what the asker's own file has. That one then only has to

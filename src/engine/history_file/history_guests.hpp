@@ -47,6 +47,9 @@ class history_guests {
     base::time_point seen_at;
   };
 
+  void serve_copy(stream_links::stream_ptr to, const recovered_position& behind);
+  void begin(stream_links::stream_ptr to, position_t first, const recovered_position& upto);
+  void refuse(const byte_stream& whom, errc code, const std::string& why);
   void keep_for(const std::string& name, position_t first, const stream_links::stream_ptr& copy);
   void keep_for_all();
   [[nodiscard]] bool is_served(const std::string& name, const claim& of) const;

@@ -78,6 +78,16 @@ void history_transfer::begin(const recovered_position& behind, const recovered_p
   begin_round();
 }
 
+void history_transfer::begin_copy(const recovered_position& behind, const std::string& from) {
+  stop();
+  is_under_way_ = true;
+  begun_at_ = at_ = filed_ = asked_ = behind;
+  gives_up_at_ = {};
+  copied_from_ = from;
+  left_ = {from};
+  ask_next();
+}
+
 void history_transfer::begin_with(const recovered_position& behind, past_source_ptr own) {
   stop();
   is_under_way_ = true;
@@ -94,6 +104,7 @@ void history_transfer::stop() {
   own_.reset();
   came_.clear();
   left_.clear();
+  copied_from_.clear();
   asks_again_at_ = base::never;
   is_under_way_ = false;
 }
@@ -128,17 +139,20 @@ void history_transfer::ask_next() {
   if (left_.empty()) return asked_ != at_ ? ask_all(at_) : end();
   const std::string name = std::move(left_.back());
   left_.pop_back();
-  streams_.ask_past(name, asked_, [this, turn = turn_](const result<stream_links::stream_ptr>& answer) {
-    if (!answer) settings_.log(base::level::debug, answer.error().text);
-    const bool brings = answer && !(*answer)->brings().history.is_nil();
-    const bool has_none = !answer && answer.error().code == errc::refused;
-    strand_.post([this, turn, has_none,
-                  from = brings ? std::make_shared<member_source>(strand_.worker, *answer) : nullptr] {
-      if (turn != turn_ || strand_.is_out) return;
-      may_change_ = may_change_ || (!from && !has_none);
-      hear(from);
-    });
-  });
+  const std::string_view purpose =
+      copied_from_.empty() ? stream_links::for_past : stream_links::for_file_copy;
+  streams_.ask_past(
+      name, asked_, purpose, [this, turn = turn_](const result<stream_links::stream_ptr>& answer) {
+        if (!answer) settings_.log(base::level::debug, answer.error().text);
+        const bool brings = answer && !(*answer)->brings().history.is_nil();
+        const bool has_none = !answer && answer.error().code == errc::refused;
+        strand_.post([this, turn, has_none,
+                      from = brings ? std::make_shared<member_source>(strand_.worker, *answer) : nullptr] {
+          if (turn != turn_ || strand_.is_out) return;
+          may_change_ = may_change_ || (!from && !has_none);
+          hear(from);
+        });
+      });
 }
 
 void history_transfer::hear(past_source_ptr answer) {
@@ -227,7 +241,7 @@ bool history_transfer::waits_for_others() {
   for (const std::string& name : kept_.others_known()) {
     if (std::ranges::find(here, name) == here.end()) missing.push_back(name);
   }
-  if (strand_.now >= gives_up_at_ || (missing.empty() && !may_change_)) return false;
+  if (strand_.now >= gives_up_at_ || !copied_from_.empty() || (missing.empty() && !may_change_)) return false;
   if (gives_up_at_ - strand_.now + asks_again > patience_for_others())
     settings_.log(
         base::level::info,

@@ -12,7 +12,7 @@ namespace hauberk::engine {
 namespace {
 
 constexpr std::array<std::string_view, 3> algorithms = {"none", "lz4", "zstd"};
-constexpr std::string_view flow_key = "gcs.fc_policy", tls_key = "socket.ssl",
+constexpr std::string_view flow_key = "gcs.fc_policy", durable_key = "pc.durable", tls_key = "socket.ssl",
                            compression_key = "socket.ssl_compression", anchors_key = "socket.ssl_anchors";
 
 bool set_compression(wire::compression& to, std::string_view value) {
@@ -63,6 +63,7 @@ std::string policy_of(const common_settings& from, const std::optional<tls::cont
   for (const auto& [key, which] : timing_keys)  // the default says nothing, as before there was a choice
     if (from.timing.*which != group_timing().*which)
       made.emplace(key, base::options::text_of(from.timing.*which));
+  if (from.is_durable) made.emplace(durable_key, "yes");
   return tls::policy_text_of(made);
 }
 
@@ -84,6 +85,9 @@ result<common_settings> with_policy(common_settings local, std::string_view text
   local.is_encrypted = mode->second == "yes";
   wanted->erase(flow);
   wanted->erase(compression);
+  const auto durable = wanted->extract(std::string(durable_key));
+  local.is_durable = !durable.empty();
+  if (local.is_durable && durable.mapped() != "yes") return bad("has pc.durable=" + durable.mapped());
   local.timing = {};
   for (const auto& [key, which] : timing_keys) {
     const auto line = wanted->extract(std::string(key));

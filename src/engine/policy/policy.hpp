@@ -39,6 +39,7 @@ struct common_settings {
   wire::compression compression;
   replica::flow_policy flow = replica::flow_policy::throttle;
   group_timing timing;
+  bool is_durable = false;
 };
 
 /// Options by name, as somebody wants them to be.

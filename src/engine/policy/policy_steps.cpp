@@ -36,6 +36,9 @@ void policy_steps::follow() {
 
 /// `prepared_in`: number of the view that prepared it; 0 = it is in force.
 void policy_steps::load(std::uint64_t prepared_in, const std::string& text) {
+  if (const std::string why = then_.obstacle_to_durability();
+      prepared_in != 0 && !why.empty() && replica::wants_durability(text))
+    return hear_loaded(prepared_in, error(errc::bad_option, why));
   is_loading_ = true;
   strand_.work_beside(
       [this, prepared_in, text] {

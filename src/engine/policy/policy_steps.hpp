@@ -29,6 +29,7 @@ class policy_steps {
     std::function<void()> use_policies;  ///< what is in force or prepared is something else now
     std::function<void()> enter_policy;  ///< the same, and it is another policy that is in force
     std::function<void(errc reason, const std::string& why)> give_up;
+    std::function<std::string()> obstacle_to_durability;
   };
 
   policy_steps(const settings& settings, strand& strand, guard& guard, kept_state& kept,

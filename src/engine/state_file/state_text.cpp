@@ -57,6 +57,14 @@ class writer {
     policy(key + ".policy", what->policy);
     for (const auto& b : what->bans)
       line(key + ".ban", escaped(b.name) + " " + escaped(b.by) + " " + escaped(b.text));
+    if (!what->keepers.is_on()) return;
+    line("keepers." + key, std::to_string(what->keepers.era) + (what->keepers.is_changing ? " 1" : " 0"));
+    keepers("keepers." + key + ".now", what->keepers.now);
+    keepers("keepers." + key + ".next", what->keepers.next);
+  }
+  void keepers(const std::string& key, const std::vector<replica::keeper>& all) {
+    for (const replica::keeper& one : all)
+      line(key, to_string(one.id) + " " + std::to_string(one.weight) + " " + escaped(one.name));
   }
   void anchors(const std::string& key, const std::vector<base::anchor_id>& all) {
     for (const base::anchor_id& one : all) line(key, one.fingerprint + " " + one.identity);
@@ -156,6 +164,15 @@ bool read_view(std::string_view key, fields& from, std::shared_ptr<replica::view
          from.read(m.arbitrator) && from.read(m.name);
 }
 
+bool read_keepers(std::string_view key, fields& from, const std::shared_ptr<replica::view>& into) {
+  if (!into) return false;
+  if (key.empty()) return from.read(into->keepers.era) && from.read(into->keepers.is_changing);
+  std::vector<replica::keeper>& side = key == ".now" ? into->keepers.now : into->keepers.next;
+  if ((key != ".now" && key != ".next") || side.size() >= base::limits::members_max) return false;
+  replica::keeper& made = side.emplace_back();
+  return from.read(made.id) && from.read(made.weight) && from.read(made.name, base::limits::name_bytes_max);
+}
+
 bool read_anchor(fields& from, std::vector<base::anchor_id>& into) {
   if (into.size() >= base::limits::anchors_max) return false;
   base::anchor_id& made = into.emplace_back();
@@ -204,6 +221,10 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "last_message") return from.read(what.last_message);
   if (key == "anchor") return read_anchor(from, what.anchors);
   if (key == "dropped_anchor") return read_anchor(from, what.dropped);
+  if (constexpr std::string_view of = "keepers.decided"; key.starts_with(of))
+    return read_keepers(key.substr(of.size()), from, into.decided);
+  if (constexpr std::string_view of = "keepers.pending"; key.starts_with(of))
+    return read_keepers(key.substr(of.size()), from, into.pending);
   if (key == decided || key.starts_with("decided."))
     return read_view(key.substr(decided.size()), from, into.decided);
   if (key == pending || key.starts_with("pending."))

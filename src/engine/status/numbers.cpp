@@ -14,6 +14,7 @@ void numbers::look() {
   const replica::view_ptr view = strand_.replica->current_view();
   count.members = view ? view->members.size() : 0;
   count.weight = own_weight();
+  count.keepers = strand_.replica->keeper_statuses();
   tell_awaited();
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "engine/certificates/guard.hpp"
 #include "engine/settings.hpp"
@@ -32,9 +33,10 @@ struct snapshot {
   std::uint64_t links_dropped = 0;                            ///< that were up, by a check made again
   std::int64_t certificate_ends = 0, peer_certificates_end = 0, anchors_end = 0,
                quorum_ends = 0;  ///< see `expiry::findings`
-  histogram commit_time, run_time, state_file_time, outage_time;
+  histogram commit_time, run_time, state_file_time, outage_time, sync_time;
   position_t history_file_start = 0;
   base::duration history_file_age{};
+  std::vector<replica::keeper_status> keepers;
   std::uint64_t spooled_bytes = 0, spool_file_bytes = 0;
 };
 

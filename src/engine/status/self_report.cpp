@@ -43,6 +43,9 @@ wire::node_report self_report::make() const {
   report.anchors_end = counted.anchors_end;
   report.is_desynced = spool_.is_desynced();
   report.changes.assign(changes_.begin(), changes_.end());
+  report.is_durable = counted.group.durable == replica::durability::on;
+  for (const replica::keeper_status& keeper : strand_.replica->keeper_statuses())
+    report.keepers.push_back({keeper.name, keeper.is_present});
   const replica::view_ptr view = strand_.replica->current_view();
   if (!view) return report;
   for (const replica::member& member : view->members) {

@@ -30,8 +30,8 @@ void stream_links::open(const std::string& member, const std::string& purpose,
 }
 
 void stream_links::ask_past(const std::string& member, const recovered_position& behind,
-                            const answer_t& answer) {
-  open(member, "history", 10s, request{false, behind}, answer);
+                            std::string_view purpose, const answer_t& answer) {
+  open(member, std::string(purpose), 10s, request{false, behind}, answer);
 }
 
 void stream_links::open(const std::string& member, const std::string& purpose,

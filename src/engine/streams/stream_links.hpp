@@ -48,8 +48,11 @@ class stream_links {
                           std::chrono::milliseconds timeout, bool asks_state);
   void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
             const answer_t& answer);
+  /// Purposes of such a stream: for what is committed, or stored; for all that a keeper's file has.
+  static constexpr std::string_view for_past = "history", for_file_copy = "history file";
   /// What `member` has of the past behind that position. The answer comes on any thread.
-  void ask_past(const std::string& member, const recovered_position& behind, const answer_t& answer);
+  void ask_past(const std::string& member, const recovered_position& behind, std::string_view purpose,
+                const answer_t& answer);
   /// All end, and none can be opened.
   void end(const error& why) { table_.end(why); }
 

@@ -39,7 +39,7 @@ bool delivery::has_entry() const {
   // Until its own view is committed here, a joiner catches up on what was committed before.
   const bool is_going = my_.seat.has_left() || (my_.primary.is_given_up() &&
                                                 (my_.is_leaving || !my_.primary.consent.is_without_quorum));
-  const bool is_open = my_.primary.is_held || !my_.seat.is_admitted || is_going;
+  const bool is_open = my_.primary.is_primary() || !my_.seat.is_admitted || is_going;
   if (my_.is_gone() || !is_open || my_.progress.delivered() >= batching_.deliverable()) return false;
   return !founding_.is_holding_back();
 }

@@ -12,14 +12,14 @@ namespace hauberk::replica {
 // it is reported now and then, not with every message. The window bounds how far an application can be
 // behind, so a larger limit would never be reached.
 bool flow::measure() {
-  const position_t offered = std::exchange(offered_, my_.progress.applied());
+  const position_t offered = std::exchange(offered_, my_.progress.released());
   const std::uint64_t part = is_behind_ ? 2 : 1;
   const std::uint64_t bytes = std::min(my_.settings.backlog_bytes_max, my_.settings.window_bytes / 2) / part;
   const std::uint64_t entries = my_.settings.backlog_entries_max / part;
   const bool is_over =
       backlog_in_log() > bytes || spools_without_weight() ||
       (my_.settings.backlog_entries_max != 0 && offered > my_.progress.delivered() + entries);
-  const bool is_behind = is_over && my_.primary.is_held && !my_.identity.arbitrator;
+  const bool is_behind = is_over && my_.primary.is_primary() && !my_.identity.arbitrator;
   if (is_behind == is_behind_ || my_.now < changed_at_ + my_.settings.keepalive_period / 4) return false;
   is_behind_ = is_behind;
   changed_at_ = my_.now;
@@ -29,7 +29,7 @@ bool flow::measure() {
 // What was committed at this very moment does not count, since the application could not take it yet.
 std::uint64_t flow::backlog_in_log() const {
   const std::uint64_t bytes = my_.progress.backlog_bytes();
-  return bytes - std::min(bytes, my_.progress.applied_bytes() - counted_bytes_);
+  return bytes - std::min(bytes, my_.progress.released_bytes() - counted_bytes_);
 }
 
 // Such a member is not to get its weight before its application has caught up. One that has weight keeps it.

@@ -15,7 +15,7 @@ class flow {
   // My application.
   void note_spooled(std::uint64_t bytes) { spooled_bytes_ = bytes; }
   /// The clock has moved: what was committed before counts from now on.
-  void begin_moment() { counted_bytes_ = my_.progress.applied_bytes(); }
+  void begin_moment() { counted_bytes_ = my_.progress.released_bytes(); }
   /// True if `is_behind` has changed, which the others have to hear.
   [[nodiscard]] bool measure();
   /// Committed here and not yet taken, without what it could not take yet, and with what waits in a spool.
@@ -53,7 +53,7 @@ class flow {
   const member_state& my_;
 
   per_link<application> others_;
-  std::uint64_t counted_bytes_ = 0;  ///< `progress::applied_bytes` before this very moment
+  std::uint64_t counted_bytes_ = 0;  ///< `progress::released_bytes` before this very moment
   std::uint64_t spooled_bytes_ = 0;
   position_t offered_ = 0;  ///< committed when it was measured last
   bool is_behind_ = false;  ///< further than it may be

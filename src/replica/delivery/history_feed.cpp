@@ -8,7 +8,8 @@ namespace hauberk::replica {
 std::optional<past> history_feed::next(position_t after) {
   taken_ = after;
   const position_t first = std::max(after + 1, my_.log.start());
-  if (first > my_.progress.applied() || my_.identity.arbitrator) return std::nullopt;
+  if (first > my_.progress.applied() || (my_.identity.arbitrator && my_.file.id.is_nil()))
+    return std::nullopt;
   past made{make_order(my_, first, std::min(my_.progress.applied(), first + record_entries_max - 1)), {}};
   made.what.epoch = 0;
   std::size_t bytes = 0;

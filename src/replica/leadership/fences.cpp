@@ -69,6 +69,7 @@ void fences::answer_rounds() {
     // What is not committed by then may be cut with this leader, and nobody would ever get that far. The
     // reader has to wait for it anyway.
     if (round.at > my_.committed()) return;
+    if (my_.progress.is_durable() && (round.at > my_.progress.released() || !my_.primary.is_backed)) return;
     if (!round.is_sure && echoed < round.beat) return;
     if (round.requester != my_.self.process) {
       out_.send_to(round.requester, fence_answer{round.id, my_.epoch(), round.at});

@@ -34,9 +34,12 @@ void followers::send_epoch_start(const peer& to) {
     m.boundaries.erase(m.boundaries.begin(), m.boundaries.end() - base::limits::boundaries_max);
     m.window_start = std::max(m.window_start, m.boundaries.front().first + 1);
   }
-  // An arbitrator that joins needs nothing from before this view: all that is committed.
+  m.is_durable = my_.progress.is_durable() || my_.views.newest->keepers.is_on();
+  // An arbitrator that joins needs nothing from before this view: all that is committed. But its history file
+  // must get what is not stored yet.
+  const position_t needed = m.is_durable ? my_.progress.released() + 1 : my_.views.newest_at;
   if (joining != nullptr && joining->arbitrator && joining->catching_up)
-    m.window_start = std::max(m.window_start, my_.views.newest_at);
+    m.window_start = std::max(m.window_start, std::min(needed, my_.views.newest_at));
   out_.send_to(to.process, std::move(m));
 }
 

@@ -52,15 +52,16 @@ void pledges::date() {
 fence_lease pledges::lease() const {
   const duration span = lease_span(my_.settings);
   if (!my_.is_leader() || epoch_.asks.empty() || my_.now >= epoch_.asks.back().at + span) return {};
-  if (!my_.primary.is_held || epoch_.is_waived) return {};
+  if (!my_.primary.is_primary() || epoch_.is_waived) return {};
   for (auto ask = epoch_.asks.rbegin(); ask != epoch_.asks.rend(); ++ask) {
     std::vector<seat_id> who{my_.self};
     for (const auto& [process, p] : my_.peers) {
       if (pledged_[p] >= ask->number) who.push_back({process, p.seat});
     }
     if (!my_.wins(who, my_.epoch_dead)) continue;
-    const bool is_all_committed = my_.log.end() <= my_.committed();
-    return {ask->at + span, ask->at + span / 2, is_all_committed ? my_.log.end() : 0};
+    const bool is_all_committed = my_.log.end() <= my_.progress.released();
+    return {std::min(ask->at + span, my_.primary.backed_until), ask->at + span / 2,
+            is_all_committed ? my_.log.end() : 0};
   }
   return {};
 }

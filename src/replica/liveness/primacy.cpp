@@ -21,14 +21,17 @@ bool primacy::judge() {
     own_.consent.is_without_quorum = true;
     tell(false);
   }
-  if (can == my_.primary.is_held) return false;
-  own_.is_held = can;
-  if (my_.primary.is_told && (can || !my_.primary.is_given_up())) {
-    tell(can);
-    out_.say(base::level::info,
-             can ? "the quorum is back: primary again" : "no quorum in reach: not primary");
+  const bool was_primary = own_.is_primary(), was_held = std::exchange(own_.is_held, can);
+  own_.backed_until = storing_.lease();
+  own_.is_backed = own_.backed_until > my_.now;
+  const bool is_primary = own_.is_primary();
+  if (is_primary != was_primary && my_.primary.is_told && (can || !my_.primary.is_given_up())) {
+    tell(is_primary);
+    out_.say(base::level::info, is_primary ? "the quorum is back: primary again"
+                                : can      ? "no quorum of the keepers in reach: not primary"
+                                           : "no quorum in reach: not primary");
   }
-  return !can;
+  return was_held && !can;
 }
 
 void primacy::tell(bool is_primary) {
@@ -42,7 +45,7 @@ void primacy::consent_to_leave() {
 
 // Without a quorum its application waits until the view that evicts it is committed.
 void primacy::consent_to_eviction() {
-  if (!own_.is_given_up()) own_.consent.is_without_quorum = !own_.is_held;
+  if (!own_.is_given_up()) own_.consent.is_without_quorum = !own_.is_primary();
   consent_to_leave();
 }
 
@@ -84,7 +87,8 @@ time_point primacy::lease_of(const view& v) const {
 }
 
 time_point primacy::next_deadline() const {
-  return my_.primary.is_held && lease_until_ > my_.now ? lease_until_ : base::never;
+  if (!my_.primary.is_held || lease_until_ <= my_.now) return base::never;
+  return own_.backed_until > my_.now ? std::min(lease_until_, own_.backed_until) : lease_until_;
 }
 
 void primacy::renew() {

@@ -1,6 +1,7 @@
 // Whether this member is primary: a lease that a quorum renews by its echoes.
 #pragma once
 
+#include "replica/durable/storing.hpp"
 #include "replica/output.hpp"
 #include "replica/state/member_state.hpp"
 
@@ -8,9 +9,10 @@ namespace hauberk::replica {
 
 class primacy {
  public:
-  primacy(const member_state& my, output& out, primary_state& own) : my_(my), out_(out), own_(own) {}
+  primacy(const member_state& my, output& out, primary_state& own, const storing& storing)
+      : my_(my), out_(out), own_(own), storing_(storing) {}
 
-  /// Computes it again, and tells the application of a change. True if it has just ended.
+  /// Computes it again, and tells the application of a change. True if the quorum of members was just lost.
   bool judge();
   /// Until when the last echoes make me primary in `v`.
   [[nodiscard]] time_point lease_of(const view& v) const;
@@ -36,6 +38,7 @@ class primacy {
   const member_state& my_;
   output& out_;
   primary_state& own_;
+  const storing& storing_;
 
   time_point lease_until_{};
 };

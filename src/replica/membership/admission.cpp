@@ -79,6 +79,8 @@ bool admission::admissible(candidate& c, view& next) {
   // one.
   if (my_.now - p->direct_at >= my_.settings.inactive_timeout) return false;
   if (next.members.size() >= base::limits::members_max) return false;
+  // It could not count here, and is needed where the group is being re-formed.
+  if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
   if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
   const member* missing = missing_link(asked.seat.process, next);
@@ -132,6 +134,7 @@ bool admission::takes_its_name(candidate& c, view& next) {
 bool admission::is_of_other_line(candidate& c, const view& next) {
   const std::optional<position_t> shared = my_.views.newest->parts_from(c.asked.line);
   if (!shared) return false;
+  if (!my_.primary.is_backed) return true;  // see `has_state`
   c.is_refused = true;
   refuse_join(
       c.asked.seat, errc::state_transfer_needed, true,
@@ -147,6 +150,10 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
 // The state of its application must lie in this history, and the log here must have what follows it.
 bool admission::has_state(candidate& c, const view& next) {
   const join& asked = c.asked;
+  // A group without a quorum of keepers may be over, and the joiner's state newer than all that is here.
+  const bool is_ahead =
+      !my_.views.newest->continues(asked.recovered) || asked.recovered.position > my_.log.end();
+  if (is_ahead && !my_.primary.is_backed) return false;
   if (!asked.arbitrator && !my_.views.newest->continues(asked.recovered)) {
     c.is_refused = true;
     const std::string has = asked.recovered.position == 0

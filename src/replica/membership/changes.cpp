@@ -4,7 +4,7 @@ namespace hauberk::replica {
 
 // Judged only when the newest view is committed: a pending one may still be cut.
 void changes::conclude_settled() {
-  while (!requests_.changes().empty() && my_.views.newest_at <= my_.progress.applied()) {
+  while (!requests_.changes().empty() && my_.views.newest_at <= my_.progress.released()) {
     const std::optional<error> end = end_of(requests_.changes().front().what);
     if (!end) break;
     requests_.conclude_change(*end);

@@ -76,6 +76,7 @@ void joining::ask() {
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;
   ask.card = my_.identity.card;
+  ask.promised = my_.file.promised;
   ask.needs_copy = my_.identity.needs_copy;
   for (const auto& [process, p] : my_.peers) {
     if (p.is_up && !p.history.is_nil()) out_.send_to(process, ask);

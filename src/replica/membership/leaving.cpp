@@ -41,7 +41,11 @@ next_step leaving::consider() {
     return step::end_seat{mine == nullptr ? 0 : mine->last, mine != nullptr};
   }
   take_back_consent();
-  const bool is_delivered = my_.progress.delivered() == my_.progress.applied();
+  // A member that is out may never hear that its last entries are stored.
+  const bool is_late =
+      my_.seat.has_left() && my_.now >= my_.views.committed_since + my_.settings.inactive_timeout;
+  const bool is_delivered =
+      my_.progress.delivered() == (is_late ? my_.progress.released() : my_.progress.applied());
   const bool may_part = my_.is_leaving || my_.seat.parted == seat_state::parting::evicted;
   if (my_.seat.has_left())
     return may_part && is_delivered && (my_.seat.is_let_go || is_released()) ? part() : next_step{};

@@ -40,7 +40,7 @@ std::optional<view> membership::consider() {
 // A cheap check first: nearly always nothing has to change.
 bool membership::is_view_due() const {
   if (leaving_.has_leavers() || admission_.waiting() != 0 || !requests_.changes().empty() ||
-      rollout_.is_due())
+      rollout_.is_due() || keeper_changes_.next_step())
     return true;
   if (my_.pinned_bytes() > my_.settings.window_bytes / 2) return true;
   return std::any_of(
@@ -60,8 +60,10 @@ std::optional<view> membership::wanted_view() {
     next.left.clear();
   }
   admission_.admit(next);
-  if (!requests_.changes().empty()) (void)attempt(next, [&](view& with) { changes_.apply_first(with); });
+  if (!requests_.changes().empty() && !keeper_changes_.holds_eviction())
+    (void)attempt(next, [&](view& with) { changes_.apply_first(with); });
   demote_laggards(next);
+  if (auto keepers = keeper_changes_.next_step()) next.keepers = std::move(*keepers);
   next.protocol = next.common_protocol();
   const auto by_seat = [](const member& a, const member& b) { return a.seat < b.seat; };
   std::sort(next.members.begin(), next.members.end(), by_seat);
@@ -86,7 +88,7 @@ std::optional<view> membership::wanted_view() {
   };
   if (std::equal(next.members.begin(), next.members.end(), my_.views.newest->members.begin(),
                  my_.views.newest->members.end(), same) &&
-      next.bans == my_.views.newest->bans && !is_view_awaited) {
+      next.bans == my_.views.newest->bans && next.keepers == my_.views.newest->keepers && !is_view_awaited) {
     next = next_view();
     return rollout_.take_step(next) ? std::optional(std::move(next)) : std::nullopt;
   }
@@ -195,7 +197,7 @@ void membership::judge_member(const member& m, view& next) {
 
 // One member leaves with each view, and after the silent ones are removed, since it helps with that.
 void membership::let_go(const member& m, view& next) {
-  if (!leaving_.is_ready(m.seat) || !next.left.empty()) return;
+  if (!leaving_.is_ready(m.seat) || !next.left.empty() || keeper_changes_.holds_leavers()) return;
   (void)attempt(next, [&](view& without) {
     without.left.push_back(m);
     std::erase_if(without.members, [&](const member& one) { return one.seat == m.seat; });

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "replica/delivery/flow.hpp"
+#include "replica/durable/keeper_changes.hpp"
 #include "replica/leadership/placement.hpp"
 #include "replica/liveness/heartbeats.hpp"
 #include "replica/liveness/primacy.hpp"
@@ -25,7 +26,7 @@ class membership {
   membership(const member_state& my, heartbeats& heartbeats, roll_call& roll_call, flow& flow,
              admission& admission, changes& changes, rollout& rollout, const requests& requests,
              const leaving& leaving, const placement& placement, const primacy& primacy,
-             const trimming& trimming)
+             const trimming& trimming, const keeper_changes& keeper_changes)
       : my_(my),
         heartbeats_(heartbeats),
         roll_call_(roll_call),
@@ -37,7 +38,8 @@ class membership {
         leaving_(leaving),
         placement_(placement),
         primacy_(primacy),
-        trimming_(trimming) {}
+        trimming_(trimming),
+        keeper_changes_(keeper_changes) {}
 
   /// The next view, if there is a reason for one and everything in the log is committed.
   [[nodiscard]] std::optional<view> consider();
@@ -74,6 +76,7 @@ class membership {
   const placement& placement_;
   const primacy& primacy_;
   const trimming& trimming_;
+  const keeper_changes& keeper_changes_;
 
   bool is_draining_ = false;
 };

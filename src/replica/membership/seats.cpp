@@ -15,7 +15,7 @@ next_step seats::handle(const peer& from, const removed& m) {
     // and even then, if an operator forced the other one. The views here may have gone on for a while.
     const bool is_forced = m.what.view_number >= known + forced_step / 2;
     const bool goes_on =
-        my_.primary.is_held && !my_.is_frozen();  // a late proof of death frees nobody of a promise
+        my_.primary.is_primary() && !my_.is_frozen();  // a late proof of death frees nobody of a promise
     if ((goes_on && !is_forced) || std::max(m.what.view_number, from.view_number) <= known) return {};
     out_.say(base::level::warning,
              from.name + " is in history " + to_string(m.history) +
@@ -43,6 +43,16 @@ next_step seats::handle(const peer& from, const removed& m) {
   return step::end_seat{m.what.last, m.known};
 }
 
+// A durable group may be re-formed twice at once, and then neither history goes on from the other.
+next_step seats::notice(const peer& other) const {
+  const bool is_later = !other.history.is_nil() && other.history != my_.history.id && my_.views.newest &&
+                        other.view_number > my_.views.newest->number;
+  if (!is_later || !my_.progress.is_durable() || my_.primary.is_primary()) return {};
+  out_.say(base::level::warning, other.name + " is in the later history " + to_string(other.history) +
+                                     ": this member asks to join it");
+  return step::end_seat{};
+}
+
 bool seats::note_committed(const view& v) {
   if (v.find(my_.self) != nullptr) {
     seat_.is_admitted = true;
@@ -63,7 +73,7 @@ bool seats::note_committed(const view& v) {
 // joiner delivers while it catches up (PROTOCOL 5).
 next_step seats::consider_starting_over() {
   // All that I hold is known to be committed by then, so nothing is lost with the seat.
-  const bool is_full = !my_.primary.is_held && my_.seat.is_admitted && !my_.is_frozen() &&
+  const bool is_full = !my_.primary.is_primary() && my_.seat.is_admitted && !my_.is_frozen() &&
                        my_.progress.held() == my_.committed() &&
                        my_.progress.backlog_bytes() > my_.settings.window_bytes;
   const bool is_behind = std::any_of(my_.peers.begin(), my_.peers.end(), [&](const auto& one) {

@@ -13,6 +13,8 @@ class seats {
       : my_(my), out_(out), seat_(seat), self_(self) {}
 
   [[nodiscard]] next_step handle(const peer& from, const removed& m);
+  /// A beat of that process has come.
+  [[nodiscard]] next_step notice(const peer& other) const;
   /// True if that may change whether this member is primary.
   [[nodiscard]] bool note_committed(const view& v);
   /// Joins anew if the application is so far behind that this member never reaches the newest view.

@@ -47,6 +47,7 @@ bool batching::is_busy() {
 
 bool batching::is_steady() const {
   if (!my_.primary.is_held || my_.is_leaving || !my_.views.newest) return false;
+  if (my_.progress.is_durable()) return false;  // the syncs make the batches
   if (my_.views.newest_at > my_.progress.applied() || my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
     return false;
   return my_.is_follower() || my_.is_leader();

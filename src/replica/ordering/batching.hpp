@@ -31,7 +31,7 @@ class batching {
   [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
   /// Up to here the application may have what is committed.
   [[nodiscard]] position_t deliverable() const {
-    return is_deferred_ ? std::min(delivered_upto_, my_.progress.applied()) : my_.progress.applied();
+    return is_deferred_ ? std::min(delivered_upto_, my_.progress.released()) : my_.progress.released();
   }
   [[nodiscard]] time_point next_deadline() const { return due_; }
 

@@ -82,7 +82,7 @@ void trimming::trim_window(position_t lacked) {
     if (is_lacked &&
         (my_.views.newest_at > my_.progress.applied() || beside <= 2 * my_.settings.window_bytes))
       break;
-    if (is_history_kept && waits_for_file()) break;
+    if ((is_history_kept || !my_.file.id.is_nil()) && waits_for_file()) break;
     shares.drop(log_.trim_front());
   }
 }

@@ -7,12 +7,13 @@
 
 namespace hauberk::replica {
 
-void catch_up::begin_here() {
+void catch_up::begin_here(const recovered_position& upto) {
+  is_stored_ = upto.history.is_nil();
   joining_.stop();
   is_under_way_ = true;
   text_.clear();
   known_ = nullptr;
-  out_.emit(bring_history{joining_.recovered(), true});
+  out_.emit(bring_history{joining_.recovered(), true, upto});
 }
 
 bool catch_up::is_possible() const {
@@ -25,6 +26,7 @@ bool catch_up::is_possible() const {
 void catch_up::begin(std::string text) {
   joining_.stop();
   is_under_way_ = true;
+  is_stored_ = true;
   text_ = std::move(text);
   known_ = my_.views.committed;
   out_.emit(bring_history{joining_.recovered()});
@@ -62,6 +64,7 @@ void catch_up::append(const past& what) {
       log_.append_noop(epoch, std::get<order_noop>(item).dead);
     }
   }
+  if (is_stored_) log_.store_upto(my_.log.end());
   log_.apply_past();
 }
 

@@ -23,7 +23,8 @@ class catch_up {
       : my_(my), out_(out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
-  void begin_here();
+  /// `upto`: see `bring_history`.
+  void begin_here(const recovered_position& upto = {});
   /// A history file of another member could help this one.
   [[nodiscard]] bool is_possible() const;
   /// A joiner lacks more than the others have in memory. `text` says so: the farewell, if nobody has a file.
@@ -54,8 +55,9 @@ class catch_up {
   joining& joining_;
 
   bool is_under_way_ = false;
-  view_ptr known_;    ///< the newest committed view before that
-  std::string text_;  ///< empty: out of its own file
+  bool is_stored_ = true;  ///< all that comes
+  view_ptr known_;         ///< the newest committed view before that
+  std::string text_;       ///< empty: out of its own file
 };
 
 }  // namespace hauberk::replica

@@ -9,7 +9,8 @@ namespace hauberk::replica {
 // An older claim may come later, over a link that did not work for a while, when the newer one was relayed.
 // No other node would agree on it.
 void claims::handle(const peer& from, const claim& m) {
-  if (m.epoch_max >= numbers_end || m.number_max >= numbers_end)
+  if (m.epoch_max >= numbers_end || m.number_max >= numbers_end || m.file.promised >= numbers_end ||
+      (m.file.can_claim() && m.file.newest().number >= numbers_end))
     return out_.refuse(from.process, "it claims an epoch or a view that nobody can have seen");
   if (m.version < heard_[from]) return;
   heard_[from] = m.version;
@@ -49,6 +50,7 @@ claim claims::make() const {
   c.number_max = std::max(recorder_.known().is_empty() ? 0 : recorder_.known().newest()->number,
                           my_.views.newest ? my_.views.newest->number : 0);
   c.epoch_max = std::max(recorder_.known().epoch, my_.epoch());
+  add_file(c);
   // What an arbitrator ordered in an earlier seat is no state from which others could continue.
   if (my_.is_joiner()) {
     if (!my_.identity.arbitrator && !joining_.is_given_up()) c.recovered = reach();
@@ -64,8 +66,20 @@ claim claims::make() const {
   return c;
 }
 
+void claims::add_file(claim& to) const {
+  to.is_committing = my_.progress.is_durable() && my_.primary.is_held;
+  if (!my_.file.can_claim()) return;
+  to.file = my_.file;
+  to.file.marks = {my_.file.marks.back()};
+  const recovered_position& has = joining_.recovered();
+  // An application that has been a member needs no help either.
+  const bool can_replay = my_.identity.can_replay || (!my_.identity.arbitrator && my_.primary.told_view);
+  to.can_replay = my_.is_joiner() && can_replay && !my_.is_leaving && !joining_.is_given_up() &&
+                  my_.file.first <= has.position + 1;
+}
+
 void claims::say() {
-  if (my_.primary.is_held || lost_at_ == time_point{}) lost_at_ = my_.now;
+  if (my_.primary.is_primary() || lost_at_ == time_point{}) lost_at_ = my_.now;
   if (!claimed_.is_open && !is_seeking()) return;
   claim now = make();
   if (now != claimed_) {
@@ -104,12 +118,14 @@ void claims::repeat_to(const peer& p) {
   if (links_[p].told != 0) out_.send_to(p.process, claimed_);
 }
 
-assembly claims::gather(const claim& own) const {
-  std::vector<assembly::one> all{{my_.self.process, my_.identity.name, &own}};
+std::vector<assembly::one> claims::all(const claim& own) const {
+  std::vector<assembly::one> made{{my_.self.process, my_.identity.name, &own}};
   for (const auto& [process, p] : my_.peers) {
-    if (p.is_up && of(p) != nullptr) all.push_back({process, p.name, of(p)});
+    if (p.is_up && of(p) != nullptr) made.push_back({process, p.name, of(p)});
   }
-  return {std::move(all), own.known.newest(), my_.identity.name};
+  return made;
 }
+
+assembly claims::gather(const claim& own) const { return {all(own), own.known.newest(), my_.identity.name}; }
 
 }  // namespace hauberk::replica

@@ -37,6 +37,7 @@ class claims {
   /// Null if it is in a live group, or says nothing.
   [[nodiscard]] const claim* of(const peer& p) const { return links_[p].said.get(); }
   /// `own`, and what was said by all who are linked.
+  [[nodiscard]] std::vector<assembly::one> all(const claim& own) const;
   [[nodiscard]] assembly gather(const claim& own) const;
   /// How far the state of a joiner goes.
   [[nodiscard]] const recovered_position& reach() const;
@@ -48,6 +49,7 @@ class claims {
   };
 
   [[nodiscard]] bool is_seeking() const;
+  void add_file(claim& to) const;
 
   const member_state& my_;
   output& out_;

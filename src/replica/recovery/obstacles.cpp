@@ -10,7 +10,7 @@ std::string obstacle_to_force(const member_state& my) {
     return "this node is in no group yet; to begin a group with its own state, start it with "
            "pc.bootstrap=force";
   if (my.identity.arbitrator) return std::string(keeps_nothing);
-  if (my.primary.is_held)
+  if (my.primary.is_primary())
     return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +
            std::to_string(my.views.newest->members.size()) +
            " members; it is for a part that lost the quorum";
@@ -29,6 +29,7 @@ std::string obstacle_to_force(const member_state& my) {
 // Force itself is refused if a member in reach has more. Among equals the first in the view goes ahead.
 std::string obstacle_to_half(const member_state& my) {
   if (!my.seat.is_admitted || !my.views.newest) return "this node is in no group";
+  if (my.views.newest->keepers.is_on()) return "half of a group with pc.durable=yes never goes on";
   std::uint32_t in_reach = 0;
   std::string ahead;
   bool is_before = true;

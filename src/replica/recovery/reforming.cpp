@@ -121,7 +121,8 @@ std::optional<reform_plan> reforming::make_plan() {
   if (!those.is_dead()) return std::nullopt;
   if (const auto left_out = those.left_out(); !left_out.empty()) {
     reform_plan plan;
-    plan.is_left_out = std::ranges::find(left_out, my_.self.process, &assembly::one::process) != left_out.end();
+    plan.is_left_out =
+        std::ranges::find(left_out, my_.self.process, &assembly::one::process) != left_out.end();
     if (plan.is_left_out) return plan;
     out_.say_late(waits + std::string(left_out.front().name) +
                   " has newer data, and does not know that the group has removed it: restart it");

@@ -98,6 +98,7 @@ void log_writer::note_matched(const epoch_start& m) {
     if (b.first <= my_.log.end()) base = b.epoch;
   }
   own_.log.know_base(base);
+  if (!my_.views.committed) set_durable(m.is_durable);
   own_.epoch_dead.clear();
   if (my_.log.end() < my_.log.start()) return;
   for (const boundary& b : my_.log.boundaries()) {
@@ -122,6 +123,28 @@ bool log_writer::take_payload(position_t at) {
 void log_writer::hold_upto(position_t at) {
   HAUBERK_ASSERT(at <= own_.log.end(), "what is held lies in the log");
   own_.progress.hold_upto(at);
+}
+
+position_t log_writer::apply_next() {
+  const position_t at = own_.progress.apply_next(own_.log.bytes_at(own_.progress.applied() + 1));
+  if (own_.log.at(at).what == kind::view) own_.progress.set_durable(own_.log.view_at(at)->keepers.is_on());
+  release();
+  return at;
+}
+
+void log_writer::store_upto(position_t at) {
+  own_.progress.store_upto(at);
+  release();
+}
+
+void log_writer::set_durable(bool is_durable) {
+  own_.progress.set_durable(is_durable);
+  release();
+}
+
+void log_writer::release() {
+  while (own_.progress.can_release())
+    own_.progress.release_next(own_.log.bytes_at(own_.progress.released() + 1));
 }
 
 void log_writer::put_in_force(position_t at) {

@@ -19,7 +19,7 @@ class log_writer {
   void restart(position_t position);
   /// The same, but the last `count` positions are in the log, as no-ops.
   void restart_with_noops(position_t position, position_t count, epoch_t epoch);
-  /// An arbitrator drops all that it has, and goes on at `start`.
+  /// Drops all that it has, and goes on at `start`.
   void skip_to(position_t start);
 
   // ---- appending ----
@@ -49,7 +49,11 @@ class log_writer {
   void commit_upto(position_t at) { own_.progress.commit_upto(at); }
   void forget_commits_beyond_held() { own_.progress.forget_commits_beyond_held(); }
   /// Returns the position of that entry.
-  position_t apply_next() { return own_.progress.apply_next(own_.log.bytes_at(own_.progress.applied() + 1)); }
+  position_t apply_next();
+  /// A quorum of keepers has synced this much.
+  void store_upto(position_t at);
+  /// Whether entries wait until they are stored, up to the next view that is applied.
+  void set_durable(bool is_durable);
   /// The view at `at` was applied.
   void put_in_force(position_t at);
   /// What came out of a history file was committed long ago, so all is held, committed and applied at once.
@@ -70,6 +74,7 @@ class log_writer {
 
  private:
   void find_newest_view();
+  void release();
 
   const member_state& my_;
   log_state& own_;

@@ -71,9 +71,11 @@ struct history_state {
 
 /// Whether this member is primary, and what its application knows of that.
 struct primary_state {
-  bool is_held = false;  ///< by the echoes of a quorum
-  bool is_told = false;  ///< the application has a view of this seat and this history
-  view_ptr told_view;    ///< the last one that it got
+  bool is_held = false;                   ///< by the echoes of a quorum
+  bool is_backed = true;                  ///< by those of a quorum of keepers, if there are keepers …
+  time_point backed_until = base::never;  ///< … for so long
+  bool is_told = false;                   ///< the application has a view of this seat and this history
+  view_ptr told_view;                     ///< the last one that it got
   position_t told_at = 0;
   /// It has asked to leave, or agreed to be evicted, and is primary no longer.
   struct consent_state {
@@ -81,6 +83,8 @@ struct primary_state {
     bool is_without_quorum = false;  ///< it has no quorum either, and its application knows
   } consent;
 
+  /// Towards the application.
+  [[nodiscard]] bool is_primary() const { return is_held && is_backed; }
   [[nodiscard]] bool is_given_up() const { return consent.epoch != 0; }
 };
 
@@ -100,15 +104,16 @@ struct member_state : role_state, log_state {
   // Each with its owner.
   struct settings settings;  ///< `core`
   const struct identity identity;
-  time_point now{};           ///< `core`
-  bool is_leaving = false;    ///< `core`: the application wants to
-  seat_id self;               ///< `seats`
-  seat_state seat;            ///< `seats`
-  history_state history;      ///< `commits`
-  primary_state primary;      ///< `primacy`
-  disk_state disk;            ///< `recorder`
-  std::vector<seat_id> dead;  ///< `deaths`: proven dead, by what I know
-  peer_table peers;           ///< see `peer`
+  time_point now{};                 ///< `core`
+  bool is_leaving = false;          ///< `core`: the application wants to
+  seat_id self;                     ///< `seats`
+  seat_state seat;                  ///< `seats`
+  history_state history;            ///< `commits`
+  primary_state primary;            ///< `primacy`
+  disk_state disk;                  ///< `recorder`
+  file_state file = identity.file;  ///< `storing`
+  std::vector<seat_id> dead;        ///< `deaths`: proven dead, by what I know
+  peer_table peers;                 ///< see `peer`
   /// Their pools are a queue: `spread` and `fetching` put payloads in, and `log_writer` takes them out, and
   /// back.
   class senders senders;

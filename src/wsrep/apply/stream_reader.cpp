@@ -38,8 +38,11 @@ void stream_reader::start(const std::optional<recovered_position>& here, bool is
   held_.emplace(held_back()).tasks.push_back(std::move(one));
 }
 
+bool stream_reader::may_skip() const { return of_.is_chosen || !is_durable(*from_); }
+
 bool stream_reader::run(group& from) {
   from_ = &from;
+  static_cast<void>(from.saved(of_.folder.replays_after()));
   reading_duty& duty = of_.duty;
   duty.begin([&] { return read_next(from); }, [&] { from.call_when_receivable([&duty] { duty.call(); }); });
   for (;;) {
@@ -191,6 +194,7 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
                      of_.applied.passed(), cast.by_code());
   }
   auto checkpoint = order_.take_checkpoint();
+  static_cast<void>(from_->saved(of_.folder.replays_after()));
   if (!checkpoint) return take_nothing(one.at);
   of_.last = one.at;
   push(checkpoint_task(of_, std::move(*checkpoint), {of_.history(), one.at}));

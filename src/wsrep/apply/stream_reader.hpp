@@ -47,6 +47,7 @@ class stream_reader final : private sequence_taker {
   void set_apart(bool is_so) override;
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
+  [[nodiscard]] bool may_skip() const override;
 
   void queue_set(const ordered& one, const received_set& got, position_t after);
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;

@@ -101,7 +101,9 @@ void sequencer::answer() {
 
 void sequencer::find_way_out() {
   const position_t next = last_ + 1;
-  const way_out way = others_.decide(next, is_apart_);
+  way_out way = others_.decide(next, is_apart_);
+  if (way.what == way_out::kind::skip && !to_.may_skip())
+    way = {way_out::kind::wait_away, "a server that can certify it (pc.durable=yes)"};
   if (way.what == way_out::kind::wait) return;
   const std::string lack = is_apart_ ? "the data here may not be those of position " + std::to_string(last_)
                                      : "no member remembers whether the transaction at position " +

@@ -54,6 +54,8 @@ class sequence_taker {
   virtual void need_copy(const std::string& why) = 0;
   /// Why nothing moves, or what was done about it.
   virtual void warn(const std::string& what) = 0;
+  /// False where a client may have been told OK for a transaction that no server has in its tables.
+  [[nodiscard]] virtual bool may_skip() const { return true; }
 };
 
 /// A checkpoint is made after so many positions, or bytes of messages.

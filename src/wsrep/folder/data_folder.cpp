@@ -57,9 +57,13 @@ void data_folder::save_soon(wire::Checkpoint checkpoint) {
   saving_ = std::async(std::launch::async, [this, checkpoint = std::move(checkpoint)] { save(checkpoint); });
 }
 
-// Once it is saved, a restart reads the history file only from `checkpoint.after() + 1` on.
 void data_folder::save(const wire::Checkpoint& checkpoint) {
-  if (!sync_tables() || checkpoints.save(checkpoint) || std::exchange(has_warned_, true)) return;
+  if (!sync_tables()) return;
+  if (checkpoints.save(checkpoint)) {
+    replays_after_ = checkpoint.after();
+    return;
+  }
+  if (std::exchange(has_warned_, true)) return;
   host_.log(log_level::warning, checkpoints.path() + " cannot be written: " + last_cause() +
                                     ". A crash of all servers may lose commits that no tables have on disk");
 }

@@ -1,6 +1,7 @@
 // The real disk under `folder_state`, and the lock around it.
 #pragma once
 
+#include <atomic>
 #include <deque>
 #include <functional>
 #include <future>
@@ -34,6 +35,8 @@ class data_folder final : private folder_disk {
   /// The server has written a position behind that checkpoint to its tables. Another thread syncs them, and
   /// then saves the checkpoint. It is dropped if the last one is still being saved.
   void save_soon(wire::Checkpoint checkpoint);
+  /// A restart reads the history file from behind this position; 0 = perhaps from its beginning.
+  [[nodiscard]] position_t replays_after() const { return replays_after_; }
   /// Waits for what these two have begun.
   void await_threads();
   bool sync() override;
@@ -49,6 +52,7 @@ class data_folder final : private folder_disk {
   const server& host_;
   std::mutex mutex_;
   folder_state state_;
+  std::atomic<position_t> replays_after_{0};
   std::deque<std::future<void>> doubts_;  // of the applier whose turn it is
   bool has_warned_ = false;               // of the thread that saves
   std::future<void> saving_;              // of the applier whose turn it is

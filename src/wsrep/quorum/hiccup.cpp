@@ -30,6 +30,8 @@ bool is_set(const group& in, const char* key) {
 
 }  // namespace
 
+bool is_durable(const group& in) { return is_set(in, "pc.durable"); }
+
 bool ignores_split_brain(const group& in) { return is_set(in, "pc.ignore_sb"); }
 
 // The lease has lasted for most of `evs.suspect_timeout` by now. After `evs.inactive_timeout` the others

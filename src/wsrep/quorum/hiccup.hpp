@@ -40,6 +40,8 @@ class hiccup {
   clock::time_point began_at_, until_, looked_at_;
 };
 
+/// `pc.durable`.
+[[nodiscard]] bool is_durable(const group& in);
 /// `pc.ignore_sb`.
 [[nodiscard]] bool ignores_split_brain(const group& in);
 

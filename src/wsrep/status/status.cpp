@@ -149,6 +149,15 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("evs_repl_latency", in_seconds(of.counted.round_trip));
   add("evs_state", std::string(in == nullptr ? "CLOSED" : measured.primary ? "OPERATIONAL" : "GATHER"));
   add("gcomm_uuid", to_string(of.host.card.server));
+  const auto count = [&](std::string_view name) {
+    const auto value = in == nullptr ? result<double>(0.0) : in->metric(name);
+    return value ? static_cast<std::uint64_t>(*value) : 0;
+  };
+  add("hauberk_durable", std::string(count("hauberk_durable_changing") != 0 ? "CHANGING"
+                                     : count("hauberk_durable") != 0        ? "ON"
+                                                                            : "OFF"));
+  add("hauberk_keepers", count("hauberk_keepers"));
+  add("hauberk_keepers_present", count("hauberk_keepers_present"));
   add("hauberk_links", text_of(links));
   add("hauberk_slowest", measured.waits_for);
   add("hauberk_spool_bytes", measured.spool_file_bytes);

@@ -40,6 +40,13 @@ void leaver_knows_what_another_lacks(stage& s);
 void successor_remembers_its_seat(stage& s);
 void removed_one_remembers_what_it_held(stage& s);
 
+// durable.cpp
+void any_majority_of_keepers(stage& s);
+void shrunken_view_is_not_backed(stage& s);
+void founder_is_cut_off_after_promises(stage& s);
+void longer_file_of_a_lower_era(stage& s);
+void last_change_of_keepers_is_on_one_disk(stage& s);
+
 // lost_files.cpp
 void few_files_are_lost(stage& s);
 void most_files_are_lost(stage& s);

@@ -57,6 +57,7 @@ std::unique_ptr<oracle> make_mesh(const chronicle& seen, const replica::settings
 std::unique_ptr<oracle> make_views(const chronicle& seen);
 std::unique_ptr<oracle> make_single_primary(const chronicle& seen);
 std::unique_ptr<oracle> make_committed_stays(const chronicle& seen);
+std::unique_ptr<oracle> make_durable(const chronicle& seen);
 std::unique_ptr<oracle> make_quorum(const chronicle& seen);
 std::unique_ptr<oracle> make_outcome(const chronicle& seen);
 std::unique_ptr<oracle> make_fences(const chronicle& seen);

@@ -16,9 +16,9 @@ class prefix final : public oracle {
     // in a history that is over.
     const bool is_other = who.view && what.view && who.view->history != what.view->history;
     if (who.is_arbitrator && what.view && (where > who.next || is_other)) return;
-    // Its window may begin with no-ops before that view.
+    // Its window may begin before that view, in a durable group even before what it had.
     const bool is_outside = !who.view || who.view->find(who.status.self) == nullptr;
-    if (who.is_arbitrator && is_outside && where > who.next) return;
+    if (who.is_arbitrator && is_outside) return;
     if (where != who.next) {
       fail(who.name + " delivers position " + std::to_string(where) + ", expected " +
            std::to_string(who.next) + " (recovered " + std::to_string(who.recovered.position) + ")");

@@ -1,6 +1,7 @@
 // Quorum: when something is delivered for the first time, members with more than half of the weight of the
 // view in force hold it; for a view entry, of the new view as well. A plain comparison of what is delivered
 // finds an early commit only when the few who hold it are lost: this one finds it at once.
+#include <algorithm>
 #include <map>
 
 #include "simulator/oracles/oracle.hpp"
@@ -13,15 +14,11 @@ class quorum final : public oracle {
   using oracle::oracle;
   [[nodiscard]] const char* name() const override { return "quorum"; }
 
-  void handle_step(const witness& /*who*/, const replica::status& now) override {
-    held_[now.self] = now.held;
-  }
+  void handle_step(const witness& /*who*/, const replica::status& now) override { note(now); }
 
   void handle_fork(position_t /*shared*/) override { in_force_.reset(); }
 
-  void handle_crash(const witness& /*who*/, const replica::status& last) override {
-    held_[last.self] = last.held;
-  }
+  void handle_crash(const witness& /*who*/, const replica::status& last) override { note(last); }
 
   void handle_delivered(const witness& who, position_t where, const entry& what, const entry& /*known*/,
                         bool is_first) override {
@@ -39,6 +36,12 @@ class quorum final : public oracle {
   }
 
  private:
+  // A seat of a durable group drops what is not stored when it ends.
+  void note(const replica::status& now) {
+    position_t& held = held_[now.self];
+    held = now.as == replica::role::gone && now.history.is_nil() ? std::max(held, now.held) : now.held;
+  }
+
   // A seat holds what it held when it was last seen. What its process holds in another stay, or what its
   // successor holds, counts for nothing.
   void judge(const replica::view& view, const witness& by, position_t where) const {

@@ -111,6 +111,8 @@ class message_maker {
     made.forks = list(base::limits::forks_max, [&] { return recovered_position{id(), number()}; });
     made.policy = policy();
     made.launches = line().launches;
+    const auto keeper = [&] { return replica::keeper{name(), id(), weight()}; };
+    if (flag()) made.keepers = {number(), list(5, keeper), list(5, keeper), flag()};
     return std::make_shared<const replica::view>(std::move(made));
   }
 
@@ -147,6 +149,16 @@ class message_maker {
       const auto size = random_.percent(10) ? 20'000U : 200U;
       made.payloads = list(200, [&] { return payload(random_.below(size)); });
     }
+  }
+
+  replica::file_state file() {
+    const auto mark = [&] {
+      replica::view made;
+      made.history = id();
+      made.keepers = view()->keepers;
+      return replica::file_mark{number(), std::make_shared<const replica::view>(std::move(made))};
+    };
+    return {id(), number(), id(), number(), number(), {id(), number()}, list(2, mark)};
   }
 
   replica::order order() {
@@ -207,7 +219,8 @@ class message_maker {
                                     small(),
                                     number(),
                                     number(),
-                                    list(base::limits::boundaries_max, [&] { return replica::boundary{number(), number()}; })};
+                                    list(base::limits::boundaries_max, [&] { return replica::boundary{number(), number()}; }),
+                                    flag()};
       case 8:
         return replica::fetch{number(), number(), number(), number()};
       case 9: {
@@ -217,9 +230,8 @@ class message_maker {
         return made;
       }
       case 10:
-        return replica::join{seat(),           name(),         address(), weight(),
-                             {id(), number()}, record_seats(), flag(),    versions(),
-                             card(),           line(),         flag()};
+        return replica::join{seat(), name(),     address(), weight(), {id(), number()}, record_seats(),
+                             flag(), versions(), card(),    line(),   flag(),           number()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
                                      flag() ? std::optional(number()) : std::nullopt};
@@ -234,8 +246,9 @@ class message_maker {
       case 16:
         return replica::fence_answer{number(), number(), number()};
       case 17:
-        return replica::claim{number(), flag(),   weight(), record(), number(), number(), {id(), number()},
-                              flag(),   number(), number(), number(), flag(),   flag(),   flag()};
+        return replica::claim{number(),         flag(), weight(), record(), number(), number(),
+                              {id(), number()}, flag(), number(), number(), number(), flag(),
+                              flag(),           flag(), file(),   flag(),   flag()};
       case 18:
         return replica::promise{list(base::limits::claims_max, [&] {
           return replica::claim_id{id(), number()};
@@ -249,6 +262,8 @@ class message_maker {
       case 22:
         return replica::policy_proof{number(), static_cast<replica::proof>(random_.below(3)),
                                      text(base::limits::reason_bytes_max)};
+      case 23:
+        return replica::synced{id(), number(), number()};
       default:
         return replica::change_answer{number(), small(), text(base::limits::reason_bytes_max)};
     }
@@ -281,7 +296,11 @@ class message_maker {
                    return round_trip{id(), small(), small()};
                  }),
             list(32, change),
-            flag()};
+            flag(),
+            flag(),
+            list(64, [&] {
+              return keeper_report{name(), flag()};
+            })};
   }
   /// Without the characters that only names may have.
   std::string word() {

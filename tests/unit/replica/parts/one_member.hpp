@@ -132,7 +132,8 @@ class one_member : public testing::Test {
   recorder recorder_{my_, out_, my_.disk, {}};
   outbox outbox_;
   tickets tickets_{my_, out_};
-  primacy primacy_{my_, out_, my_.primary};
+  storing storing_{my_, out_, log_, my_.file};
+  primacy primacy_{my_, out_, my_.primary, storing_};
   pledges pledges_{my_};
   flow flow_{my_};
   heartbeats heartbeats_{my_, out_, my_.peers, flow_, pledges_};
@@ -154,8 +155,9 @@ class one_member : public testing::Test {
   evictions evictions_{my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_};
   changes changes_{my_, requests_, evictions_, leaving_};
   rollout rollout_{my_, out_, requests_};
-  membership membership_{my_,      heartbeats_, roll_call_, flow_,      admission_, changes_,
-                         rollout_, requests_,   leaving_,   placement_, primacy_,   trimming_};
+  keeper_changes keeper_changes_{my_, storing_, leaving_, requests_};
+  membership membership_{my_,       heartbeats_, roll_call_, flow_,    admission_, changes_,       rollout_,
+                         requests_, leaving_,    placement_, primacy_, trimming_,  keeper_changes_};
 
  private:
   std::uint64_t beats_ = 0;

@@ -69,7 +69,7 @@ TEST(positionsDeathTest, their_order_is_never_broken) {
   EXPECT_DEATH(mine.cut_to(14), "never cut");
   EXPECT_DEATH(mine.hold_upto(19), "only a cut");
   EXPECT_DEATH(mine.stabilize_upto(16), "stable is committed");
-  EXPECT_DEATH(mine.deliver_upto(11, 0), "applied is delivered");
+  EXPECT_DEATH(mine.deliver_upto(11, 0), "released is delivered");
   for (position_t at = 11; at <= 15; ++at) EXPECT_EQ(mine.apply_next(0), at);
   EXPECT_DEATH(mine.apply_next(0), "committed is applied");
 }

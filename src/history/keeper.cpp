@@ -1,0 +1,152 @@
+// A mark is on the disk before its view, and marks behind the last entry are void. So the newest mark that
+// counts is always that of the newest view in the file.
+#include "history/keeper.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+#include <variant>
+
+#include "wire/codec.hpp"
+
+namespace hauberk::history {
+namespace {
+
+bool drop_marks_behind(replica::file_state& label, position_t last) {
+  label.stored = std::min(label.stored, last);
+  return std::erase_if(label.marks, [&](const replica::file_mark& one) { return one.at > last; }) != 0;
+}
+
+}  // namespace
+
+keeper::keeper(durable_store& in, std::uint64_t note_bytes) : in_(in), note_bytes_(note_bytes) {
+  if (auto read = wire::file_state_from(in.label())) label_ = std::move(*read);
+  const position_t noted = label_.stored;
+  is_label_stale_ = drop_marks_behind(label_, in.first() == 0 ? 0 : in.last()) || label_.stored != noted;
+}
+
+replica::file_state keeper::state() const {
+  if (!has_id()) return {};
+  replica::file_state made = label_;
+  made.first = in_.first();
+  made.end = {in_.history(), made.first == 0 ? 0 : in_.last()};
+  return made;
+}
+
+result<void> keeper::relabel(const replica::label_file& what, const uuid& fresh) {
+  if (what.does == replica::label_file::step::promise) {
+    if (!has_id() || what.era <= label_.promised) return {};
+    label_.promised = what.era;
+    label_.promised_to = what.to;
+  } else {
+    label_ = {};
+    if (what.does == replica::label_file::step::take_new_id) label_.id = fresh;
+  }
+  return sync_label();
+}
+
+result<void> keeper::forget() {
+  if (has_id()) {
+    label_ = {};
+    if (auto done = sync_label(); !done) return done;
+  }
+  in_.clear({});
+  return {};
+}
+
+result<void> keeper::settle(const replica::view& by) {
+  if (!has_id()) return history::settle(in_, by);
+  if (by.keepers.era < (label_.marks.empty() ? label_.promised : label_.era()))
+    return error(errc::superseded, "the history file is of a later era");
+  // Marks may be dropped, so they alone would not keep it from following a lower era later.
+  if (by.keepers.era > label_.promised) {
+    label_.promised = by.keepers.era;
+    label_.promised_to = {};
+    if (auto done = sync_label(); !done) return done;
+  }
+  const position_t shared = state().shared_with(by);
+  if (in_.first() == 0 || shared == in_.last()) return {};
+  if (shared < in_.first()) return begin_anew(by.history);
+  if (auto done = in_.cut(shared); !done) return done;
+  if (auto done = in_.sync(); !done) return done;
+  (void)drop_marks_behind(label_, shared);
+  return sync_label();
+}
+
+// Without marks it makes no claim, so nobody takes it for a file that never had more.
+result<void> keeper::begin_anew(const uuid& history) {
+  (void)drop_marks_behind(label_, 0);
+  if (auto done = sync_label(); !done) return done;
+  in_.clear(history);
+  return in_.sync();
+}
+
+result<void> keeper::keep(replica::past what, const replica::view& by, position_t by_at) {
+  if (!has_id()) return history::keep(in_, std::move(what), by);
+  const position_t last = in_.first() == 0 ? 0 : in_.last();
+  if (what.last() <= last) return {};
+  if (last == 0 || what.first() > last + 1) {  // what is missing has left the log
+    if (auto done = begin_anew(by.history_at(what.first() - 1)); !done) return done;
+  } else if (what.first() <= last) {
+    what = what.from(last + 1);
+  }
+  position_t at = what.first();
+  bool is_marked = label_.marks.empty() && by_at != 0 && by_at < at && mark(by_at, by);
+  for (const replica::order_item& item : what.what.items) {
+    const auto* view = std::get_if<replica::order_view>(&item);
+    // By a first mark of an earlier history or era it could claim less than it has been counted for.
+    const bool may_be_first = view != nullptr && by_at != 0 && view->what->history == by.history &&
+                              view->what->keepers.era >= by.keepers.era;
+    if (may_be_first || (view != nullptr && !label_.marks.empty()))
+      is_marked = mark(at, *view->what) || is_marked;
+    at += replica::count_of(item);
+  }
+  if (is_marked || is_label_stale_) {
+    if (auto done = sync_label(); !done) return done;
+  }
+  for (const base::buffer& payload : what.payloads) unnoted_bytes_ += payload.size() + sizeof payload;
+  return in_.append(std::move(what));
+}
+
+bool keeper::mark(position_t at, const replica::view& what) {
+  if (!label_.marks.empty() && label_.newest().history == what.history &&
+      label_.newest().keepers == what.keepers)
+    return false;
+  replica::view kept;
+  kept.history = what.history;
+  kept.root = what.root;
+  kept.forks = what.forks;
+  kept.number = what.number;
+  kept.keepers = what.keepers;
+  label_.marks.push_back({at, std::make_shared<const replica::view>(std::move(kept))});
+  unnoted_bytes_ = note_bytes_;
+  return true;
+}
+
+result<void> keeper::sync(position_t stored) {
+  if (!has_id()) return {};
+  if (unnoted_bytes_ >= note_bytes_ && std::min(stored, in_.last()) > label_.stored) {
+    label_.stored = std::min(stored, in_.last());
+    unnoted_bytes_ = 0;
+    if (auto done = write_label(); !done) return done;
+  }
+  return in_.sync();
+}
+
+// What is stored is never cut, so the newest mark up to there is the oldest that is needed. One more stays,
+// in case the newest entries are lost before they are synced.
+result<void> keeper::write_label() {
+  auto& marks = label_.marks;
+  while (marks.size() > replica::file_state::marks_max || (marks.size() > 2 && marks[2].at <= label_.stored))
+    marks.erase(marks.begin());
+  while (wire::bytes_of(label_).size() > durable_store::label_bytes_max) marks.erase(marks.begin());
+  is_label_stale_ = false;
+  return in_.relabel(wire::bytes_of(label_));
+}
+
+result<void> keeper::sync_label() {
+  if (auto done = write_label(); !done) return done;
+  return in_.sync();
+}
+
+}  // namespace hauberk::history

@@ -1,0 +1,140 @@
+#include "replica/durable/keeper_changes.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::replica {
+namespace {
+
+std::uint32_t quorum_of(const std::vector<keeper>& all) {
+  std::uint32_t total = 0;
+  for (const keeper& one : all) total += one.weight;
+  return total / 2 + 1;
+}
+
+bool has_name(const std::vector<keeper>& among, const std::string& name) {
+  return std::ranges::find(among, name, &keeper::name) != among.end();
+}
+
+}  // namespace
+
+std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent) {
+  std::vector<keeper> best = all;
+  for (const keeper& gone : absent) {
+    std::erase(all, gone);
+    if (quorum_of(all) < quorum_of(best) || best.size() > base::limits::members_max) best = all;
+  }
+  return best;
+}
+
+std::optional<keeper_set> keeper_changes::next_step() const {
+  const view& newest = *my_.views.newest;
+  if (!newest.keepers.is_binding()) return begin();
+  if (!my_.primary.is_backed) return std::nullopt;  // no change could be stored
+  if (newest.keepers.is_changing) return finish();
+  keeper_set made = newest.keepers;
+  made.next = wants_durability(newest.policy.text) ? wanted() : std::vector<keeper>();
+  made.is_changing = true;
+  return made.next == made.now ? std::nullopt : std::optional(std::move(made));
+}
+
+// Nothing rests on the keepers yet, so those that go are simply replaced.
+std::optional<keeper_set> keeper_changes::begin() const {
+  const view& newest = *my_.views.newest;
+  if (!wants_durability(newest.policy.text))
+    return newest.keepers.is_on() ? std::optional(keeper_set{}) : std::nullopt;
+  std::vector<keeper> all = present();
+  if (all.empty()) return std::nullopt;
+  if (all == newest.keepers.next) return finish();
+  const auto is_awaited = [&](const member& m) { return m.weight > 0 && !has_name(all, m.name); };
+  if (my_.now < my_.views.committed_since + my_.settings.suspect_timeout &&
+      std::ranges::any_of(newest.members, is_awaited))
+    return std::nullopt;
+  return keeper_set{
+      newest.keepers.is_on() ? newest.keepers.era : newest.number + 1, {}, std::move(all), true};
+}
+
+std::optional<keeper_set> keeper_changes::finish() const {
+  const view& newest = *my_.views.newest;
+  // Another member may know that position to be stored from a later era, whose keepers are the old ones.
+  if (my_.progress.released() < my_.views.newest_at || storing_.counted() < my_.views.newest_at)
+    return std::nullopt;
+  if (!newest.keepers.is_ending()) {
+    // A new keeper can claim only once it has a view of this group.
+    const auto is_awaited = [&](const member& m) {
+      const synced said = storing_.said_by(m);
+      return !said.id.is_nil() && said.upto < my_.views.newest_at && !has_name(newest.keepers.now, m.name);
+    };
+    if (my_.now < my_.views.committed_since + my_.settings.suspect_timeout &&
+        std::ranges::any_of(newest.members, is_awaited))
+      return std::nullopt;
+    return keeper_set{newest.keepers.era, newest.keepers.next, {}, false};
+  }
+  // A joiner that has seen no view yet would go on waiting to hear what is stored.
+  const auto lags = [&](const member& m) {
+    return m.seat != my_.self && my_.held_here(m.seat) < my_.views.newest_at;
+  };
+  return std::ranges::any_of(newest.members, lags) ? std::nullopt : std::optional(keeper_set{});
+}
+
+// Or is about to be.
+bool keeper_changes::is_banned(const std::string& name) const {
+  const eviction* next = requests_.next_eviction();
+  return (next != nullptr && next->name == name) || my_.views.newest->find_ban(name) != nullptr;
+}
+
+// A member that does not keep up stays the keeper that it is, and becomes none.
+std::vector<keeper> keeper_changes::present() const {
+  const view& newest = *my_.views.newest;
+  std::vector<keeper> made;
+  for (const member& m : newest.members) {
+    const uuid id = storing_.said_by(m).id;
+    const bool stays = m.seat == my_.self || (!leaving_.is_leaver(m.seat) && !my_.is_suspected(m.seat));
+    if (stays && !is_banned(m.name) && !id.is_nil() && m.weight_wanted > 0 &&
+        (m.weight > 0 || has_name(newest.keepers.now, m.name)))
+      made.push_back({m.name, id, m.weight_wanted});
+  }
+  return made;
+}
+
+// A crash drops no keeper: any majority of those that an operator knows can go on.
+std::vector<keeper> keeper_changes::wanted() const {
+  const view& newest = *my_.views.newest;
+  const std::vector<keeper> here = present();
+  if (here.empty()) return newest.keepers.now;
+  std::vector<keeper> all = newest.keepers.now;
+  const auto is_dismissed = [&](const keeper& one) {
+    const member* m = newest.find_name(one.name);
+    return (m != nullptr && m->weight_wanted == 0) || is_banned(one.name);
+  };
+  bool is_asked_for = std::erase_if(all, is_dismissed) != 0;
+  for (const keeper& one : here) {
+    const auto known = std::ranges::find(all, one.name, &keeper::name);
+    is_asked_for = is_asked_for || known == all.end() || known->weight != one.weight;
+    (known == all.end() ? all.emplace_back() : *known) = one;
+  }
+  const auto is_leaver = [&](const member& m) { return leaving_.is_leaver(m.seat); };
+  if (!is_asked_for && std::ranges::none_of(newest.members, is_leaver)) return all;
+  std::vector<keeper> absent = all;
+  std::erase_if(absent, [&](const keeper& one) { return has_name(here, one.name); });
+  return without_absent(std::move(all), absent);
+}
+
+bool keeper_changes::holds_leavers() const {
+  const keeper_set& keepers = my_.views.newest->keepers;
+  return keepers.is_binding() && my_.primary.is_backed && (keepers.is_changing || next_step());
+}
+
+bool keeper_changes::holds_eviction() const {
+  const keeper_set& keepers = my_.views.newest->keepers;
+  const eviction* next = requests_.next_eviction();
+  return next != nullptr && keepers.is_on() &&
+         (keepers.names(next->name) || my_.progress.released() < my_.views.newest_at);
+}
+
+bool keeper_changes::holds_messages() const {
+  const view& newest = *my_.views.newest;
+  return !newest.keepers.is_binding() && wants_durability(newest.policy.text);
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,46 @@
+// As leader: which keepers the next view names (DURABLE 5, 6).
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "replica/durable/storing.hpp"
+#include "replica/membership/leaving.hpp"
+#include "replica/membership/requests.hpp"
+#include "replica/state/member_state.hpp"
+
+namespace hauberk::replica {
+
+/// `all` without the oldest of those that are `absent`, as many as make the quorum smallest.
+[[nodiscard]] std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent);
+
+class keeper_changes {
+ public:
+  keeper_changes(const member_state& my, const storing& storing, const leaving& leaving,
+                 const requests& requests)
+      : my_(my), storing_(storing), leaving_(leaving), requests_(requests) {}
+
+  /// The keepers of the next view; nothing if they stay as they are. The newest view is committed.
+  [[nodiscard]] std::optional<keeper_set> next_step() const;
+  /// Nobody may leave yet: the keepers have to change first, and that may need its file.
+  [[nodiscard]] bool holds_leavers() const;
+  /// The next eviction has to wait until no file in a quorum names its member as a keeper: that could not
+  /// come back.
+  [[nodiscard]] bool holds_eviction() const;
+  /// The policy promises durability, and the keepers cannot give it yet.
+  [[nodiscard]] bool holds_messages() const;
+
+ private:
+  [[nodiscard]] bool is_banned(const std::string& name) const;
+  [[nodiscard]] std::vector<keeper> present() const;
+  [[nodiscard]] std::vector<keeper> wanted() const;
+  [[nodiscard]] std::optional<keeper_set> begin() const;
+  [[nodiscard]] std::optional<keeper_set> finish() const;
+
+  const member_state& my_;
+  const storing& storing_;
+  const leaving& leaving_;
+  const requests& requests_;
+};
+
+}  // namespace hauberk::replica

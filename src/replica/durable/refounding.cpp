@@ -1,0 +1,197 @@
+// A claim is also the promise: it shows the era that its file has promised, and the end that the file had by
+// then. The founder promises first, and the others follow the highest era that they see.
+#include "replica/durable/refounding.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace hauberk::replica {
+namespace {
+
+/// A new era begins so far above all views that its founder has heard of. So it is also above those that a
+/// member has committed while it was cut off.
+constexpr std::uint64_t era_step = std::uint64_t{1} << 16U;
+
+/// A link stays up for a while when the machine behind it has frozen or lost power. Nobody waits for that
+/// one.
+bool is_in_reach(const member_state& my, const peer& p) {
+  return p.is_up && my.now - p.last_beat_at < 2 * my.settings.suspect_timeout;
+}
+
+std::vector<assembly::one> those_in_reach(const member_state& my, std::vector<assembly::one> all) {
+  std::erase_if(all, [&](const assembly::one& c) {
+    const peer* p = my.find_peer(c.process);
+    return p != nullptr && !is_in_reach(my, *p);
+  });
+  return all;
+}
+
+}  // namespace
+
+refounding::decision refounding::consider() {
+  if (plan_) return {.is_durable = true};
+  const file_assembly those(those_in_reach(my_, claims_.all(claims_.mine())));
+  if (!those.is_durable() && !is_insisting_) return {};
+  const auto is_in_group = [&](const auto& one) {  // a primary one, or it will claim soon
+    return is_in_reach(my_, one.second) && claims_.of(one.second) == nullptr && !one.second.history.is_nil();
+  };
+  const bool is_possible = those.has_quorum() || is_insisting_;
+  if (const bool is_elsewhere = std::ranges::any_of(my_.peers, is_in_group); is_elsewhere || !is_possible) {
+    if (!is_elsewhere) say_waiting(those.missing());
+    return {.is_durable = true};
+  }
+  // A short break does not count: a member takes back its claim whenever it writes its state file.
+  if (my_.now > quorum_seen_ + my_.settings.suspect_timeout) quorum_since_ = my_.now;
+  quorum_seen_ = my_.now;
+  if (!my_.is_joiner()) return {.is_durable = true, .step = consider_seat(those)};
+  const time_point leases_end = std::max(joining_.began_at(), seat_ended_at_) + my_.settings.lease_max();
+  if (my_.now < std::max(leases_end, plans_at_) || storing_.is_busy()) return {.is_durable = true};
+  if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
+  if (is_anybody_seated() || !are_members_back(those)) return {.is_durable = true};
+  const file_assembly::one* founder = those.founder();
+  if (founder == nullptr)
+    say_waiting("no node in reach has data from which the history files go on, up to position " +
+                std::to_string(those.best()->said->file.end.position));
+  if (founder != nullptr && founder->process == my_.self.process)
+    return {.is_durable = true, .founds = lead(those)};
+  follow(those);
+  return {.is_durable = true};
+}
+
+// Giving up the seat is always safe. The patience only spares a group that can go on as it is.
+next_step refounding::consider_seat(const file_assembly& those) {
+  const bool has_joiner =
+      std::ranges::any_of(those.all(), [](const file_assembly::one& c) { return !c.said->is_alive; });
+  duration patience = has_joiner ? my_.settings.keepalive_period * 3 : my_.settings.inactive_timeout;
+  const auto commits = [](const file_assembly::one& c) { return c.said->is_committing; };
+  const std::uint64_t era = my_.views.committed ? my_.views.committed->keepers.era : 0;
+  const auto is_beyond = [&](const file_assembly::one& c) { return c.said->file.promised > era; };
+  if (std::ranges::any_of(those.all(), commits) && std::ranges::none_of(those.all(), is_beyond))
+    patience = 2 * my_.settings.inactive_timeout;
+  if (my_.now < quorum_since_ + patience) return {};
+  out_.say(base::level::warning, "its group cannot go on as it is: this member helps to re-form it");
+  return step::end_seat{};
+}
+
+// Not for ever: such a node may not see the quorum that is seen here.
+bool refounding::is_anybody_seated() const {
+  const auto is_seated = [&](const auto& one) {
+    return is_in_reach(my_, one.second) && !one.second.history.is_nil();
+  };
+  return my_.now < quorum_since_ + 3 * my_.settings.inactive_timeout &&
+         std::ranges::any_of(my_.peers, is_seated);
+}
+
+// A member may have gone on without durability, and without the keepers.
+bool refounding::are_members_back(const file_assembly& those) {
+  if (!those.keepers().is_ending()) return true;
+  assembly members = claims_.gather(claims_.mine());
+  const bool has_base = members.find_base();
+  if (has_base && members.missing().empty())
+    return std::ranges::none_of(members.present(), [](const assembly::one& c) { return c.said->is_alive; });
+  say_waiting("pc.durable was being switched off, so all members are needed" +
+              (has_base ? "; " + members.missing() : ""));
+  return false;
+}
+
+void refounding::follow(const file_assembly& those) {
+  if (!my_.file.can_claim()) return;
+  const file_assembly::one* highest = nullptr;
+  for (const file_assembly::one& c : those.all()) {
+    const file_state& file = c.said->file;
+    if (file.promised_to == c.process &&
+        file.promised > (highest == nullptr ? my_.file : highest->said->file).promised)
+      highest = &c;
+  }
+  if (highest != nullptr) storing_.promise(highest->said->file.promised, highest->process);
+}
+
+// True once this node can found.
+bool refounding::lead(const file_assembly& those) {
+  if (is_copying(those)) return false;
+  std::uint64_t above = those.number_max();
+  if (is_insisting_) {
+    plan_ = plan_for(those, above + forced_step);
+    return true;
+  }
+  const std::uint64_t era = my_.file.promised;
+  const bool is_fresh = my_.file.promised_to == my_.self.process && era > above;
+  if (is_fresh && those.has_promised(era, my_.self.process)) {
+    plan_ = plan_for(those, era);
+    return true;
+  }
+  const auto is_rival = [&](const file_assembly::one& c) {
+    return c.said->file.promised >= era && c.said->file.promised_to != my_.self.process;
+  };
+  if ((is_fresh && std::ranges::none_of(those.all(), is_rival)) || my_.now < asks_at_) return false;
+  asks_at_ = my_.now + my_.settings.suspect_timeout;
+  above += era_step;
+  for (const file_assembly::one& c : those.all()) above = std::max(above, c.said->file.promised + 1);
+  storing_.promise(above, my_.self.process);
+  return false;
+}
+
+// A higher file has all that was stored of this one. So this one may become a copy of it at any time.
+bool refounding::is_copying(const file_assembly& those) {
+  const file_assembly::one* source = my_.file.can_claim() ? those.source_for(my_.file) : nullptr;
+  if (source == nullptr) return !is_insisting_ && my_.file.rank() < those.best()->said->file.rank();
+  if (my_.now >= copies_at_) {
+    copies_at_ = my_.now + my_.settings.suspect_timeout;
+    out_.emit(copy_file{std::string(source->name), source->said->file.marks.back().what});
+  }
+  return true;
+}
+
+refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t number) const {
+  plan made;
+  reform_plan& history = made.history;
+  const recovered_position& has = joining_.recovered();
+  const bool has_more = claims_.mine().can_replay && my_.file.can_claim() &&
+                        my_.file.newest().continues(has) && has.position < my_.file.end.position;
+  made.end = has_more ? my_.file.end : has;
+  made.stored = those.stored_of(my_.file);
+  view base = my_.file.can_claim() ? my_.file.newest() : view{};
+  if (!is_insisting_) {
+    made.keepers = those.keepers();
+    made.keepers.era = number;
+  }
+  // Policy, bans and lines take effect when they are committed, so the state files know them best.
+  std::uint64_t newest = 0;
+  for (const file_assembly::one& c : those.all()) {
+    const record& known = c.said->known;
+    history.policies.insert(history.policies.end(), {known.decided, known.pending});
+    history.epoch = std::max(history.epoch, c.said->epoch_max);
+    if (!known.decided || known.decided->number <= newest) continue;
+    newest = known.decided->number;
+    base.bans = known.decided->bans;
+    history.launches = known.line.launches;
+  }
+  history.base = std::make_shared<const view>(std::move(base));
+  history.leader = my_.self.process;
+  history.number = number - 1;
+  history.epoch = std::max(history.epoch, number);  // also above the epochs in the files
+  return made;
+}
+
+bool refounding::may_try_again() {
+  constexpr int tries_max = 10;
+  plans_at_ = my_.now + my_.settings.suspect_timeout;
+  return ++failed_plans_ < tries_max;
+}
+
+void refounding::note_in_group() {
+  failed_plans_ = 0;
+  is_insisting_ = false;
+  quorum_seen_ = {};
+}
+
+void refounding::say_waiting(const std::string& why) {
+  if (my_.is_joiner() && my_.now < joining_.began_at() + 2 * my_.settings.suspect_timeout) return;
+  out_.say_often(
+      "waits for a quorum of the keepers of its durable group: " + why +
+      ". If they are gone for good, start the node with the newest data once with pc.bootstrap=force "
+      "(MariaDB: --wsrep-new-cluster, with safe_to_bootstrap: 1 in its grastate.dat); what only the "
+      "others have is lost then");
+}
+
+}  // namespace hauberk::replica

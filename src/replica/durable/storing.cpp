@@ -1,0 +1,140 @@
+#include "replica/durable/storing.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::replica {
+
+void storing::handle(const peer& from, const synced& m) {
+  word& its = words_[from];
+  const bool is_same = its.seat == from.seat && its.history == from.history && its.what.id == m.id;
+  // A relayed frame may be overtaken.
+  its = {from.seat, from.history, {m.id, is_same ? std::max(its.what.upto, m.upto) : m.upto, m.stored}};
+  if (from.process == my_.leader() || my_.is_in_current_views({from.process, from.seat}))
+    log_.store_upto(m.stored);
+}
+
+void storing::handle_file(file_state now, std::uint64_t answers) {
+  file_ = std::move(now);
+  answered_ = std::max(answered_, answers);
+  if (!file_.id.is_nil()) has_asked_for_id_ = false;
+}
+
+// A file ends in this history only if it has the first view of that. So entries of earlier eras count
+// together with that view, and never without it.
+synced storing::mine() const {
+  const bool counts = !file_.id.is_nil() && !is_busy() && my_.views.committed &&
+                      my_.views.committed->history == my_.history.id && file_.follows(*my_.views.committed);
+  if (!counts) return {{}, 0, my_.progress.released()};
+  return {file_.id, file_.end.history == my_.history.id ? file_.end.position : 0, my_.progress.released()};
+}
+
+void storing::advance() {
+  if (!my_.views.committed || my_.is_joiner()) return;
+  const keeper_set& keepers = my_.views.committed->keepers;
+  if (!keepers.is_on() && file_.id.is_nil() && !wants_durability(my_.views.committed->policy.text)) return;
+  consider_id();
+  if (keepers.is_on() && my_.views.committed->history == my_.history.id)
+    log_.store_upto(std::min(counted(), my_.progress.applied()));
+  // Nobody else may know that kind of frame.
+  if (!keepers.is_on() && !wants_durability(my_.views.committed->policy.text)) return;
+  const synced now = mine();
+  if (!std::exchange(is_due_, false) && now.id == told_.id && now.upto == told_.upto) return;
+  told_ = now;
+  out_.send_to_all(now);
+}
+
+position_t storing::counted() const {
+  return my_.views.committed->keepers.agreed([&](const keeper& one) { return synced_by(one); });
+}
+
+// A file that has promised a later era never counts for this one. A primary group does not need it, and takes
+// it in under a new id.
+void storing::consider_id() {
+  if (is_busy() || !my_.seat.is_admitted) return;
+  const view& now = *my_.views.committed;
+  const bool is_wanted = now.keepers.is_on() || wants_durability(now.policy.text);
+  if (file_.id.is_nil()) {
+    if (is_wanted && !std::exchange(has_asked_for_id_, true)) ask({.does = label_file::step::take_new_id});
+  } else if (my_.primary.is_primary() && (!is_wanted || !file_.follows(now))) {
+    ask({.does = is_wanted ? label_file::step::take_new_id : label_file::step::drop_id});
+  }
+}
+
+void storing::promise(std::uint64_t era, const uuid& to) {
+  ask({.does = label_file::step::promise, .era = era, .to = to});
+}
+
+void storing::ask(label_file what) {
+  what.number = ++asked_;
+  out_.emit(what);
+}
+
+bool storing::is_mine(const keeper& one) const {
+  return one.name == my_.identity.name && one.id == mine().id;
+}
+
+const peer* storing::find(const keeper& one) const {
+  for (const auto& [process, p] : my_.peers) {
+    const word& its = words_[p];
+    if (its.what.id == one.id && its.seat == p.seat && its.history == my_.history.id && p.name == one.name &&
+        my_.is_in_current_views({process, p.seat}))
+      return &p;
+  }
+  return nullptr;
+}
+
+// Whichever process or seat said it, and also if that is no member any more.
+position_t storing::synced_by(const keeper& one) const {
+  if (is_mine(one)) return mine().upto;
+  position_t upto = 0;
+  for (const auto& [process, p] : my_.peers) {
+    const word& its = words_[p];
+    if (its.what.id == one.id && its.history == my_.history.id && p.name == one.name)
+      upto = std::max(upto, its.what.upto);
+  }
+  return upto;
+}
+
+// A keeper promises only after its seat has ended, and a whole suspect timeout after that (DURABLE 8).
+time_point storing::lease() const {
+  if (!is_in_durable_view()) return base::never;
+  const duration span = my_.settings.suspect_timeout * 4 / 5;
+  return my_.views.committed->keepers.agreed([&](const keeper& one) {
+    if (is_mine(one)) return base::never;
+    const peer* p = find(one);
+    return p == nullptr || p->echo == 0 ? time_point{} : p->echoed_at + span;
+  });
+}
+
+view_ptr storing::view_for_file() const {
+  const view_ptr& now = my_.views.committed;
+  if (!now || file_.id.is_nil()) return now;
+  const bool is_fit = !my_.is_joiner() && !is_busy() && now->history == my_.history.id && file_.follows(*now);
+  return is_fit ? now : nullptr;
+}
+
+synced storing::said_by(const member& m) const {
+  if (m.seat == my_.self) return mine();
+  const peer* p = my_.find_peer(m.seat.process);
+  if (p == nullptr) return {};
+  const word& its = words_[*p];
+  return its.seat == m.seat.number && its.history == my_.history.id ? its.what : synced{};
+}
+
+std::vector<keeper_status> storing::statuses() const {
+  std::vector<keeper_status> made;
+  if (!is_in_durable_view()) return made;
+  const keeper_set& keepers = my_.views.committed->keepers;
+  for (const auto* side : {&keepers.now, &keepers.next}) {
+    for (const keeper& one : *side) {
+      if (std::ranges::find(made, one.name, &keeper_status::name) != made.end()) continue;
+      const member* m = my_.views.committed->find_name(one.name);
+      const bool is_here = m != nullptr && !my_.is_suspected(m->seat) && !said_by(*m).id.is_nil();
+      made.push_back({one.name, is_here, is_here ? said_by(*m).upto : 0});
+    }
+  }
+  return made;
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,74 @@
+// What is stored: committed, and synced in the history files of a quorum of keepers (DURABLE 1, 2, 4, 10).
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "replica/output.hpp"
+#include "replica/state/log_writer.hpp"
+#include "replica/state/member_state.hpp"
+#include "replica/state/peer_data.hpp"
+
+namespace hauberk::replica {
+
+class storing {
+ public:
+  storing(const member_state& my, output& out, log_writer& log, file_state& file)
+      : my_(my), out_(out), log_(log), file_(file) {}
+
+  void handle(const peer& from, const synced& m);
+  /// See `replica::handle_file`.
+  void handle_file(file_state now, std::uint64_t answers);
+
+  /// Counts what is stored, tells the others what this file has, and asks for the id that it needs.
+  void advance();
+  /// Also if nothing has changed.
+  void announce_again() { is_due_ = true; }
+  /// Has the file promise that era to that process.
+  void promise(std::uint64_t era, const uuid& to);
+  /// A request is on its way to the disk.
+  [[nodiscard]] bool is_busy() const { return answered_ < asked_; }
+
+  /// How far a quorum of the committed view's keepers has told this member that it has synced.
+  [[nodiscard]] position_t counted() const;
+  /// Until when no quorum of keepers can have promised a later era.
+  [[nodiscard]] time_point lease() const;
+  /// See `replica::view_for_file`.
+  [[nodiscard]] view_ptr view_for_file() const;
+  /// What that member's file has for this group; its id is nil if it does not count.
+  [[nodiscard]] synced said_by(const member& m) const;
+  /// Each keeper of the committed view, and what it has.
+  [[nodiscard]] std::vector<keeper_status> statuses() const;
+
+ private:
+  struct word {
+    std::uint32_t seat = 0;
+    uuid history;
+    synced what;
+  };
+
+  [[nodiscard]] bool is_in_durable_view() const {
+    return my_.views.committed && my_.views.committed->keepers.is_on() && !my_.is_joiner();
+  }
+  [[nodiscard]] synced mine() const;
+  /// The peer that speaks for this keeper; null if there is none.
+  [[nodiscard]] const peer* find(const keeper& one) const;
+  [[nodiscard]] position_t synced_by(const keeper& one) const;
+  [[nodiscard]] bool is_mine(const keeper& one) const;
+  void consider_id();
+  void ask(label_file what);
+
+  const member_state& my_;
+  output& out_;
+  log_writer& log_;
+  file_state& file_;
+
+  per_process<word> words_;
+  synced told_;
+  bool is_due_ = false;
+  bool has_asked_for_id_ = false;  ///< and got none: the file cannot be used
+  std::uint64_t asked_ = 0, answered_ = 0;
+};
+
+}  // namespace hauberk::replica

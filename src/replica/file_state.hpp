@@ -1,0 +1,52 @@
+// What a node's history file has on disk, as far as a durable group relies on it (durable/README.md).
+#pragma once
+
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "replica/view.hpp"
+
+namespace hauberk::replica {
+
+/// A view in the file that began a history or changed the keepers, without its members and its policy.
+struct file_mark {
+  position_t at = 0;
+  view_ptr what;
+
+  bool operator==(const file_mark& other) const { return at == other.at && *what == *other.what; }
+};
+
+struct file_state {
+  static constexpr std::size_t marks_max = 16;
+
+  uuid id;                       ///< nil: it is no keeper, and the rest says nothing
+  std::uint64_t promised = 0;    ///< it counts for no lower era
+  uuid promised_to;              ///< the process that may begin that era
+  position_t stored = 0;         ///< up to here a quorum has the same entries, and perhaps further
+  position_t first = 0;          ///< 0 = it is empty
+  recovered_position end;        ///< its last entry, named by the history in which that was ordered
+  std::vector<file_mark> marks;  ///< the newest last; none lies behind `end`
+
+  /// It can say how new it is, and whose quorum is needed to go on from it.
+  [[nodiscard]] bool can_claim() const { return !id.is_nil() && first != 0 && era() != 0; }
+  /// Of a file that has marks.
+  [[nodiscard]] const view& newest() const { return *marks.back().what; }
+  [[nodiscard]] std::uint64_t era() const { return marks.empty() ? 0 : newest().keepers.era; }
+  /// A higher one has all that was stored of a lower one.
+  [[nodiscard]] std::pair<std::uint64_t, position_t> rank() const { return {era(), end.position}; }
+  /// Up to where it has the same entries as the history of `by`.
+  [[nodiscard]] position_t shared_with(const view& by) const {
+    position_t shared = by.shares(end);
+    if (marks.empty()) return shared;
+    for (const recovered_position& fork : newest().forks)
+      shared = std::max(shared, by.shares({fork.history, std::min(fork.position, end.position)}));
+    return shared;
+  }
+  /// It may be cut and written for a group in this view.
+  [[nodiscard]] bool follows(const view& by) const { return by.keepers.era >= std::max(promised, era()); }
+
+  bool operator==(const file_state&) const = default;
+};
+
+}  // namespace hauberk::replica

@@ -1,0 +1,256 @@
+// pc.durable=yes with real files. The simulator has the power cuts.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+
+#include "loopback/group_cluster.hpp"
+#include "support/slow_disk.hpp"
+
+namespace hauberk::test {
+namespace {
+
+using testing::HasSubstr;
+
+class GroupDurable : public GroupTest {
+ public:
+  ~GroupDurable() override {
+    nodes_.clear();
+    std::filesystem::remove_all(folder_);
+  }
+
+ protected:
+  GroupDurable() {
+    std::string name = testing::TempDir() + "hauberk-durable-XXXXXX";
+    folder_ = mkdtemp(name.data());
+  }
+
+  [[nodiscard]] std::string file_of(const std::string& name) const {
+    return folder_ + "/" + name + "/hauberk.history";
+  }
+  [[nodiscard]] std::string options_of(const std::string& name) const {
+    std::filesystem::create_directory(folder_ + "/" + name);
+    return "node.state_dir=" + folder_ + "/" + name + (name == "arbiter" ? "; pc.arbitrator=yes; " : "; ") +
+           common_;
+  }
+  node& at(const std::string& name) { return *nodes_.at(name); }
+  std::uint64_t metric(const std::string& name, std::string_view which) {
+    return static_cast<std::uint64_t>(*at(name)->metric(which));
+  }
+  [[nodiscard]] bool has_keepers(std::uint64_t count) {
+    return eventually([&] {
+      return std::ranges::all_of(nodes_, [&](const auto& one) {
+        return metric(one.first, "hauberk_durable") == 1 &&
+               metric(one.first, "hauberk_durable_changing") == 0 &&
+               metric(one.first, "hauberk_keepers") == count &&
+               metric(one.first, "hauberk_keepers_present") == nodes_.size();
+      });
+    });
+  }
+  void form(const std::vector<std::string>& names) {
+    for (const std::string& name : names) nodes_[name] = start(name, options_of(name));
+    for (const std::string& name : names)
+      ASSERT_TRUE(at(name).log().wait_members(names) && at(name).log().wait_settled());
+  }
+  /// Returns all messages that this node has got.
+  std::vector<seen_message> write(const std::string& name, std::size_t count, std::size_t bytes = 100) {
+    const std::size_t before = at(name).log().messages().size();
+    for (std::size_t i = 0; i < count; ++i) at(name).send(std::to_string(i) + std::string(bytes, 'x'));
+    EXPECT_TRUE(at(name).log().wait_messages(before + count));
+    return at(name).log().messages();
+  }
+  void crash_all() {
+    for (auto& [name, one] : nodes_) (*one)->isolate();
+    nodes_.clear();
+    peers_.clear();
+  }
+  void restart(const std::string& name, const std::string& more = {},
+               std::optional<recovered_position> from = {}) {
+    auto made = join(options(name, options_of(name) + "; pc.wait_prim=no; " + more), from);
+    ASSERT_TRUE(made) << made.error().text;
+    peers_ += (peers_.empty() ? "" : ",") + ("127.0.0.1:" + std::to_string(made->port()));
+    nodes_[name] = std::make_unique<node>(std::move(*made));
+  }
+  void expect_messages(const std::string& name, const std::vector<seen_message>& all) {
+    ASSERT_TRUE(at(name).log().wait_messages(all.size())) << name;
+    EXPECT_TRUE(at(name).log().messages() == all) << name;
+  }
+  [[nodiscard]] bool has_said(const std::string& part) {
+    return eventually([&] { return words_.said().find(part) != std::string::npos; });
+  }
+
+  std::string folder_, common_ = "pc.durable=yes";
+  std::map<std::string, std::unique_ptr<node>> nodes_;
+};
+
+TEST_F(GroupDurable, ACommitWaitsForTheDisksOfAQuorum) {
+  form({"db1", "slow2", "slow3"});
+  ASSERT_TRUE(has_keepers(3));
+  const slow_disk slow(folder_ + "/slow", 500ms);
+  const auto began = std::chrono::steady_clock::now();
+  (void)write("db1", 1);
+  EXPECT_GE(std::chrono::steady_clock::now() - began, 500ms);
+}
+
+TEST_F(GroupDurable, AMemberWithASlowDiskSaysSoAndStillDelivers) {
+  common_ += "; evs.suspect_timeout=PT1S";
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  const slow_disk slow(file_of("db1"), 3500ms);
+  (void)write("db1", 10);
+  EXPECT_THAT(words_.said(), testing::Not(HasSubstr("check its disk"))) << "the commits have waited for it";
+  EXPECT_TRUE(has_said("a sync of the history file " + file_of("db1") + " has taken 2 s"));
+}
+
+TEST_F(GroupDurable, AFileWhoseSyncFailsStopsCounting) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  {
+    const failing_disk failing(file_of("db2"));
+    (void)write("db2", 10);
+    ASSERT_TRUE(has_said("this node is no keeper until it is started again"));
+  }
+  EXPECT_TRUE(eventually([&] { return metric("db1", "hauberk_keepers_present") == 2; }));
+  (void)write("db2", 10);
+  const failing_disk failing(file_of("db3"));
+  at("db2").send("on one disk only");
+  EXPECT_TRUE(at("db2").log().wait_not_primary());
+  EXPECT_EQ(at("db2").log().messages().size(), 20U);
+}
+
+TEST_F(GroupDurable, TwoOfThreeGoOnAfterACrashOfAllAndTheThirdCatchesUp) {
+  common_ += "; gcache.mem_size=1M";
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  std::vector<seen_message> all = write("db1", 3000, 1000);
+  crash_all();
+  restart("db2");
+  EXPECT_TRUE(has_said("it needs 1 of db1, db3"));
+  EXPECT_TRUE(at("db2").log().views().empty());
+  restart("db3");
+  expect_messages("db2", all);
+  ASSERT_TRUE(at("db3").log().wait_members({"db2", "db3"}));
+  expect_messages("db3", all);
+  all = write("db3", 3000, 1000);
+  restart("db1");
+  expect_messages("db1", all);
+  EXPECT_TRUE(has_keepers(3));
+}
+
+TEST_F(GroupDurable, AMemberGoesOnFromTheFileOfTheArbitrator) {
+  form({"db1", "db2", "arbiter"});
+  ASSERT_TRUE(has_keepers(3));
+  (void)write("db1", 10);
+  nodes_.erase("db2");
+  const std::vector<seen_message> all = write("db1", 500);
+  crash_all();
+  restart("db2");
+  restart("arbiter");
+  expect_messages("db2", all);
+  EXPECT_TRUE(has_said("gets what it missed from the history file of arbiter"));
+  ASSERT_TRUE(at("db2").log().wait_members({"db2", "arbiter"}));
+  (void)write("db2", 1);
+}
+
+TEST_F(GroupDurable, AMemberThatIsLeftAloneGoesOnWithOneThatReturns) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  const std::vector<seen_message> all = write("db1", 100);
+  for (const char* name : {"db2", "db3"}) at(name)->isolate();
+  for (const char* name : {"db2", "db3"}) nodes_.erase(name);
+  ASSERT_TRUE(at("db1").log().wait_not_primary());
+  restart("db3");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "db3"}));
+  expect_messages("db3", all);
+  expect_messages("db3", write("db1", 1));
+}
+
+TEST_F(GroupDurable, MembersThatLeaveShrinkTheKeepersAndTheLastBeginsAgain) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  for (const auto& [name, left] : {std::pair{"db3", 3U}, {"db1", 1U}}) {
+    ASSERT_TRUE(at(name)->leave());
+    nodes_.erase(name);
+    EXPECT_TRUE(has_keepers(left)) << name;
+  }
+  const std::vector<seen_message> all = write("db2", 10);
+  const recovered_position had{at("db2").log().views().back().history, all.back().position};
+  ASSERT_TRUE(at("db2")->leave());
+  crash_all();
+  restart("db2", "pc.bootstrap=yes", had);
+  ASSERT_TRUE(at("db2").log().wait_members({"db2"}));
+  restart("db1");
+  expect_messages("db1", all);
+  EXPECT_TRUE(has_keepers(2));
+}
+
+TEST_F(GroupDurable, ForceGoesOnFromTheEndOfOneFile) {
+  form({"db1", "db2"});
+  ASSERT_TRUE(has_keepers(2));
+  const std::vector<seen_message> all = write("db1", 100);
+  crash_all();
+  restart("db2", "pc.bootstrap=force");
+  expect_messages("db2", all);
+  EXPECT_TRUE(has_keepers(1));
+  restart("db1");
+  expect_messages("db1", all);
+  EXPECT_TRUE(has_keepers(2));
+}
+
+TEST_F(GroupDurable, TheFileGrowsForWhatIsNotSaved) {
+  common_ += "; gcache.size=5M";
+  form({"db1"});
+  ASSERT_TRUE(at("db1")->saved(0));
+  const std::vector<seen_message> all = write("db1", 200, 60000);
+  crash_all();
+  restart("db1");
+  expect_messages("db1", all);
+  ASSERT_TRUE(at("db1").log().wait_members({"db1"}));
+  ASSERT_TRUE(at("db1")->saved(all.back().position));
+  (void)write("db1", 50, 60000);
+  EXPECT_GT(metric("db1", "hauberk_history_file_start"), all.front().position);
+}
+
+TEST_F(GroupDurable, IsSwitchedOnAndOffWhileMessagesFlow) {
+  common_.clear();
+  form({"db1", "db2", "arbiter"});
+  std::atomic<std::size_t> sent{0};
+  std::jthread writing([&](const std::stop_token& stop) {
+    for (; !stop.stop_requested(); ++sent) {
+      at("db2").send("a message");
+      std::this_thread::sleep_for(2ms);
+    }
+  });
+  for (const char* value : {"yes", "no", "yes"}) {
+    const auto done = at("db1")->set_option("pc.durable", value);
+    ASSERT_TRUE(done) << done.error().text;
+    const auto is_off = [&] {
+      return metric("db2", "hauberk_durable") + metric("db2", "hauberk_durable_changing") == 0;
+    };
+    EXPECT_TRUE(value == std::string_view("yes") ? has_keepers(3) : eventually(is_off)) << value;
+  }
+  writing = {};
+  ASSERT_TRUE(at("db2").log().wait_messages(sent));
+  const std::vector<seen_message> all = at("db2").log().messages();
+  EXPECT_TRUE(std::ranges::all_of(at("db2").log().views(), &view::primary));
+  crash_all();
+  restart("db1");  // the state file has the option
+  restart("arbiter");
+  expect_messages("db1", all);
+}
+
+TEST_F(GroupDurable, IsRefusedWithoutAFile) {
+  const auto alone = join(options("db1", "pc.bootstrap=yes; pc.durable=yes"));
+  ASSERT_FALSE(alone);
+  EXPECT_THAT(alone.error().text, HasSubstr("set node.state_dir"));
+  common_.clear();
+  form({"db1"});
+  const auto second = start("db2");
+  const auto done = at("db1")->set_option("pc.durable", "yes");
+  ASSERT_FALSE(done);
+  EXPECT_THAT(done.error().text, HasSubstr("db2 cannot: pc.durable=yes needs a history file"));
+}
+
+}  // namespace
+}  // namespace hauberk::test

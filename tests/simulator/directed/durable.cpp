@@ -1,0 +1,153 @@
+// Durable groups: the histories that break easier designs (src/replica/durable/README.md).
+#include <algorithm>
+
+#include "simulator/directed/scenarios.hpp"
+
+namespace hauberk::simulator::directed {
+namespace {
+
+using machine_list = std::vector<machine_index>;
+
+/// Returns the machines, in an order that the seed draws.
+machine_list form_durable(stage& s) {
+  for (machine_index i = 0; i < s.count(); ++i) {
+    replica::group_policy policy = s.at(i).protected_by().known();
+    policy.text += durable_line;
+    s.at(i).configure(policy);
+    s.at(i).perfect_history_file();  // no ring wraps, so nobody needs a copy
+  }
+  s.group().set_disks({2ms, 0});
+  s.form(s.count());
+  s.expect([&] {
+    return s.at(0).core()->keeper_statuses().size() == s.count() && !s.status(0).are_keepers_changing;
+  });
+  s.broadcast_some(0, 5);
+  s.settle();
+  return shuffled(s);
+}
+
+void cut_power(stage& s, const machine_list& all) {
+  for (const machine_index i : all) s.crash(i, true);
+}
+
+void bring_back(stage& s, const machine_list& all) {
+  for (const machine_index i : all) s.restart(i, s.at(i).durable());
+}
+
+void demand_primary(stage& s, const machine_list& all) {
+  const auto is_primary = [&](machine_index i) { return s.status(i).primary; };
+  s.demand([&] { return std::ranges::all_of(all, is_primary); }, "a quorum of keepers goes on", 30s);
+}
+
+void write(stage& s, machine_index at, std::size_t count) {
+  s.broadcast_some(at, count);
+  s.demand([&] { return s.at(at).who()->open == 0; }, "a quorum of keepers stores what is broadcast");
+}
+
+void remove_by_crash(stage& s, machine_index which, machine_index seen_by) {
+  s.crash(which);
+  s.expect([&] { return s.at(seen_by).core()->current_view()->find_name(s.at(which).name()) == nullptr; });
+  s.wait(s.suspect());
+}
+
+/// The first of these that has begun a history which nobody has delivered yet.
+machine_index await_founder(stage& s, const machine_list& among) {
+  const auto founds = [&](machine_index i) {
+    return s.leads(i) && s.status(i).history != s.group().seen().history;
+  };
+  s.expect([&] { return std::ranges::any_of(among, founds); });
+  return *std::ranges::find_if(among, founds);
+}
+
+}  // namespace
+
+// A minority crashes and is removed. Then all lose power, and those that crashed first are part of the
+// majority that returns.
+void any_majority_of_keepers(stage& s) {
+  const machine_list all = form_durable(s);
+  const auto half = static_cast<std::ptrdiff_t>(all.size() / 2);
+  for (const machine_index i : machine_list(all.begin(), all.begin() + half))
+    remove_by_crash(s, i, all.back());
+  write(s, all.back(), 10);
+  cut_power(s, all);
+  s.arrive();
+  const machine_list back(all.begin(), all.begin() + half + 1);
+  bring_back(s, back);
+  demand_primary(s, back);
+  s.settle();
+}
+
+// Two of five are a quorum of their view. The other three come back elsewhere, and go on.
+void shrunken_view_is_not_backed(stage& s) {
+  const machine_list all = form_durable(s);
+  const machine_list two{all[0], all[1]}, three{all[2], all[3], all[4]};
+  for (const machine_index i : three) remove_by_crash(s, i, all[0]);
+  s.split(two, three);
+  s.arrive();
+  bring_back(s, three);
+  demand_primary(s, three);
+  write(s, three[0], 5);
+  for (const machine_index i : two) s.at(i).fence();
+  s.wait(s.suspect());
+  s.settle();
+}
+
+// A founds with B's promise and is cut off. B founds with C, and goes on. Then A is back, with the longer
+// file.
+void founder_is_cut_off_after_promises(stage& s) {
+  const machine_list all = form_durable(s);
+  s.broadcast_some(all[0], 20);
+  s.wait_below(5ms);
+  cut_power(s, all);
+  bring_back(s, {all[0], all[1]});
+  const machine_index first = await_founder(s, {all[0], all[1]}), second = first == all[0] ? all[1] : all[0];
+  s.split({first}, {second, all[2]});
+  s.arrive();
+  bring_back(s, {all[2]});
+  demand_primary(s, {second, all[2]});
+  write(s, second, 3);
+  if (s.chance().percent(50)) cut_power(s, {s.chance().percent(50) ? second : all[2]});
+  s.settle();
+}
+
+// Only A's disk has a long tail. B and C go on without it, and write less. Then A and B meet.
+void longer_file_of_a_lower_era(stage& s) {
+  const machine_list all = form_durable(s);
+  s.at(all[1]).hang_history();
+  s.at(all[2]).hang_history();
+  s.broadcast_some(all[0], 100);
+  s.wait(100ms);
+  cut_power(s, all);
+  bring_back(s, {all[1], all[2]});
+  demand_primary(s, {all[1], all[2]});
+  write(s, all[1], 3);
+  cut_power(s, all);
+  s.arrive();
+  bring_back(s, {all[0], all[1]});
+  demand_primary(s, {all[0], all[1]});
+  s.settle();
+}
+
+// Two members leave, and their disks hang. They may not be gone before the keepers have changed, so A is no
+// quorum by itself, and they still are.
+void last_change_of_keepers_is_on_one_disk(stage& s) {
+  machine_list all = form_durable(s);
+  std::iter_swap(all.begin(), std::ranges::find(all, s.leader()));
+  for (const machine_index i : {all[1], all[2]}) {
+    s.at(i).hang_history();
+    s.at(i).leave();
+  }
+  s.wait(s.suspect());
+  s.broadcast_some(all[0], 3);
+  s.wait(s.suspect());
+  cut_power(s, all);
+  s.arrive();
+  s.split({all[0]}, {all[1], all[2]});
+  bring_back(s, all);
+  demand_primary(s, {all[1], all[2]});
+  write(s, all[1], 3);
+  s.wait(s.suspect() * 3);
+  s.settle();
+}
+
+}  // namespace hauberk::simulator::directed

@@ -1,0 +1,128 @@
+// What a machine does with a history file that has an id, as the engine does it: one batch at a time, and a
+// sync that takes its time.
+#include <algorithm>
+#include <utility>
+
+#include "simulator/machine.hpp"
+
+namespace hauberk::simulator {
+namespace {
+
+/// So long a gap in the file waits for somebody who can fill it.
+constexpr duration gap_patience = 15s;
+
+}  // namespace
+
+// What a killed process had written is still in the kernel's memory, so the next one syncs it.
+replica::file_state machine::open_keeper(const start_mode& how) {
+  keeping_ = {};
+  archive_.mend();
+  keeper_.emplace(archive_, around_.settings.window_bytes / 8);
+  saved_ = how.recovered.position;
+  (void)keeper_->sync(0);
+  return keeper_->state();
+}
+
+void machine::lose_history() {
+  archive_.clear({});
+  (void)archive_.relabel({});
+  (void)archive_.sync();
+}
+
+void machine::work_keeper() {
+  if (keeping_.is_syncing || keeping_.has_failed || keeping_.hangs) return;
+  if (!keeping_.requests.empty()) {
+    const replica::label_file asked = keeping_.requests.front();
+    keeping_.requests.pop_front();
+    return after_sync([this, asked] {
+      keeping_.answered = asked.number;
+      return keeper_->relabel(asked, chance_.id());
+    });
+  }
+  if (!keeper_->has_id()) return;
+  if (const auto copy = std::exchange(keeping_.copy, std::nullopt)) return copy_file(*copy);
+  const replica::view_ptr by = process_->core.view_for_file();
+  if (!by || is_brought_) return;
+  const replica::status now = process_->core.current();
+  constexpr position_t saved_lag_max = 200;
+  saved_ = std::max(saved_, now.delivered - std::min(now.delivered, chance_.below(saved_lag_max)));
+  archive_.retain_from(saved_ + 1);
+  const replica::file_state before = keeper_->state();
+  result<void> done = keeper_->settle(*by);
+  if (!done && done.error().code == errc::superseded) return;  // the replica has yet to hear of a copy
+  while (done) {
+    const position_t last = keeper_->state().end.position;
+    const auto one = process_->core.next_past(last);
+    if (!one) break;
+    const bool is_gap = last != 0 && one->first() > last + 1;
+    const auto donor = is_gap ? find_archive(keeper_->state().end, last + 1) : std::nullopt;
+    keeping_.gap_since = is_gap && !donor ? std::min(keeping_.gap_since, around_.time.now()) : base::never;
+    const bool is_one_away =
+        is_gap && std::ranges::any_of(*around_.machines, [&](const machine& other) {
+          return !other.is_running() || other.is_paused() || !other.core()->current().is_committing;
+        });
+    if (is_one_away && !donor && around_.time.now() < keeping_.gap_since + gap_patience) break;
+    done = donor ? keeper_->keep((*around_.machines)[*donor].served(last + 1), *by, 0)
+                 : keeper_->keep(*one, *by, now.view_at);
+  }
+  if (!done) return fail_keeper();
+  if (keeper_->state() != before) after_sync([this, stored = now.released] { return keeper_->sync(stored); });
+}
+
+// Some records at a time, as long as the other file stays what it was.
+void machine::copy_file(const replica::copy_file& what) {
+  const auto from = std::ranges::find(*around_.machines, what.from, &machine::name);
+  const machine_index there = from->index();
+  if (!from->is_running() || from->is_paused() || around_.wires.is_blocked(there, index_)) return;
+  result<void> done = keeper_->settle(*what.by);
+  if (!done && done.error().code == errc::superseded) return;
+  for (std::uint64_t left = chance_.percent(70) ? ~0U : chance_.below(4); done && left != 0; --left) {
+    const replica::file_state mine = keeper_->state(), its = from->keeper_->state();
+    if (!its.can_claim() || !its.newest().continues(mine.end) ||
+        !from->archive_.covers(mine.end.position + 1))
+      break;
+    around_.seen.reach(state::file_copied);
+    archive_.retain_from(saved_ + 1);
+    done = keeper_->keep(from->archive_.at(mine.end.position + 1), *what.by, 0);
+  }
+  if (!done) return fail_keeper();
+  after_sync([this] { return keeper_->sync(0); });
+}
+
+void machine::after_sync(std::function<result<void>()> sync) {
+  keeping_.is_syncing = true;
+  const bool is_stuck = chance_.below(2000) < around_.keeping.percent_stuck;
+  const duration takes = 100us + chance_.below(is_stuck ? duration(3s) : around_.keeping.usual);
+  around_.time.after(takes, [this, sync = std::move(sync), generation = generation_] {
+    if (generation_ != generation) return;
+    if (!sync()) return fail_keeper();
+    keeping_.is_syncing = false;
+    keeping_.news = keeper_->state();
+    soon();
+  });
+}
+
+// The power fails between two calls to the disk, or the disk alone does.
+void machine::fail_keeper() {
+  keeping_.has_failed = true;
+  around_.time.after(0us, [this, generation = generation_] {
+    if (generation_ != generation) return;
+    if (chance_.percent(70)) {
+      around_.seen.reach(state::cut_between_writes);
+      return crash(true);
+    }
+    around_.seen.reach(state::keeper_failed);
+    around_.time.say(name_, "cannot write its history file");
+    keeping_.answered = ~std::uint64_t{0};
+    keeping_.news = replica::file_state{};
+    soon();
+  });
+}
+
+replica::past machine::served(position_t from) const {
+  const replica::past& kept = archive_.at(from);
+  const position_t most = process_->core.current().released;
+  return kept.last() > most && keeper_->has_id() ? kept.until(most) : kept;
+}
+
+}  // namespace hauberk::simulator

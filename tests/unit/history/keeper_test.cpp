@@ -1,0 +1,124 @@
+// The label of a real ring says the truth about it, wherever the power is cut.
+#include "history/keeper.hpp"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "history/ring.hpp"
+#include "unit/history/power_cut_disk.hpp"
+
+namespace hauberk::history {
+namespace {
+
+/// One history after the other, each of which may drop the entries of the last that are not stored.
+class line_of_histories {
+ public:
+  explicit line_of_histories(std::uint64_t seed) : dice_(seed) { begin_history(); }
+
+  void step() {
+    const std::uint64_t what = dice_.below(10);
+    if (what == 0) return begin_history();
+    if (what == 1) {
+      replica::view next = *newest();
+      ++next.number;
+      next.keepers.now = {{"a", dice_.id(), 1}};
+      return add_view(std::move(next));
+    }
+    past made = record_at(log_.size() + 1);
+    made.what.items.emplace_back(replica::order_run{{uuid{{7}}, 1}, 1, 1});
+    made.payloads.push_back(base::buffer::copy(std::string(dice_.below(3000), 'x')));
+    log_.push_back({std::move(made), newest(), log_.back().view_at});
+  }
+  [[nodiscard]] result<void> write_to(keeper& file) {
+    if (auto done = file.settle(*newest()); !done) return done;
+    for (position_t at = file.state().end.position; at < log_.size(); ++at) {
+      if (auto done = file.keep(log_[at].what, *newest(), log_.back().view_at); !done) return done;
+    }
+    if (auto done = file.sync(stored_); !done) return done;
+    if (dice_.percent(30)) stored_ = log_.size();
+    return {};
+  }
+  [[nodiscard]] position_t stored() const { return stored_; }
+
+ private:
+  struct entry {
+    past what;
+    replica::view_ptr in_force;
+    position_t view_at;
+  };
+
+  [[nodiscard]] replica::view_ptr newest() const { return log_.back().in_force; }
+  static past record_at(position_t at) {
+    past made;
+    made.what.first = at;
+    made.what.entry_epoch = 1;
+    return made;
+  }
+  void begin_history() {
+    const position_t least = std::max<position_t>(stored_, 1);
+    if (!log_.empty()) log_.resize(least + dice_.below(log_.size() - least + 1));
+    replica::view first = log_.empty() ? replica::view{} : *newest();
+    first.fork(dice_.id(), log_.size());
+    first.number = first.keepers.era = era_ += 1000;
+    add_view(std::move(first));
+  }
+  void add_view(replica::view what) {
+    past made = record_at(log_.size() + 1);
+    const auto shared = std::make_shared<const replica::view>(std::move(what));
+    made.what.items.emplace_back(replica::order_view{shared});
+    log_.push_back({std::move(made), shared, log_.size() + 1});
+  }
+
+  base::random dice_;
+  std::vector<entry> log_;
+  position_t stored_ = 0;
+  std::uint64_t era_ = 0;
+};
+
+replica::view_ptr newest_view_in(const ring& file) {
+  replica::view_ptr found;
+  ring::cursor from = file.read(file.first());
+  for (auto one = from.next(); one && *one; one = from.next()) {
+    if (const auto* view = std::get_if<replica::order_view>(&(*one)->what.items.front())) found = view->what;
+  }
+  return found;
+}
+
+TEST(Keeper, ClaimsItsNewestViewAndAllThatIsStoredAfterAnyPowerCut) {
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    SCOPED_TRACE(seed);
+    base::random dice(seed);
+    testing::power_cut_disk disk(seed);
+    line_of_histories group(seed);
+    const uuid id = dice.id();
+    std::uint64_t promised = 0;
+    for (int life = 0; life < 8; ++life) {
+      ring file(disk, ring::bytes_min);
+      keeper kept(file, 4096);
+      if (life == 0) {
+        ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, id) &&
+                    group.write_to(kept));
+      }
+      const replica::file_state found = kept.state();
+      ASSERT_TRUE(found.can_claim());
+      EXPECT_EQ(found.id, id);
+      EXPECT_GE(found.promised, promised);
+      EXPECT_GE(found.end.position, group.stored());
+      EXPECT_LE(found.stored, group.stored());
+      EXPECT_EQ(found.newest().history, found.end.history);
+      EXPECT_EQ(found.newest().keepers, newest_view_in(file)->keepers);
+      disk.steps_left = 1 + dice.below(40);
+      do {
+        for (std::uint64_t steps = 1 + dice.below(3); steps != 0; --steps) group.step();
+        promised = kept.state().promised;
+      } while (group.write_to(kept));
+      disk.cut_power();
+    }
+  }
+}
+
+}  // namespace
+}  // namespace hauberk::history
