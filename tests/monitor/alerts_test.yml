@@ -158,6 +158,18 @@ tests:
           - {labels: '{alertname="HauberkMemberCatchingUp", member="b"}', value: 1}
           - {labels: '{alertname="HauberkFlowControl", member="c"}', value: 1}
 
+  - name: the disk of a keeper fails
+    interval: 30s
+    input_series:
+      - {series: 'up{job="hauberk"}', values: 1x10}
+      - {series: 'hauberk_group_finding{kind="keeper_failed", subject="a"}', values: 1x10}
+      - {series: 'hauberk_group_finding{kind="keeper_away", subject="b"}', values: 1x10}
+    promql_expr_test:
+      - expr: count by (alertname, subject) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="HauberkKeeperFailed", subject="a"}', value: 1}
+
   - name: certificates expire
     interval: 30s
     input_series:

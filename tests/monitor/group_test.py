@@ -1,10 +1,12 @@
 # What the monitor reports about a real group, as JSON and as metrics.
+import json
 import os
 import re
 import signal
+import subprocess
 import time
 
-from group import SOURCE, GroupTest, eventually, kinds, standings
+from group import SOURCE, TOOL, GroupTest, eventually, kinds, standings
 
 
 class Reports(GroupTest):
@@ -43,6 +45,22 @@ class Reports(GroupTest):
         self.assertEqual([(name, meaning.replace("`", ""), kind) for name, kind, meaning in listed], served)
         in_rules = set(re.findall(r"hauberk_\w+", (SOURCE / "src/tool/monitor/alerts.yml").read_text()))
         self.assertEqual(in_rules - {name for name, _, _ in served}, set())
+
+    def test_the_keepers_of_a_durable_group(self):
+        self.configure(more="pc.durable=yes")
+        self.start_all()
+        monitor = self.monitor()
+        eventually(lambda: monitor.wait_well()["durable"] and self.ask_keepers() == [True] * 3)
+        self.assertEqual(monitor.metrics()['hauberk_group_durable{group="ledger"}'], 1)
+        self.nodes[2].kill()
+        monitor.wait(lambda now: ("keeper_away", "db3") in {(each["kind"], each["subject"])
+                                                            for each in now["findings"]})
+        self.assertIn("db3: is a keeper, and is away", self.tool("status", "--config=0.cnf", code=8))
+
+    def ask_keepers(self):
+        done = subprocess.run([TOOL, "status", "--config=0.cnf", "--json"], cwd=self.folder,
+                              capture_output=True, text=True, check=False)
+        return [each["present"] for each in json.loads(done.stdout.splitlines()[-1])["keepers"]]
 
     def test_members_die_one_after_the_other(self):
         self.configure()

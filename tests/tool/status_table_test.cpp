@@ -50,6 +50,20 @@ TEST(StatusTable, IsAlignedAndSaysWhoIsBehind) {
                 "\ndb2: is catching up; dé3: its application is 70 MiB behind\n"));
 }
 
+TEST(StatusTable, NamesTheKeepersOfADurableGroup) {
+  answer said = an_answer();
+  said.report.emplace();
+  EXPECT_THAT(status_of(said, "g", now, 0, false).text, Not(HasSubstr("durable")));
+  said.report->is_durable = true;
+  said.report->keepers = {{"db1", true}, {"db2", true}, {"db4", false}};
+  const status_table made = status_of(said, "g", now, 0, false);
+  EXPECT_FALSE(made.is_well);
+  EXPECT_THAT(made.text, AllOf(HasSubstr("commits are durable; the keepers are db1, db2, db4\n"),
+                               HasSubstr("\ndb4: is a keeper, and is away")));
+  EXPECT_THAT(status_of(said, "g", now, 0, true).text,
+              AllOf(HasSubstr(R"("durable":true)"), HasSubstr(R"({"name":"db4","present":false})")));
+}
+
 TEST(StatusTable, NamesAbsentPeersOnlyAsFarAsItIsCertain) {
   answer said = an_answer();
   for (std::size_t i = 0; i < said.members.size(); ++i)

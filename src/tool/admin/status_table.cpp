@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <vector>
 
 #include "base/format.hpp"
@@ -47,6 +48,9 @@ class group_report {
                        tls::date_words(now_) + '\n';
     if (const auto& group = said_.last.group)
       made += "view " + std::to_string(group->view_number) + ", history " + to_string(group->history) + '\n';
+    if (is_durable())
+      made += "commits are durable; the keepers are " +
+              base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     if (!said_.members.empty()) made += '\n' + aligned() + '\n';
     return made + words() + '\n';
   }
@@ -68,6 +72,8 @@ class group_report {
          {"history", group ? json(to_string(group->history)) : json()},
          {"members", said_.members.size()},
          {"newest", newest_ == 0 ? json() : json(newest_)},
+         {"durable", said_.report ? json(is_durable()) : json()},
+         {"keepers", keeper_objects()},
          {"absent_peers", absent_.addresses},
          {"well", is_well()},
          {"words", words()}});
@@ -77,6 +83,16 @@ class group_report {
 
  private:
   [[nodiscard]] bool is_in_no_view() const { return reason_of(said_.last) != errc::ok; }
+  [[nodiscard]] bool is_durable() const { return said_.report && said_.report->is_durable; }
+  [[nodiscard]] std::span<const wire::keeper_report> keepers() const {
+    return said_.report ? std::span(said_.report->keepers) : std::span<const wire::keeper_report>();
+  }
+  [[nodiscard]] json keeper_objects() const {
+    json made = json::array();
+    for (const wire::keeper_report& keeper : keepers())
+      made.push_back({{"name", keeper.name}, {"present", keeper.is_present}});
+    return made;
+  }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return "not primary";
     if (!said_.last.group) return "primary or not is not known";
@@ -97,6 +113,9 @@ class group_report {
     for (const mesh::member_report& one : said_.members)
       if (const std::string against = trouble_of(one); !against.empty())
         problems_.push_back(fit(one.name) + ": " + against);
+    for (const wire::keeper_report& keeper : keepers())
+      if (!keeper.is_present)
+        problems_.push_back(fit(keeper.name) + ": is a keeper, and is away or its history file has failed");
   }
 
   /// What there is to say against this member; mostly nothing.

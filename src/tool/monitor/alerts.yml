@@ -83,6 +83,14 @@ groups:
           summary: "{{ $labels.member }} is still catching up with {{ $labels.group }}."
           description: "It has no vote meanwhile. Check its disk and its network."
 
+      - alert: HauberkKeeperFailed
+        expr: hauberk_group_finding{kind="keeper_failed"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The history file of {{ $labels.subject }} in {{ $labels.group }} does not count."
+          description: "Read its log. If its disk is full or has failed, repair that and restart it."
+
       - alert: HauberkMemberSlow
         expr: hauberk_member_slow == 1
         for: 5m

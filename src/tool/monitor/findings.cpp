@@ -21,6 +21,7 @@ class examination {
     check_quorum();
     for (const member_status& member : now_.members) check_member(member);
     check_size();
+    check_keepers();
     check_flow();
     check_links();
     check_certificates();
@@ -196,6 +197,27 @@ class examination {
       add(severity::notice, "no_redundancy", "", "One more failure can stop the group",
           "The quorum depends on each of these members: " + vital + ".",
           "Three voting members survive any one failure. The third may be an arbitrator.");
+  }
+
+  void check_keepers() {
+    const wire::node_report* report = now_.best_report();
+    if (report == nullptr) return;
+    for (const wire::keeper_report& keeper : report->keepers) {
+      if (keeper.is_present) continue;
+      const auto member = std::ranges::find(now_.members, keeper.name, &member_status::name);
+      const bool is_here = member != now_.members.end() && member->own;
+      if (is_here && member->is == standing::member)
+        add(severity::warning, "keeper_failed", keeper.name,
+            "The history file of " + keeper.name + " does not count",
+            "It is a member, but durable commits rest on the disks of the other keepers.",
+            fmt::format("Read its {}. If its disk is full or has failed, repair that and restart it.",
+                        log_name()));
+      else
+        add(now_.primaries() > 0 ? severity::notice : severity::warning, "keeper_away", keeper.name,
+            "The keeper " + keeper.name + " is away",
+            "Durable commits need a majority of the keepers, and it still counts as one.",
+            "Start it. If it is gone for good, replace it, or drop it with `hauberk member evict`.");
+    }
   }
 
   void check_flow() {

@@ -136,6 +136,11 @@ struct snapshot {
   [[nodiscard]] std::size_t size() const {
     return primaries() == 0 ? 0 : sides.front().speaker->said.members.size();
   }
+  /// The report of the member that knows most; null if it has none.
+  [[nodiscard]] const wire::node_report* best_report() const {
+    return sides.empty() || !sides.front().speaker->said.report ? nullptr
+                                                                : &*sides.front().speaker->said.report;
+  }
   [[nodiscard]] std::size_t answering() const {
     std::size_t count = 0;
     for (const member_status& member : members) count += member.own ? 1U : 0U;

@@ -49,7 +49,7 @@ export function figureList(status) {
       ? figure("Members", `${status.sides[0].members.length} of ${expected}`, `view ${status.sides[0].view}${leader ? `, led by ${leader.name}` : ""}`)
       : figure("Members", "–", `${status.members.filter((member) => member.answers).length} answering the monitor`),
     figure("Commits per second", rate === null ? "–" : format.count(rate),
-      status.position === null ? "unknown" : `position ${status.position.toLocaleString("en-US")}`),
+      status.position === null ? "unknown" : `position ${status.position.toLocaleString("en-US")}${status.durable ? ", durable" : ""}`),
     median === null
       ? figure("Commit latency", "–", rate === 0 ? "no commits now" : "none is reported")
       : figure("Commit latency", format.latency(median), `median; 99% within ${format.latency(last.latency_99_seconds)}`),

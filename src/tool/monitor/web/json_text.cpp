@@ -138,6 +138,7 @@ object sample_object(const sample& taken) {
 }  // namespace
 
 std::string json_of(const snapshot& from, std::int64_t now_ms) {
+  const wire::node_report* report = from.best_report();
   const bool is_well = from.findings.empty() || from.findings.front().level == severity::notice;
   return object()
              .text("group", from.expected.group)
@@ -150,6 +151,7 @@ std::string json_of(const snapshot& from, std::int64_t now_ms) {
              .set("primary", from.primaries() > 0, from.answering() > 0)
              .set("size", from.size(), from.primaries() > 0)
              .set("expected_size", from.expected.members, from.expected.members != 0)
+             .set("durable", report != nullptr && report->is_durable, report != nullptr)
              .set("position", from.position)
              .set("ca", certificate_object("", from.ca_ends, from).fields, from.ca_ends != 0)
              .set("findings", array_of(from.findings, finding_object))

@@ -86,6 +86,9 @@ class exposition {
              known_if(from_.position.has_value(), from_.position.value_or(0)));
     of_group("hauberk_group_ca_end_timestamp_seconds", "When the first CA in use expires, in Unix time.",
              known_if(from_.ca_ends != 0, from_.ca_ends));
+    const wire::node_report* report = from_.best_report();
+    of_group("hauberk_group_durable", "1 while commits are durable.",
+             known_if(report != nullptr, report != nullptr && report->is_durable));
     begin("hauberk_group_finding", "1 for each finding on the page.");
     for (const finding& found : from_.findings)
       add(label("kind", found.kind) + label("level", name_of(found.level)) + label("subject", found.subject),
