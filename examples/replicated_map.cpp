@@ -7,9 +7,15 @@
 //
 // A client whose connection breaks cannot know whether its last write was done. With a session it sends that
 // again, to any node, and it is done once: the numbers of the sessions are part of what all nodes agree on.
+//
+// With `node.state_dir` a node saves the map there now and then. With `pc.durable=yes`, too, no acknowledged
+// write is lost when all nodes die at once: the group delivers again what came after the saved map.
 #include <hauberk/hauberk.hpp>
 
 #include <boost/asio/ip/tcp.hpp>
+
+#include <fcntl.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -17,6 +23,8 @@
 #include <condition_variable>
 #include <csignal>
 #include <cstring>
+#include <filesystem>
+#include <fstream>
 #include <future>
 #include <iostream>
 #include <limits>
@@ -35,6 +43,7 @@ namespace {
 constexpr std::size_t line_bytes_max = 4096, keys_max = 100'000, sessions_max = 1000;
 constexpr int clients_max = 100;
 constexpr auto patience = 10s;
+constexpr hauberk::position_t events_between_saves = 1000;
 
 const std::string usage =
     "ERROR no such request: there are SET key value, ADD key number, DEL key, GET key, DUMP, STATUS and "
@@ -152,11 +161,52 @@ class store {
   std::map<std::uint64_t, session> sessions_;
 };
 
+/// The saved map: one line with the position that it has reached, and then `store::text`.
+class map_file {
+ public:
+  /// Without a folder nothing is saved.
+  explicit map_file(std::filesystem::path folder) : folder_(std::move(folder)) {}
+
+  /// Nothing if no map was saved yet.
+  std::optional<hauberk::recovered_position> load(store& into) const {
+    if (folder_.empty() || !std::filesystem::exists(folder_ / "map")) return std::nullopt;
+    std::ifstream file(folder_ / "map");
+    std::string history;
+    hauberk::position_t position = 0;
+    file >> history >> position >> std::ws;
+    const auto id = hauberk::parse_uuid(history);
+    if (!id || file.fail()) throw std::runtime_error("cannot read " + (folder_ / "map").string());
+    into = store(std::string(std::istreambuf_iterator<char>(file), {}));
+    return hauberk::recovered_position{*id, position};
+  }
+
+  /// After a crash at any moment, the old map or the new one is there. False: it is not known which.
+  [[nodiscard]] bool save(const hauberk::recovered_position& at, const std::string& text) const {
+    if (folder_.empty()) return true;
+    std::ofstream file(folder_ / "map.new");
+    file << to_string(at.history) << ' ' << at.position << '\n' << text;
+    file.close();
+    return file && sync(folder_ / "map.new") &&
+           std::rename((folder_ / "map.new").c_str(), (folder_ / "map").c_str()) == 0 && sync(folder_);
+  }
+
+ private:
+  static bool sync(const std::filesystem::path& path) {
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    const bool is_synced = file >= 0 && ::fsync(file) == 0;
+    if (file >= 0) ::close(file);
+    return is_synced;
+  }
+
+  std::filesystem::path folder_;
+};
+
 // ---- the node: the state, and the group that keeps it the same ----
 
 class node {
  public:
-  node(hauberk::group seat, store state) : seat_(std::move(seat)), state_(std::move(state)) {}
+  node(hauberk::group seat, store state, map_file file)
+      : seat_(std::move(seat)), file_(std::move(file)), state_(std::move(state)) {}
 
   /// The answer to one line of a client; from any thread.
   std::string answer(const std::string& line) {
@@ -171,6 +221,7 @@ class node {
 
   /// Takes what the group tells, until this node is out of it. Returns why; empty = it has left.
   std::string follow() {
+    save();
     while (auto event = seat_.receive()) {
       if (const auto* what = std::get_if<hauberk::message>(&*event)) {
         const std::lock_guard hold(mutex_);
@@ -193,6 +244,7 @@ class node {
         if (const auto* step = std::get_if<hauberk::policy>(&*event)) reach(step->position);
         if (const auto* other = std::get_if<hauberk::filler>(&*event)) reach(other->position);
       }
+      if (seat_.applied().position >= next_save_) save();
     }
     return "";
   }
@@ -200,6 +252,17 @@ class node {
   void leave() { (void)seat_.leave(); }
 
  private:
+  /// Only `follow` changes the state, so it reads that without the lock.
+  void save() {
+    const hauberk::recovered_position at = seat_.applied();
+    if (at.history.is_nil()) return;  // a new node, before its first event
+    next_save_ = at.position + events_between_saves;
+    if (file_.save(at, state_.text()))
+      (void)seat_.saved(at.position);  // the history file keeps all that follows
+    else
+      std::cerr << "the map is not saved: " << std::generic_category().message(errno) << '\n';
+  }
+
   std::string write(const std::string& line) {
     if (const auto room = seat_.wait_writable(line.size(), patience); !room)
       return "RETRY " + room.error().text;
@@ -250,6 +313,8 @@ class node {
   }
 
   hauberk::group seat_;
+  map_file file_;
+  hauberk::position_t next_save_ = 0;
   std::mutex mutex_;  // for all below
   std::condition_variable moved_;
   hauberk::position_t reached_ = 0;
@@ -314,11 +379,13 @@ int run(unsigned short port, const hauberk::config& options) {
   door.bind({boost::asio::ip::address_v4::loopback(), port});  // plain text: for this machine alone
 
   store state;
+  map_file file(options.get("node.state_dir").value());
+  const auto recovered = file.load(state);
   hauberk::host hooks;
   hooks.take_state = [&](auto& from, const auto& at) { return take(from, at, state); };
-  auto seat = hauberk::group::join(options, std::nullopt, std::move(hooks));
+  auto seat = hauberk::group::join(options, recovered, std::move(hooks));
   if (!seat) return std::cerr << seat.error().text << '\n', 1;
-  node here(std::move(*seat), std::move(state));
+  node here(std::move(*seat), std::move(state), std::move(file));
 
   sigset_t stop;  // taken by one thread, blocked in all
   sigemptyset(&stop);
@@ -350,6 +417,6 @@ int main(int count, char** words) {
   try {
     return run(port, *options);
   } catch (const std::exception& why) {
-    return std::cerr << "port " << port << ": " << why.what() << '\n', 1;
+    return std::cerr << "node at port " << port << ": " << why.what() << '\n', 1;
   }
 }

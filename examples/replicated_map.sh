@@ -1,12 +1,16 @@
 #!/usr/bin/env bash
 # Three nodes with one map, asked in lines of text. One is killed in the middle of a client's work, and copies the
-# map when it comes back. At the end all have the same. What is missing is built first.   examples/replicated_map.sh
+# map when it comes back. Then all are killed, and two go on. At the end all have the same. What is missing is built
+# first.   examples/replicated_map.sh
 source "$(dirname "${BASH_SOURCE[0]}")/nodes.sh"
 prepare replicated_map
 
 declare -A door_of
 for name in "${names[@]}"; do door_of[$name]=$(free_port); done
-join() { start "$1" "${door_of[$1]}" "$(options "$1" "gcache.size=512K; ${2:-}")"; }  # NAME [MORE OPTIONS]
+join() {  # NAME [MORE OPTIONS]
+  mkdir -p "$work/$1"
+  start "$1" "${door_of[$1]}" "$(options "$1" "gcache.size=512K; node.state_dir=$work/$1; pc.durable=yes; ${2:-}")"
+}
 
 ask() {  # NAME LINE: what `nc 127.0.0.1 PORT` would do
   exec 3<>"/dev/tcp/127.0.0.1/${door_of[$1]}"
@@ -47,6 +51,18 @@ join one
 until_true says one '^clients'
 sed 's/^/  one:   /' "$work/one.out"
 show one "GET visits"
+
+echo "== all nodes are killed at once, and two come back: nothing is lost"
+until_true is_whole one
+show three "ADD visits 1"
+for name in "${names[@]}"; do kill_hard "$name"; done
+join two
+join three
+until_true says two '^clients'
+show two "GET visits"
+[ "$answer" = "OK 3" ] || fail "a write is lost"
+join one
+for name in "${names[@]}"; do until_true says "$name" '^clients'; done
 
 for name in "${names[@]}"; do
   exec 3<>"/dev/tcp/127.0.0.1/${door_of[$name]}"

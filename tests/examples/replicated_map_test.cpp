@@ -7,6 +7,7 @@
 #include <array>
 #include <atomic>
 #include <boost/asio/ip/tcp.hpp>
+#include <filesystem>
 #include <memory>
 #include <mutex>
 #include <numeric>
@@ -211,6 +212,33 @@ TEST_F(ReplicatedMap, KeepsWhatItAcknowledgedWhoeverIsKilled) {
     EXPECT_THAT(nodes_[i]->out(), HasSubstr("copied "));
   }
   expect_more(100);
+  end_load();
+  expect_each_sum_once();
+  expect_all_written();
+}
+
+TEST_F(ReplicatedMap, KeepsWhatItAcknowledgedWhenAllAreKilled) {
+  const auto start_durable = [&](std::size_t i, const std::string& more = "") {
+    const auto folder = std::filesystem::path(files_[i].cert).parent_path() / ("state" + std::to_string(i));
+    std::filesystem::create_directory(folder);
+    start(i, "pc.durable=yes; node.state_dir=" + folder.string() + "; " + more);
+  };
+  start_durable(0, "pc.bootstrap=yes");
+  start_durable(1);
+  start_durable(2);
+  expect_whole();
+  fill_windows();
+  begin_load();
+  for (std::size_t last = 0; last < 3; ++last) {
+    expect_more(200);
+    for (const auto& node : nodes_) node->send_signal(SIGKILL);
+    for (const auto& node : nodes_) EXPECT_EQ(node->wait_exit(), 128 + SIGKILL);
+    start_durable((last + 1) % 3);
+    start_durable((last + 2) % 3);
+    expect_more(100);
+    start_durable(last);
+    expect_whole();
+  }
   end_load();
   expect_each_sum_once();
   expect_all_written();
