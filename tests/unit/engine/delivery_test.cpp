@@ -45,7 +45,7 @@ TEST(Delivery, HandsOverEverythingAtOnceWithNames) {
   EXPECT_EQ(*first.sender, "db1");
   EXPECT_EQ(first.ticket, 7U);
   EXPECT_EQ(first.payload.text(), "one");
-  EXPECT_EQ(*std::get<message_item>(got.items[1]).sender, base::to_string(seat(9)));
+  EXPECT_EQ(*std::get<message_item>(got.items[1]).sender, to_string(seat(9).process));
   EXPECT_EQ(std::get<filler_item>(got.items[2]).position, 3U);
   EXPECT_EQ(*std::get<message_item>(got.items[3]).sender, "db1");
   EXPECT_FALSE(queue.take(got, 0ms).any);
