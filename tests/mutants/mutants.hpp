@@ -247,8 +247,6 @@
   M(durable_founds_unpromised, "founds without the promises of a quorum")                                   \
   M(durable_founds_without_copy, "founds from its own file, though another is higher")                      \
   M(durable_any_file_counts, "takes a new file under an old name for the keeper")                           \
-  M(durable_cut_by_old_era, "cuts its file for a group of an earlier era")                                  \
-  M(durable_ticket_committed, "tells a broadcast that was not stored as committed")                         \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")

@@ -120,5 +120,22 @@ TEST(Keeper, ClaimsItsNewestViewAndAllThatIsStoredAfterAnyPowerCut) {
   }
 }
 
+TEST(Keeper, IsNotCutForAnEarlierEra) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, ring::bytes_min);
+  keeper kept(file, 4096);
+  line_of_histories group(1);
+  ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}}) &&
+              group.write_to(kept));
+  const replica::file_state before = kept.state();
+  replica::view earlier;
+  earlier.history = uuid{{2}};
+  earlier.keepers.era = before.era() - 1;
+  const result<void> done = kept.settle(earlier);
+  ASSERT_FALSE(done);
+  EXPECT_EQ(done.error().code, errc::superseded);
+  EXPECT_EQ(kept.state(), before);
+}
+
 }  // namespace
 }  // namespace hauberk::history

@@ -85,6 +85,7 @@ constexpr auto never_logged = std::to_array<std::string_view>({
     "option group.name is missing",                        // a server has a default
     ": it names no peers. To begin a new group",           // not said to a server
     "node.state_dir is not set",                           // the provider sets it
+    "pc.durable=yes needs a history file",                 // likewise
     "option pc.arbitrator=yes is not allowed with",        // a server is no arbitrator
     "host::card has more than",                            // the provider's is shorter
     " was copied, but host::take_state returned another",  // the provider returns an error instead

@@ -4,6 +4,7 @@
 
 #include "replica/durable/file_assembly.hpp"
 #include "replica/durable/keeper_changes.hpp"
+#include "replica/durable/refounding.hpp"
 #include "unit/replica/parts/one_member.hpp"
 
 namespace hauberk::replica::parts {
@@ -126,6 +127,104 @@ TEST_F(claimed_files, do_not_decide_once_a_member_has_seen_the_end_of_durability
   EXPECT_TRUE(those().is_durable());
   add('b', ending, 10).known.pending = view_with(7, {});
   EXPECT_FALSE(those().is_durable());
+}
+
+/// Member a, among the keepers a, b and c of era 2.
+class one_keeper : public one_member {
+ protected:
+  static view durable_view() {
+    view made = view_of("abc", 2);
+    made.keepers = {2, keepers_of("abc"), {}, false};
+    return made;
+  }
+  static file_state file_of(char name, position_t last) {
+    file_state made;
+    made.id = process_of(name);
+    made.promised = 2;
+    made.first = 1;
+    made.end = {the_history, last};
+    made.marks = {{1, std::make_shared<const view>(durable_view())}};
+    return made;
+  }
+
+  /// Its file and its application end at position 10.
+  void restart() {
+    my_.become_joiner();
+    joining_.begin_again({the_history, 10});
+    my_.primary.told_view = std::make_shared<const view>(durable_view());  // so it can replay
+    storing_.handle_file(file_of('a', 10), 0);
+    my_.now += 1min;
+  }
+  /// That node has no data to found from.
+  void hear(char name, file_state file) {
+    peer& from = my_.peers.link_up(process_of(name), std::string(1, name), my_.now);
+    heartbeats_.note_link_up(from);
+    claim said;
+    said.version = ++versions_;
+    said.is_open = true;
+    said.file = std::move(file);
+    claims_.handle(from, said);
+  }
+  bool founds() {
+    claims_.say();
+    return refounding_.consider().founds;
+  }
+  /// The last effect of that kind; all are dropped.
+  template <typename Effect>
+  std::optional<Effect> asked() {
+    std::optional<Effect> found;
+    while (const std::optional<effect> what = out_.next_effect()) {
+      if (const auto* one = std::get_if<Effect>(&*what)) found = *one;
+    }
+    return found;
+  }
+
+  refounding refounding_{my_, out_, storing_, joining_, claims_};
+
+ private:
+  std::uint64_t versions_ = 0;
+};
+
+TEST_F(one_keeper, counts_only_what_its_file_has_of_this_history_and_era) {
+  begin("abc", 'a');
+  log_.store_upto(2);
+  commit(durable_view());
+  const auto says = [&](file_state file) {
+    storing_.handle_file(std::move(file), 0);
+    return storing_.said_by(*my_.views.committed->find_name("a")).upto;
+  };
+  file_state file = file_of('a', 2);
+  EXPECT_EQ(says(file), 2U);
+  file.end.history = process_of('G');
+  EXPECT_EQ(says(file), 0U) << "it lacks the first view of this history";
+  file = file_of('a', 2);
+  file.promised = 3;
+  EXPECT_EQ(says(file), 0U) << "it has promised a later era";
+}
+
+TEST_F(one_keeper, founds_once_a_quorum_has_promised) {
+  restart();
+  hear('b', file_of('b', 10));
+  EXPECT_FALSE(founds());
+  const label_file promise = asked<label_file>().value_or(label_file{});
+  ASSERT_GT(promise.era, 2U);
+  const auto promised = [&](file_state file) {
+    file.promised = promise.era;
+    file.promised_to = promise.to;
+    return file;
+  };
+  storing_.handle_file(promised(file_of('a', 10)), promise.number);
+  EXPECT_FALSE(founds());
+  hear('b', promised(file_of('b', 10)));
+  EXPECT_TRUE(founds());
+}
+
+TEST_F(one_keeper, copies_a_higher_file_before_it_asks_for_promises) {
+  restart();
+  hear('b', file_of('b', 12));
+  EXPECT_FALSE(founds());
+  EXPECT_EQ(asked<copy_file>().value_or(copy_file{}).from, "b");
+  EXPECT_FALSE(storing_.is_busy());
 }
 
 }  // namespace
