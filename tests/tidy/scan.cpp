@@ -92,6 +92,7 @@ std::string without_directives(std::string code) {
 bool opens_container(std::string head) {
   static const std::regex lead(R"(^\s*((template\s*<[^{}]*>|export|inline|static|typedef|constexpr)\s*)*)");
   static const std::regex container(R"(^(namespace|class|struct|union|enum|extern)\b)");
+  head.erase(0, head.find_first_not_of(" \n"));  // std::regex recurses for each blank of a long macro
   head = std::regex_replace(head, lead, "", std::regex_constants::format_first_only);
   return std::regex_search(head, container);
 }
