@@ -94,6 +94,7 @@
   <elf-symbol name='hauberk_receive_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reconnect_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reload_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_saved_in_HAUBERK_1_7' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_desynced_in_HAUBERK_1_5' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_options_in_HAUBERK_1_4' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -966,6 +967,7 @@
   <pointer-type-def type-id='20340682' size-in-bits='64' id='e99804e4' />
   <pointer-type-def type-id='72888d7d' size-in-bits='64' id='9ec03431' />
   <pointer-type-def type-id='0e54d0b7' size-in-bits='64' id='d178337b' />
+  <pointer-type-def type-id='ec59c24a' size-in-bits='64' id='8609aaec' />
   <pointer-type-def type-id='bd2aa516' size-in-bits='64' id='6598d888' />
   <pointer-type-def type-id='a4700c61' size-in-bits='64' id='a6aaf03d' />
   <pointer-type-def type-id='f9578e1a' size-in-bits='64' id='33859024' />
@@ -1455,6 +1457,10 @@
    <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_saved_in_HAUBERK_1_7' mangled-name='hauberk_saved_in_HAUBERK_1_7' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_saved_in_HAUBERK_1_7'>
+   <parameter type-id='8609aaec' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_set_desynced_in_HAUBERK_1_5' mangled-name='hauberk_set_desynced_in_HAUBERK_1_5' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_desynced_in_HAUBERK_1_5'>
    <parameter type-id='a293beef' />
    <return type-id='48b5725f' />
@@ -1684,6 +1690,12 @@
   <function-type size-in-bits='64' id='bd2aa516'>
    <parameter type-id='1c954643' />
    <parameter type-id='8a121f49' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='ec59c24a'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='9c313c2d' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>

@@ -23,6 +23,10 @@ class Check(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.library = probe.Library.of(LIBRARY, check.HEADERS)
+        # These would get another name when a test reorders the events.
+        cls.library.symbols = {name: version for name, version
+                               in cls.library.symbols.items()
+                               if "St7variant" not in name}
         folder = tempfile.TemporaryDirectory()
         cls.addClassCleanup(folder.cleanup)
         cls.folder = pathlib.Path(folder.name)

@@ -22,11 +22,13 @@
   <elf-symbol name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostERKSt8functionIFbRKS8_IFNS_6resultIvEEmRKS8_IFvRKSt7variantIJNS_4viewENS_6policyENS_7messageENS_6fillerENS_7outcomeENS_6expiryENS_6streamENS_13state_requestENS_8farewellEEEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group5savedEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group7isolateEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -177,6 +179,8 @@
   <pointer-type-def type-id='902c15cf' size-in-bits='64' id='da66777f' />
   <qualified-type-def type-id='45f933d7' const='yes' id='7ea00966' />
   <pointer-type-def type-id='7ea00966' size-in-bits='64' id='a1eea2a4' />
+  <qualified-type-def type-id='5d547c86' const='yes' id='bef17a76' />
+  <reference-type-def kind='lvalue' type-id='bef17a76' size-in-bits='64' id='e6238bf0' />
   <qualified-type-def type-id='368985ce' const='yes' id='44dba51b' />
   <pointer-type-def type-id='44dba51b' size-in-bits='64' id='96c50c23' />
   <qualified-type-def type-id='0f235c40' const='yes' id='e980d331' />
@@ -350,6 +354,466 @@
   <qualified-type-def type-id='86de309b' volatile='yes' id='676618b5' />
   <pointer-type-def type-id='676618b5' size-in-bits='64' id='64b8c24d' />
   <type-decl name='void' id='48b5725f' />
+  <function-decl name='type_option_type' mangled-name='type_option_type' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_type'>
+   <parameter type-id='0a60a80f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_option_info' mangled-name='type_option_info' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_info'>
+   <parameter type-id='d9c2ff8b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_config' mangled-name='type_config' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_config'>
+   <parameter type-id='91d6d10d' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_errc' mangled-name='type_errc' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_errc'>
+   <parameter type-id='9f570a83' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_condition' mangled-name='type_condition' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_condition'>
+   <parameter type-id='f6a91cae' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_error' mangled-name='type_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_error'>
+   <parameter type-id='5444aa37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_certificate' mangled-name='type_certificate' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_certificate'>
+   <parameter type-id='04a63134' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_member' mangled-name='type_member' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_member'>
+   <parameter type-id='65cd10cd' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_link_row' mangled-name='type_link_row' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row'>
+   <parameter type-id='47004eb6' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_link_row_check' mangled-name='type_link_row_check' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row_check'>
+   <parameter type-id='1c260282' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_view' mangled-name='type_view' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_view'>
+   <parameter type-id='3d54cb28' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_policy_step' mangled-name='type_policy_step' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy_step'>
+   <parameter type-id='207e483e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_policy' mangled-name='type_policy' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy'>
+   <parameter type-id='2b5247d9' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_fragment' mangled-name='type_fragment' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_fragment'>
+   <parameter type-id='b8deb107' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_message' mangled-name='type_message' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_message'>
+   <parameter type-id='35717134' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_filler' mangled-name='type_filler' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_filler'>
+   <parameter type-id='707812e9' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_outcome_kind' mangled-name='type_outcome_kind' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome_kind'>
+   <parameter type-id='7710b886' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_outcome' mangled-name='type_outcome' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome'>
+   <parameter type-id='61694e95' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_expiry_of' mangled-name='type_expiry_of' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry_of'>
+   <parameter type-id='68ca166a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_expiry' mangled-name='type_expiry' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry'>
+   <parameter type-id='0b475c4a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_state_request' mangled-name='type_state_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_request'>
+   <parameter type-id='34830ac8' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_farewell' mangled-name='type_farewell' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_farewell'>
+   <parameter type-id='47d192db' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_group' mangled-name='type_group' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_group'>
+   <parameter type-id='322b579c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_peer' mangled-name='type_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_peer'>
+   <parameter type-id='9605f4a7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_donor_request' mangled-name='type_donor_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_donor_request'>
+   <parameter type-id='345e18bf' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_host' mangled-name='type_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_host'>
+   <parameter type-id='64e74411' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_level' mangled-name='type_log_level' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_level'>
+   <parameter type-id='585fe26c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_field' mangled-name='type_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_field'>
+   <parameter type-id='a6a52b9a' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_log_line' mangled-name='type_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_line'>
+   <parameter type-id='755e45f8' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_histogram' mangled-name='type_histogram' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_histogram'>
+   <parameter type-id='0dce341f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_refusals' mangled-name='type_refusals' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_refusals'>
+   <parameter type-id='1cf4b6d4' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_metrics' mangled-name='type_metrics' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_metrics'>
+   <parameter type-id='f7bc0736' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
+   <parameter type-id='dea6f7f7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_stream_wait' mangled-name='type_stream_wait' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream_wait'>
+   <parameter type-id='5737ae9c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_uuid' mangled-name='type_uuid' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_uuid'>
+   <parameter type-id='d32a0d12' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_recovered_position' mangled-name='type_recovered_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_recovered_position'>
+   <parameter type-id='fc5ddcd4' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='5f0df7ea' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk14error_categoryEv' mangled-name='symbol_ZN7hauberk14error_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk14error_categoryEv'>
+   <parameter type-id='64924c0e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk18condition_categoryEv' mangled-name='symbol_ZN7hauberk18condition_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk18condition_categoryEv'>
+   <parameter type-id='64924c0e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='a5c294ce' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group12set_desyncedEb' mangled-name='symbol_ZN7hauberk5group12set_desyncedEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12set_desyncedEb'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13begin_leavingEv' mangled-name='symbol_ZN7hauberk5group13begin_leavingEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingEv'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' mangled-name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' mangled-name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE'>
+   <parameter type-id='4941c962' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostERKSt8functionIFbRKS8_IFNS_6resultIvEEmRKS8_IFvRKSt7variantIJNS_4viewENS_6policyENS_7messageENS_6fillerENS_7outcomeENS_6expiryENS_6streamENS_13state_requestENS_8farewellEEEEEEEEE' mangled-name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostERKSt8functionIFbRKS8_IFNS_6resultIvEEmRKS8_IFvRKSt7variantIJNS_4viewENS_6policyENS_7messageENS_6fillerENS_7outcomeENS_6expiryENS_6streamENS_13state_requestENS_8farewellEEEEEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostERKSt8functionIFbRKS8_IFNS_6resultIvEEmRKS8_IFvRKSt7variantIJNS_4viewENS_6policyENS_7messageENS_6fillerENS_7outcomeENS_6expiryENS_6streamENS_13state_requestENS_8farewellEEEEEEEEE'>
+   <parameter type-id='4941c962' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' mangled-name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5savedEm' mangled-name='symbol_ZN7hauberk5group5savedEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5savedEm'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7isolateEv' mangled-name='symbol_ZN7hauberk5group7isolateEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7isolateEv'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='30b06c58' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7receiveEv' mangled-name='symbol_ZN7hauberk5group7receiveEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveEv'>
+   <parameter type-id='30b06c58' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group9reconnectEv' mangled-name='symbol_ZN7hauberk5group9reconnectEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9reconnectEv'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC1EOS0_' mangled-name='symbol_ZN7hauberk5groupC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC2EOS0_' mangled-name='symbol_ZN7hauberk5groupC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupD1Ev' mangled-name='symbol_ZN7hauberk5groupD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD1Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupD2Ev' mangled-name='symbol_ZN7hauberk5groupD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD2Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5groupaSEOS0_' mangled-name='symbol_ZN7hauberk5groupaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupaSEOS0_'>
+   <parameter type-id='62e33a76' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config13known_optionsEv' mangled-name='symbol_ZN7hauberk6config13known_optionsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config13known_optionsEv'>
+   <parameter type-id='97d8a4e2' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='b2a50389' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='b2a50389' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream8set_rateEm' mangled-name='symbol_ZN7hauberk6stream8set_rateEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream8set_rateEm'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC1EOS0_' mangled-name='symbol_ZN7hauberk6streamC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC2EOS0_' mangled-name='symbol_ZN7hauberk6streamC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamD1Ev' mangled-name='symbol_ZN7hauberk6streamD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD1Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamD2Ev' mangled-name='symbol_ZN7hauberk6streamD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD2Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk6streamaSEOS0_' mangled-name='symbol_ZN7hauberk6streamaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamaSEOS0_'>
+   <parameter type-id='a204f4df' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' mangled-name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE'>
+   <parameter type-id='3dda1a5b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group12current_viewEv' mangled-name='symbol_ZNK7hauberk5group12current_viewEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group12current_viewEv'>
+   <parameter type-id='5dfbdda7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group4holdEv' mangled-name='symbol_ZNK7hauberk5group4holdEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4holdEv'>
+   <parameter type-id='6052cbb3' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group4portEv' mangled-name='symbol_ZNK7hauberk5group4portEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4portEv'>
+   <parameter type-id='0ced1758' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group5linksEv' mangled-name='symbol_ZNK7hauberk5group5linksEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group5linksEv'>
+   <parameter type-id='2b299df1' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group6closedEv' mangled-name='symbol_ZNK7hauberk5group6closedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6closedEv'>
+   <parameter type-id='eecade95' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='2a39a1ab' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7appliedEv' mangled-name='symbol_ZNK7hauberk5group7appliedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7appliedEv'>
+   <parameter type-id='11d2eed0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7metricsEv' mangled-name='symbol_ZNK7hauberk5group7metricsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7metricsEv'>
+   <parameter type-id='050a9a6e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7optionsB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config4textB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config4textB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config4textB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5givenB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5notesB5cxx11Ev'>
+   <parameter type-id='6e1e3154' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream4peerB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev'>
+   <parameter type-id='b6802473' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk9histogram5countEv' mangled-name='symbol_ZNK7hauberk9histogram5countEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram5countEv'>
+   <parameter type-id='0ced1757' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk9histogram8quantileEd' mangled-name='symbol_ZNK7hauberk9histogram8quantileEd' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram8quantileEd'>
+   <parameter type-id='12065316' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <namespace-decl name='hauberk'>
    <class-decl name='config' size-in-bits='128' visibility='default' id='8ae1361d'>
     <member-type access='private'>
@@ -1094,462 +1558,11 @@
     </data-member>
    </class-decl>
    <typedef-decl name='cookie_t' type-id='9c313c2d' id='60ef97f1' />
+   <typedef-decl name='history_replay' type-id='2448cf7f' id='5d547c86' />
    <typedef-decl name='payload_source' type-id='265921e1' id='643b6bfa' />
    <typedef-decl name='position_t' type-id='9c313c2d' id='e0f1fa4c' />
    <typedef-decl name='ticket_t' type-id='9c313c2d' id='ad3630b3' />
   </namespace-decl>
-  <function-decl name='type_option_type' mangled-name='type_option_type' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_type'>
-   <parameter type-id='0a60a80f' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_option_info' mangled-name='type_option_info' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_option_info'>
-   <parameter type-id='d9c2ff8b' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_config' mangled-name='type_config' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_config'>
-   <parameter type-id='91d6d10d' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_errc' mangled-name='type_errc' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_errc'>
-   <parameter type-id='9f570a83' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_condition' mangled-name='type_condition' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_condition'>
-   <parameter type-id='f6a91cae' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_error' mangled-name='type_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_error'>
-   <parameter type-id='5444aa37' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_certificate' mangled-name='type_certificate' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_certificate'>
-   <parameter type-id='04a63134' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_member' mangled-name='type_member' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_member'>
-   <parameter type-id='65cd10cd' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_link_row' mangled-name='type_link_row' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row'>
-   <parameter type-id='47004eb6' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_link_row_check' mangled-name='type_link_row_check' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_link_row_check'>
-   <parameter type-id='1c260282' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_view' mangled-name='type_view' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_view'>
-   <parameter type-id='3d54cb28' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_policy_step' mangled-name='type_policy_step' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy_step'>
-   <parameter type-id='207e483e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_policy' mangled-name='type_policy' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_policy'>
-   <parameter type-id='2b5247d9' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_fragment' mangled-name='type_fragment' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_fragment'>
-   <parameter type-id='b8deb107' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_message' mangled-name='type_message' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_message'>
-   <parameter type-id='35717134' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_filler' mangled-name='type_filler' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_filler'>
-   <parameter type-id='707812e9' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_outcome_kind' mangled-name='type_outcome_kind' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome_kind'>
-   <parameter type-id='7710b886' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_outcome' mangled-name='type_outcome' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_outcome'>
-   <parameter type-id='61694e95' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_expiry_of' mangled-name='type_expiry_of' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry_of'>
-   <parameter type-id='68ca166a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_expiry' mangled-name='type_expiry' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_expiry'>
-   <parameter type-id='0b475c4a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_state_request' mangled-name='type_state_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_request'>
-   <parameter type-id='34830ac8' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_farewell' mangled-name='type_farewell' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_farewell'>
-   <parameter type-id='47d192db' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_group' mangled-name='type_group' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_group'>
-   <parameter type-id='322b579c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_peer' mangled-name='type_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_peer'>
-   <parameter type-id='9605f4a7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_donor_request' mangled-name='type_donor_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_donor_request'>
-   <parameter type-id='345e18bf' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_host' mangled-name='type_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_host'>
-   <parameter type-id='64e74411' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_level' mangled-name='type_log_level' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_level'>
-   <parameter type-id='585fe26c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_field' mangled-name='type_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_field'>
-   <parameter type-id='a6a52b9a' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_log_line' mangled-name='type_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_log_line'>
-   <parameter type-id='755e45f8' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_histogram' mangled-name='type_histogram' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_histogram'>
-   <parameter type-id='0dce341f' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_refusals' mangled-name='type_refusals' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_refusals'>
-   <parameter type-id='1cf4b6d4' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_metrics' mangled-name='type_metrics' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_metrics'>
-   <parameter type-id='f7bc0736' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
-   <parameter type-id='dea6f7f7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_stream_wait' mangled-name='type_stream_wait' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream_wait'>
-   <parameter type-id='5737ae9c' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_uuid' mangled-name='type_uuid' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_uuid'>
-   <parameter type-id='d32a0d12' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_recovered_position' mangled-name='type_recovered_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_recovered_position'>
-   <parameter type-id='fc5ddcd4' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='5f0df7ea' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk14error_categoryEv' mangled-name='symbol_ZN7hauberk14error_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk14error_categoryEv'>
-   <parameter type-id='64924c0e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk18condition_categoryEv' mangled-name='symbol_ZN7hauberk18condition_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk18condition_categoryEv'>
-   <parameter type-id='64924c0e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group10set_weightESt17basic_string_viewIcSt11char_traitsIcEEjNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='a5c294ce' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' mangled-name='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11open_streamESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultINS_6streamEEEEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group12set_desyncedEb' mangled-name='symbol_ZN7hauberk5group12set_desyncedEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12set_desyncedEb'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group12wait_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13begin_leavingEv' mangled-name='symbol_ZN7hauberk5group13begin_leavingEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13begin_leavingEv'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' mangled-name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' mangled-name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE'>
-   <parameter type-id='4941c962' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' mangled-name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7isolateEv' mangled-name='symbol_ZN7hauberk5group7isolateEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7isolateEv'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='30b06c58' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group7receiveEv' mangled-name='symbol_ZN7hauberk5group7receiveEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveEv'>
-   <parameter type-id='30b06c58' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' mangled-name='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9broadcastESt4spanIKSt4byteLm18446744073709551615EESt8functionIFvRKNS_7outcomeEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5group9reconnectEv' mangled-name='symbol_ZN7hauberk5group9reconnectEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group9reconnectEv'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC1EOS0_' mangled-name='symbol_ZN7hauberk5groupC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC2EOS0_' mangled-name='symbol_ZN7hauberk5groupC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupD1Ev' mangled-name='symbol_ZN7hauberk5groupD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD1Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupD2Ev' mangled-name='symbol_ZN7hauberk5groupD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupD2Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk5groupaSEOS0_' mangled-name='symbol_ZN7hauberk5groupaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5groupaSEOS0_'>
-   <parameter type-id='62e33a76' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6config13known_optionsEv' mangled-name='symbol_ZN7hauberk6config13known_optionsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config13known_optionsEv'>
-   <parameter type-id='97d8a4e2' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config4loadESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='b2a50389' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6config5parseESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='b2a50389' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' mangled-name='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream10write_someESt4spanIKSt4byteLm18446744073709551615EE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream4readESt4spanISt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='98894bbe' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5closeESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream5writeESt4spanIKSt4byteLm18446744073709551615EENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream6finishENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
-   <parameter type-id='813e7874' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream8set_rateEm' mangled-name='symbol_ZN7hauberk6stream8set_rateEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream8set_rateEm'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6stream9call_whenENS0_4waitESt8functionIFvvEE'>
-   <parameter type-id='03347643' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC1EOS0_' mangled-name='symbol_ZN7hauberk6streamC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC1ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC2EOS0_' mangled-name='symbol_ZN7hauberk6streamC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2EOS0_'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' mangled-name='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamC2ESt10unique_ptrINS0_4implESt14default_deleteIS2_EE'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamD1Ev' mangled-name='symbol_ZN7hauberk6streamD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD1Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamD2Ev' mangled-name='symbol_ZN7hauberk6streamD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamD2Ev'>
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk6streamaSEOS0_' mangled-name='symbol_ZN7hauberk6streamaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk6streamaSEOS0_'>
-   <parameter type-id='a204f4df' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' mangled-name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE'>
-   <parameter type-id='3dda1a5b' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group12current_viewEv' mangled-name='symbol_ZNK7hauberk5group12current_viewEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group12current_viewEv'>
-   <parameter type-id='5dfbdda7' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group4holdEv' mangled-name='symbol_ZNK7hauberk5group4holdEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4holdEv'>
-   <parameter type-id='6052cbb3' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group4portEv' mangled-name='symbol_ZNK7hauberk5group4portEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group4portEv'>
-   <parameter type-id='0ced1758' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group5linksEv' mangled-name='symbol_ZNK7hauberk5group5linksEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group5linksEv'>
-   <parameter type-id='2b299df1' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group6closedEv' mangled-name='symbol_ZNK7hauberk5group6closedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6closedEv'>
-   <parameter type-id='eecade95' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group6metricESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='2a39a1ab' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7appliedEv' mangled-name='symbol_ZNK7hauberk5group7appliedEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7appliedEv'>
-   <parameter type-id='11d2eed0' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7metricsEv' mangled-name='symbol_ZNK7hauberk5group7metricsEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7metricsEv'>
-   <parameter type-id='050a9a6e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' mangled-name='symbol_ZNK7hauberk5group7optionsB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk5group7optionsB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config3getB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE'>
-   <parameter type-id='479e4afb' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config4textB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config4textB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config4textB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5givenB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5givenB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6config5notesB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6config5notesB5cxx11Ev'>
-   <parameter type-id='6e1e3154' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream4peerB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' mangled-name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev'>
-   <parameter type-id='b6802473' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev'>
-   <parameter type-id='c626191e' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk9histogram5countEv' mangled-name='symbol_ZNK7hauberk9histogram5countEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram5countEv'>
-   <parameter type-id='0ced1757' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='symbol_ZNK7hauberk9histogram8quantileEd' mangled-name='symbol_ZNK7hauberk9histogram8quantileEd' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram8quantileEd'>
-   <parameter type-id='12065316' />
-   <return type-id='48b5725f' />
-  </function-decl>
   <namespace-decl name='std'>
    <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
     <data-member access='private' layout-offset-in-bits='0'>
@@ -1707,6 +1720,7 @@
    <typedef-decl name='string_view' type-id='f4620fdb' id='edda6ac0' />
    <class-decl name='basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='f4620fdb' />
    <class-decl name='counting_semaphore&lt;1&gt;' visibility='default' is-declaration-only='yes' id='ab5c7009' />
+   <class-decl name='function&lt;bool(const std::function&lt;hauberk::result&lt;void&gt;(long unsigned int, const std::function&lt;void(const std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt;&amp;)&gt;&amp;)&gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2448cf7f' />
    <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
    <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
    <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
