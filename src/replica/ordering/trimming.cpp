@@ -88,8 +88,11 @@ void trimming::trim_window(position_t lacked) {
 }
 
 // The history file takes entries in batches. A large payload must not push those out that wait for the next.
+// Entries also wait while a keeper's file fills a gap, or that of an arbitrator would find the next one.
 bool trimming::waits_for_file() const {
-  return feed_.taken() == my_.log.start() - 1 && my_.retired_bytes <= my_.settings.window_bytes / 4;
+  const bool is_wanted =
+      my_.file.id.is_nil() ? feed_.taken() == my_.log.start() - 1 : feed_.taken() < my_.log.start();
+  return is_wanted && my_.retired_bytes <= my_.settings.window_bytes / 4;
 }
 
 // A member that gets its weight may lack a little, and the only other member with these entries may die.
