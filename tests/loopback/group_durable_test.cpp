@@ -232,8 +232,10 @@ TEST_F(GroupDurable, IsSwitchedOnAndOffWhileMessagesFlow) {
   }
   writing = {};
   ASSERT_TRUE(at("db2").log().wait_messages(sent));
-  const std::vector<seen_message> all = at("db2").log().messages();
   EXPECT_TRUE(std::ranges::all_of(at("db2").log().views(), &view::primary));
+  expect_messages("db1", at("db2").log().messages());
+  (*nodes_.at("db2"))->isolate();
+  const std::vector<seen_message> all = write("db1", 1);  // by the arbitrator's file, which had a gap
   crash_all();
   restart("db1");  // the state file has the option
   restart("arbiter");
