@@ -51,6 +51,7 @@ options() {  # NAME [MORE OPTIONS]
 }
 
 start() {  # NAME ARGUMENTS…: of the program
+  : >"$work/$1.out"  # now, or `says` could still read what its last process said
   "$program" "${@:2}" >"$work/$1.out" 2>"$work/$1.log" &
   pid_of[$1]=$!
 }
