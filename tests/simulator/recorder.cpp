@@ -348,6 +348,13 @@ void recorder::deliver(witness& who, position_t where, entry what) {
       !is_of_void(*what.view) && (shared <= chronicle_.newest() || who.is_arbitrator)) {
     fork(who, shared, *what.view);
   }
+  // The founder has a copy of what an earlier one went on without, and all that came since is lost.
+  if (is_forked && !chronicle_.histories.contains(what.view->history) && shared > chronicle_.newest() &&
+      what.view->forks.back() == who.recovered && chronicle_.is_void(who.recovered.history, shared)) {
+    fork(who, std::min(chronicle_.over.at(who.recovered.history), chronicle_.newest()), *what.view);
+    chronicle_.over[who.recovered.history] = shared;
+    while (chronicle_.log.size() < shared) chronicle_.log.emplace_back().what = kind::unseen;
+  }
   // Who catches up before it has joined is in the history of its state.
   const uuid& lives_in = who.history.is_nil() ? who.recovered.history : who.history;
   if (chronicle_.is_void(lives_in, where)) {  // as has only become known
