@@ -8,9 +8,8 @@ import faults.gtids
 import faults.positions
 import faults.settings
 from booted import command as booted
-from chaos import command as chaos, cuts
+from chaos import command as chaos, cuts, durable
 import faults.standing_still
-from chaos import command as chaos
 from client import Lost, SqlError
 from cluster import Cluster
 from machines import command as machines
@@ -48,6 +47,7 @@ def options():
     one.add_argument("--older", help="another provider, for `mixed` and `older-folders`")
     chaos.add_arguments(commands.add_parser("chaos", help="random faults under load; the recorded history is checked"))
     cuts.add_arguments(commands.add_parser("cuts", help="hiccups of the network, and halves that go on"))
+    durable.add_arguments(commands.add_parser("durable", help="certain power cuts, with and without pc.durable"))
     machines.add_arguments(commands.add_parser("machines", help="how a cluster comes up on Debian machines in network namespaces"))
     booted.add_arguments(commands.add_parser("booted", help="the packages on Debian machines that run systemd"))
     return parser.parse_args()
@@ -88,6 +88,7 @@ def main():
     given = options()
     if given.command == "chaos": sys.exit(chaos.main(given))
     if given.command == "cuts": sys.exit(cuts.main(given))
+    if given.command == "durable": sys.exit(durable.main(given))
     if given.command == "machines": return machines.main(given)
     if given.command == "booted":
         return booted.main(given)

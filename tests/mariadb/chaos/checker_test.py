@@ -4,7 +4,7 @@
 import unittest
 
 from .checker import check, check_turns
-from .compare import State, differences
+from .compare import State, differences, unlogged
 from .history import Append, Lists, Outcome, Read, Transaction, outcome_of
 from .logs import COPY_BEGINS, SIGNS
 
@@ -155,6 +155,22 @@ class Servers(unittest.TestCase):
 
     def test_orphans(self) -> None:
         self.assertEqual(["orphans"], self.third_with(orphans=[("4",)]))
+
+
+class BinaryLogs(unittest.TestCase):
+    LOG = ("### UPDATE `chaos`.`lists_0`\n### WHERE\n###   @1=4\n"
+           "###   @2='7 11'\n### SET\n###   @1=4\n###   @2='7 11 12'\n")
+
+    def lacks(self, outcome: Outcome, element: int) -> bool:
+        return bool(unlogged("n1", self.LOG, [
+            at(0, outcome, Append("lists_0/4", element))]))
+
+    def test_only_the_event_that_appends_a_number_counts(self) -> None:
+        self.assertEqual([False, True, True, True],
+                         [self.lacks(OK, one) for one in (12, 11, 4, 2)])
+
+    def test_what_was_not_acknowledged_may_be_missing(self) -> None:
+        self.assertFalse(self.lacks(UNKNOWN, 11))
 
 
 class LogLines(unittest.TestCase):

@@ -5,26 +5,30 @@ import functools
 import itertools
 import pathlib
 import random
+import statistics
 import time
 import traceback
 from collections.abc import Collection, Iterator
 
 from .checker import HARMLESS, Finding
-from .faults import FAULTS
-from .site import DRAWN, SERVERS, Shape, Site, is_galera
+from .faults import CUTS, FAULTS, KNOWN
+from .site import DRAWN, DURABLE, OPTIONS, SERVERS, Shape, Site, is_galera
 from .system import Broken, withdraw
 from .trial import Trial
-from .work import OPTIONAL
+from .work import ON_TABLES, OPTIONAL
 
 PASSED, FAILED, BROKEN = 0, 1, 2
 ALWAYS_TOLD = ("acknowledged", "refused", "unknown", "copies", "self-exits",
                "exit-codes", "lost", "different-data", "person")
 
 
-def some_of(known: Collection[str], text: str) -> list[str]:
-    if unknown := set(text.split(",")).difference(known):
+def some_of(known: Collection[str], groups: dict[str, Collection[str]],
+            text: str) -> list[str]:
+    names = [name for word in text.split(",")
+             for name in groups.get(word, [word])]
+    if unknown := set(names).difference(known):
         raise argparse.ArgumentTypeError(f"unknown: {sorted(unknown)}")
-    return text.split(",")
+    return names
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -36,15 +40,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     length.add_argument("--minutes", type=float, default=5,
                         help="no round begins later (5)")
     length.add_argument("--rounds", type=int, help="so many rounds")
+    length.add_argument("--cuts", type=int, help="so many power cuts")
+    add("--durable", action="store_true",
+        help="pc.durable=yes, the default timeouts, and short rounds")
+    add("--flush", type=int, choices=[0, 1, 2],
+        help="of InnoDB; default: 1, and from the seed with --durable")
     add("--layout", choices=SERVERS, help="default: from the seed")
     add("--log-bin", choices=["yes", "no"], help="default: from the seed")
     add("--method", choices=["rsync", "mariabackup"],
         help="of copies; default: from the seed")
-    add("--faults", type=functools.partial(some_of, FAULTS),
-        default=list(FAULTS),
-        help=f"some, with commas, of: {' '.join(FAULTS)}")
-    add("--without", type=functools.partial(some_of, OPTIONAL), default=[],
-        help=f"kinds of work, with commas, of: {' '.join(OPTIONAL)}")
+    add("--faults", type=functools.partial(some_of, KNOWN, {"all": KNOWN}),
+        help=f"all, or some, with commas, of: {' '.join(KNOWN)}")
+    add("--without", default=[],
+        type=functools.partial(some_of, OPTIONAL, {"ddl": ON_TABLES}),
+        help=f"kinds of work, with commas, of: ddl {' '.join(OPTIONAL)}")
     add("--cluster-rounds", type=int, default=20,
         help="a new cluster begins after so many rounds (20)")
     add("--rate", type=float, default=40,
@@ -70,8 +79,12 @@ def shape_of(seed: str, given: argparse.Namespace) -> Shape:
     layout = dice.choices(DRAWN, (2, 1, 1))[0]
     log_bin = dice.choice(["yes", "no"])
     method = dice.choices(["rsync", "mariabackup"], (5, 1))[0]
-    return Shape(given.layout or layout, (given.log_bin or log_bin) == "yes",
-                 given.method or method)
+    has_log_bin = (given.log_bin or log_bin) == "yes"
+    flush = dice.choice([0, 2, 1] if has_log_bin else [0, 2])
+    if given.flush is not None or not given.durable:
+        flush = 1 if given.flush is None else given.flush
+    return Shape(given.layout or layout, has_log_bin, given.method or method,
+                 flush, 1 if flush == 1 else dice.choice([0, 1]))
 
 
 def in_words(counts: collections.Counter, always: tuple[str, ...]) -> str:
@@ -84,10 +97,13 @@ class Run:
         self.given, self.began = given, time.monotonic()
         self.counts: collections.Counter = collections.Counter()
         self.rounds = self.failures = 0
+        self.returns: list[float] = []  # as a stage has them
 
     def is_over(self) -> bool:
         if self.failures and self.given.first_failure:
             return True
+        if self.given.cuts is not None:
+            return self.counts["cuts"] >= self.given.cuts
         if self.given.rounds is not None:
             return self.rounds >= self.given.rounds
         return time.monotonic() - self.began >= 60 * self.given.minutes
@@ -96,7 +112,8 @@ class Run:
         """A round that fails is its last, and its folder stays."""
         shape = shape_of(seed, self.given)
         print(f"=== seed {seed}: {shape}", flush=True)
-        site = Site(self.given, shape)
+        is_durable = self.given.durable and not is_galera(self.given.provider)
+        site = Site(self.given, shape, DURABLE if is_durable else OPTIONS)
         trial = Trial(site, seed, self.given)
         try:
             trial.begin()
@@ -111,6 +128,7 @@ class Run:
             raise
         finally:
             trial.load.end()
+            self.returns += trial.returns
             if site.keep:
                 trial.write_history()
             site.close()
@@ -123,6 +141,9 @@ class Run:
         self.counts += counts
         self.rounds += 1
         self.failures += bool(wrong)
+        counts = collections.Counter({key: count for key, count
+                                      in counts.items()
+                                      if not key.startswith("cuts")})
         print(f"{'FAILED' if wrong else 'ok    '} {trial.seed}/{number:<2}"
               f" {time.monotonic() - began:5.1f} s  {', '.join(story)}"
               f" | {in_words(counts, ALWAYS_TOLD[:1])}", flush=True)
@@ -136,6 +157,12 @@ class Run:
         for kind, detail in dict(reversed(wrong)).items():
             print(f"       {kind}: {detail[:500]}", flush=True)
 
+    def tell_returns(self) -> None:
+        if self.returns:
+            print(f"a bare majority came back {len(self.returns)} times, and"
+                  f" was writable after {statistics.median(self.returns):.2f}"
+                  f" s (median), {max(self.returns):.2f} s (worst)")
+
 
 def check_files(given: argparse.Namespace) -> None:
     given.tool = (given.tool
@@ -148,9 +175,14 @@ def check_files(given: argparse.Namespace) -> None:
 
 
 def main(given: argparse.Namespace) -> int:
+    given.faults = given.faults or list(CUTS if given.durable else FAULTS)
     run, code = Run(given), BROKEN
     try:
         check_files(given)
+        if given.durable and given.older:
+            raise Broken("an older provider cannot be durable")
+        if given.cuts and not {"power-cut", *CUTS}.intersection(given.faults):
+            raise Broken("--cuts needs a fault that cuts the power")
         withdraw()
         for seed in seeds(given.seed):
             run.try_cluster(seed)
@@ -162,6 +194,7 @@ def main(given: argparse.Namespace) -> int:
     except Exception:
         traceback.print_exc()
     finally:
+        run.tell_returns()
         print(f"{('PASSED', 'FAILED', 'BROKEN')[code]} seed {given.seed}:"
               f" {run.rounds} rounds, {run.failures} failed,"
               f" {time.monotonic() - run.began:.0f} s"

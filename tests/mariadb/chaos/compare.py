@@ -1,16 +1,20 @@
 # What the servers have while no client writes, and whether it is equal.
+import re
 from typing import NamedTuple
 
 from cluster import contents_of
 
 from . import schema
 from .checker import Finding
-from .history import Lists
+from .history import Lists, Outcome, Transaction
 from .members import Database
 from .site import GTID_DOMAIN
+from .system import call
 
 ORPHANS = ("SELECT children.id FROM children LEFT JOIN parents"
            " ON parent = parents.id WHERE parents.id IS NULL")
+# The last number in the second column of a row that was written.
+LOGGED = re.compile(r"^### SET\n###   @1=.*\n###   @2=.*?(\d+)'?$", re.M)
 
 
 class State(NamedTuple):
@@ -36,6 +40,23 @@ def state_of(server: Database) -> State:
             schema.all_lists(client),
             int(client.value(f"SELECT id FROM {schema.RING[0]}")),
             client.query(ORPHANS))
+
+
+def binary_log_of(server: Database) -> str:
+    files = [server.disk.folder / name
+             for name, *_ in server.query("SHOW BINARY LOGS")]
+    return call("mariadb-binlog", "--no-defaults", "--verbose",
+                "--base64-output=decode-rows", *files)
+
+
+def unlogged(name: str, log: str,
+             history: list[Transaction]) -> list[Finding]:
+    """Acknowledged appends to the lists that a binary log lacks."""
+    logged = set(map(int, LOGGED.findall(log)))
+    return [Finding("incomplete-log", f"{name}: {one}") for one in history
+            if one.outcome is Outcome.ACKNOWLEDGED
+            and any(step.element not in logged for step in one.appends()
+                    if step.key.startswith(schema.LIST_TABLES))]
 
 
 def differences(states: dict[str, State], has_log_bin: bool) -> list[Finding]:

@@ -363,13 +363,16 @@ CASES = {"hiccups": (hiccups, "three", ""),
 def passes(given: argparse.Namespace, name: str) -> bool:
     case, layout, options = CASES[name]
     print(f"=== {name}", flush=True)
-    site = Site(given, Shape(layout, False, "rsync"), options)
+    return survives(Site(given, Shape(layout, False, "rsync"), options), case)
+
+
+def survives(site: Site, case: Callable[[Site], None]) -> bool:
     try:
         with step("all servers are synced"):
             site.found()
             whole(site)
             writer.make_table(site.servers[0])
-            for one in site.servers:
+            for one in site.members:
                 one.bring_up()
             whole(site)
         case(site)

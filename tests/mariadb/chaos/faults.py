@@ -7,10 +7,12 @@ from typing import NamedTuple
 
 from client import Lost, SqlError
 
+from .checker import Finding
 from .logs import Logs
 from .members import Database
-from .recovery import comes_back
-from .stage import Stage, names
+from .recovery import comes_back, describe, takes_writes
+from .service import names
+from .stage import Stage
 
 
 class Fault(NamedTuple):
@@ -45,6 +47,36 @@ def kill_all(stage: Stage) -> None:
 
 def power_cut(stage: Stage) -> None:
     stage.crash(stage.some(any_count(stage)), is_power_cut=True)
+
+
+def cut_one(stage: Stage) -> None:
+    stage.crash(stage.some(1), is_power_cut=True)
+
+
+def cut_two(stage: Stage) -> None:
+    stage.crash(stage.some(2), is_power_cut=True)
+
+
+def cut_all(stage: Stage) -> None:
+    stage.crash(stage.some(len(stage.site.members)), is_power_cut=True)
+
+
+def majority_back(stage: Stage) -> None:
+    """Most or all lose power, and no more return than a quorum needs."""
+    site, size = stage.site, len(stage.site.members)
+    dead = stage.some(stage.dice.choice([size, size, site.majority()]))
+    stage.crash(dead, is_power_cut=True)
+    back = stage.dice.sample(dead, site.majority() - (size - len(dead)))
+    logs = Logs(site.members)
+    stage.tell(f"back {names(back)}")
+    site.bring_back(back)
+    if not takes_writes(site, stage.patience):
+        stage.findings.append(Finding("no-majority", describe(site)))
+    elif not logs.donors():
+        stage.returns.append(time.monotonic()
+                             - max(one.launched for one in back))
+        stage.tell(f"writable after {stage.returns[-1]:.2f} s")
+    stage.lead_in()
 
 
 def pause(stage: Stage) -> None:
@@ -112,7 +144,7 @@ def broken_stop(stage: Stage) -> None:
     one.halt(signal.SIGTERM)
     one.has_ended(stage.dice.choice([0.1, 1, 3]) * stage.dice.random())
     stage.strike([one], is_power_cut=stage.dice.random() < 0.7)
-    one.clear_away()
+    stage.clear_away([one])
 
 
 def stop_all(stage: Stage) -> None:
@@ -128,6 +160,7 @@ def stop_all(stage: Stage) -> None:
 
 def take_out(stage: Stage, server: Database) -> bool:
     """Whether the others go on without it, and have all that it had."""
+    stage.may_need_copy = True
     stage.take_down(server)
     if not comes_back(stage.site, 10):
         return False
@@ -210,6 +243,14 @@ FAULTS = {
     "restore": Fault(restore, 2, can_follow=False, can_lead=False),
     "broken-copy": Fault(broken_copy, 2, can_follow=False, can_lead=False),
 }
+# What a durable cluster gets, unless others are named.
+CUTS = {
+    "cut-one": Fault(cut_one, 2),
+    "cut-two": Fault(cut_two, 2),
+    "cut-all": Fault(cut_all, 3),
+    "majority-back": Fault(majority_back, 4, can_follow=False),
+}
+KNOWN = FAULTS | CUTS
 
 
 def play(stage: Stage, allowed: list[str]) -> None:
@@ -217,7 +258,7 @@ def play(stage: Stage, allowed: list[str]) -> None:
     def draw(faults: list[Fault]) -> Fault:
         return stage.dice.choices(faults, [one.weight for one in faults])[0]
 
-    faults = [FAULTS[name] for name in allowed]
+    faults = [KNOWN[name] for name in allowed]
     followers = [one for one in faults if one.can_follow]
     first = (Fault(upgrade, 1, can_lead=False) if stage.site.outdated()
              else draw(faults))

@@ -27,6 +27,11 @@ class Logs:
         return [one for one, text in self.texts().items()
                 for _ in COPY_BEGINS.findall(text)]
 
+    def joiners(self) -> list[Service]:
+        """Those that have asked for a copy."""
+        return [one for one, text in self.texts().items()
+                if "--role 'joiner'" in text]
+
     def findings(self) -> list[Finding]:
         return [Finding(kind, f"{one.name}: {match[0]}")
                 for one, text in self.texts().items()

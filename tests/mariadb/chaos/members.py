@@ -1,6 +1,7 @@
 # The two kinds of members: a MariaDB server, and an arbitrator.
 from __future__ import annotations
 
+import contextlib
 import re
 import subprocess
 from typing import TYPE_CHECKING
@@ -48,6 +49,19 @@ class Database(Service, Server):
     def is_half_copied(self) -> bool:
         log = self.log()
         return log.rfind("--role 'joiner'") > log.rfind("SST succeeded")
+
+    def is_in_doubt(self) -> bool:
+        """Its folder says so, as it does during DDL."""
+        with contextlib.suppress(FileNotFoundError):
+            saved = (self.disk.folder / "grastate.dat").read_text()
+            return "# in doubt" in saved
+        return False
+
+    def takes_write(self) -> bool:
+        with contextlib.suppress(Lost, SqlError):
+            self.query("UPDATE chaos.marks SET count = count + 1", timeout=10)
+            return True
+        return False
 
     def threads(self) -> str:
         """What its threads are doing, for the journal."""

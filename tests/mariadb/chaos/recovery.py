@@ -8,7 +8,7 @@ from .members import Database
 from .service import Service
 from .site import Site
 
-POLL = 0.25
+POLL = 0.1
 STOP_PATIENCE = 20  # of a person, before kill -9
 
 
@@ -31,6 +31,17 @@ def comes_back(site: Site, patience: float) -> bool:
         if begun == copies:
             return False
         copies = begun
+
+
+def takes_writes(site: Site, patience: float) -> bool:
+    """Each server that is up has committed something."""
+    end = time.monotonic() + patience
+    for one in site.servers:
+        while one.is_up() and not one.takes_write():
+            if time.monotonic() > end:
+                return False
+            time.sleep(POLL / 2)
+    return True
 
 
 def describe(site: Site) -> str:

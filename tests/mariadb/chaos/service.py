@@ -6,7 +6,7 @@ import signal
 import subprocess
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from .disk import Disk
 from .network import address_of
@@ -33,6 +33,7 @@ class Service:
         self.halted = threading.Event()
         self.own_exits: list[int] = []  # as `Popen.returncode`
         self.is_frozen = False
+        self.launched = 0.0  # when its program last began, after a recovery
 
     def launch(self, *arguments: str) -> subprocess.Popen:
         """Starts the program, each process of it by `begin`."""
@@ -49,7 +50,9 @@ class Service:
     def manage(self, arguments: tuple[str, ...]) -> None:
         with contextlib.suppress(Halted):
             while True:
-                code = self.launch(*arguments).wait()
+                process = self.launch(*arguments)
+                self.launched = time.monotonic()
+                code = process.wait()
                 if self.halted.is_set():
                     return
                 self.own_exits.append(code)
@@ -122,3 +125,7 @@ class Service:
             log.seek(offset)
             return log.read().decode(errors="replace")
         return ""
+
+
+def names(members: Sequence[Service]) -> str:
+    return "+".join(one.name for one in members)

@@ -4,13 +4,15 @@ import dataclasses
 import datetime
 import pathlib
 import shutil
+import signal
+from collections.abc import Sequence
 
 from cluster import Cluster
 
 from .disk import Disk
 from .members import Arbitrator, Database
 from .network import Network
-from .service import Service
+from .service import Service, names
 from .system import call
 
 DRAWN = ("three", "five", "arbitrator")
@@ -20,8 +22,8 @@ OPTIONS = (f"evs.suspect_timeout=PT{SUSPECTED}S;"
            f"evs.inactive_timeout=PT{REMOVED}S")
 GALERA_OPTIONS = ("evs.keepalive_period=PT0.3S;evs.install_timeout=PT3S;"
                   "evs.join_retrans_period=PT0.3S;pc.wait_prim_timeout=PT900S")
+DURABLE = "pc.durable=yes"
 CONFIG = """
-innodb_flush_log_at_trx_commit=1
 innodb_buffer_pool_size=16M
 innodb_log_file_size=8M
 innodb_log_buffer_size=2M
@@ -32,7 +34,6 @@ aria_pagecache_buffer_size=1M
 """
 LOG_BIN = """
 log_bin=binlog
-sync_binlog=1
 log_slave_updates=ON
 server_id=1
 wsrep_gtid_mode=ON
@@ -46,9 +47,21 @@ class Shape:
     layout: str
     has_log_bin: bool
     method: str
+    flush: int = 1  # innodb_flush_log_at_trx_commit
+    sync_binlog: int = 1
+
+    def has_complete_log(self) -> bool:
+        return self.has_log_bin and self.flush == self.sync_binlog == 1
+
+    def config(self) -> str:
+        return (f"{CONFIG}innodb_flush_log_at_trx_commit={self.flush}\n"
+                f"sync_binlog={self.sync_binlog}\n"
+                + LOG_BIN.format(domain=GTID_DOMAIN) * self.has_log_bin)
 
     def __str__(self) -> str:
-        return f"{self.layout}, {self.method}" + ", log_bin" * self.has_log_bin
+        return (f"{self.layout}, {self.method}, flush {self.flush}"
+                + f", log_bin, sync_binlog={self.sync_binlog}"
+                * self.has_log_bin)
 
 
 def is_galera(provider: pathlib.Path) -> bool:
@@ -70,9 +83,7 @@ class Site(Cluster):
         super().__init__(
             given.provider, SERVERS[shape.layout], tls=not given.plain,
             method=shape.method, options=";".join(filter(None, options)),
-            config=CONFIG
-            + LOG_BIN.format(domain=GTID_DOMAIN) * shape.has_log_bin
-            + given.config.replace("|", "\n"))
+            config=shape.config() + given.config.replace("|", "\n"))
         self.keep = given.keep
         self.images = self.folder / "images"
         self.images.mkdir()
@@ -109,6 +120,33 @@ class Site(Cluster):
         shutil.rmtree(first.disk.folder / "sys")  # a hundred files to copy
         first.disk.sync()
         first.bring_up("--wsrep-new-cluster")
+
+    def strike(self, members: Sequence[Service], is_power_cut: bool) -> str:
+        """The instant of a crash, and its words for the journal."""
+        for one in members:
+            one.halt(signal.SIGSTOP if is_power_cut else signal.SIGKILL)
+        words = f"{'power' if is_power_cut else 'kill'} {names(members)}"
+        self.note(words)
+        if is_power_cut:
+            for one in members:
+                one.freeze()
+                one.disk.cut_power()
+            for one in members:  # a dead machine closes no connection
+                self.network.unplug(one.name)
+                one.halt(signal.SIGKILL)
+        return words
+
+    def bring_back(self, members: Sequence[Service]) -> None:
+        """The others that are down stay silent."""
+        self.network.heal()
+        for one in self.members:
+            if one not in members and not one.is_up():
+                self.network.unplug(one.name)
+        for one in members:
+            one.bring_up()
+
+    def majority(self) -> int:
+        return len(self.members) // 2 + 1
 
     def outdated(self) -> list[Database]:
         return [one for one in self.servers if one.provider != self.provider]

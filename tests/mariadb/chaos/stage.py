@@ -1,4 +1,5 @@
 # The single things that can be done to members; faults are made of them.
+import collections
 import contextlib
 import itertools
 import random
@@ -11,25 +12,28 @@ from client import Lost, SqlError
 from .checker import Finding
 from .load import Load
 from .members import Database
-from .service import Service
+from .service import Service, names
 from .site import REMOVED, SUSPECTED, Site
 
 # From within one commit to beyond the removal of a silent member.
 SPANS = ((0.001, 0.05), (0.05, SUSPECTED), (0.3, 0.8), (SUSPECTED, REMOVED),
          (REMOVED, REMOVED + 1.5))
-
-
-def names(members: Sequence[Service]) -> str:
-    return "+".join(one.name for one in members)
+# For many cuts in little time. A few gaps outlast the default timeouts.
+BRIEF_SPANS = (*15 * [(0.001, 0.05)], *10 * [(0.05, 0.4)], *4 * [(0.4, 1.5)],
+               (7.5, 8.5))
 
 
 class Stage:
     """For one round."""
 
     def __init__(self, site: Site, load: Load, dice: random.Random,
-                 patience: float) -> None:
+                 patience: float, is_brief: bool = False) -> None:
         self.site, self.load, self.dice = site, load, dice
         self.patience = patience
+        self.spans = BRIEF_SPANS if is_brief else SPANS
+        self.counts: collections.Counter = collections.Counter()
+        self.returns: list[float] = []  # seconds until a majority wrote
+        self.may_need_copy = False
         self.story: list[str] = []
         self.findings: list[Finding] = []
         self.holds = contextlib.ExitStack()
@@ -45,7 +49,7 @@ class Stage:
         time.sleep(self.dice.uniform(least, most))
 
     def span(self) -> float:
-        return self.dice.uniform(*self.dice.choice(SPANS))
+        return self.dice.uniform(*self.dice.choice(self.spans))
 
     def lead_in(self, seconds: float = 0.2) -> None:
         """Waits; the clients hurry at the end of it, and a little longer."""
@@ -56,29 +60,44 @@ class Stage:
 
     def strike(self, members: Sequence[Service], is_power_cut: bool) -> None:
         """The instant of a crash; `clear_away` has to follow."""
-        for one in members:
-            one.halt(signal.SIGSTOP if is_power_cut else signal.SIGKILL)
-        self.tell(f"{'power' if is_power_cut else 'kill'} {names(members)}")
-        if is_power_cut:
-            for one in members:
-                one.freeze()
-                one.disk.cut_power()
-            for one in members:  # a dead machine closes no connection
-                self.site.network.unplug(one.name)
-                one.halt(signal.SIGKILL)
+        self.story.append(self.site.strike(members, is_power_cut))
 
     def crash(self, members: Sequence[Service], is_power_cut: bool) -> None:
         """At once, or one after the other."""
         self.lead_in()
-        if self.dice.random() < 0.3:
+        is_at_once = self.dice.random() < 0.3
+        if is_power_cut:
+            self.count_cut(sum(one.is_up() for one in members), is_at_once)
+        if is_at_once:
             self.strike(members, is_power_cut)
         else:
             for index, one in enumerate(members):
                 if index:
                     self.gap(is_short=index > 2)
                 self.strike([one], is_power_cut)
+        self.clear_away(members)
+
+    def clear_away(self, members: Sequence[Service]) -> None:
         for one in members:
             one.clear_away()
+        if self.load.work.has_ddl() and any(
+                one.is_in_doubt() for one in self.site.servers
+                if one in members):
+            self.counts["crashes-in-ddl"] += 1
+            self.may_need_copy = True
+
+    def count_cut(self, size: int, is_at_once: bool) -> None:
+        if not size:
+            return
+        shape = self.site.shape
+        whom = ("all" if size == len(self.site.members) else
+                {1: "one", 2: "two"}.get(size, "more"))
+        self.counts.update(["cuts", f"cuts-of-{whom}",
+                            f"cuts-flush-{shape.flush}"])
+        if size > 1:
+            self.counts["cuts-at-once" if is_at_once
+                        else "cuts-staggered"] += 1
+        self.counts["cuts-log-bin"] += shape.has_log_bin
 
     def gap(self, is_short: bool = False) -> None:
         seconds = self.span() / (10 if is_short else 1)

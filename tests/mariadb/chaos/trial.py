@@ -8,12 +8,14 @@ from client import Lost, SqlError
 
 from . import schema
 from .checker import Finding, check, check_turns
-from .compare import State, differences, position_of, state_of
+from .compare import (State, binary_log_of, differences, position_of,
+                      state_of, unlogged)
 from .faults import play
 from .history import Lists, Outcome
 from .load import Load
 from .logs import Logs
 from .recovery import comes_back, describe, recover
+from .service import names
 from .site import Site
 from .stage import Stage
 from .system import Broken
@@ -29,6 +31,7 @@ class Trial:
         self.ring = 0
         self.judged = 0  # so much of the history was in earlier rounds
         self.reported: set[Finding] = set()
+        self.returns: list[float] = []  # as a stage has them
 
     def begin(self) -> None:
         site = self.site
@@ -49,21 +52,24 @@ class Trial:
         site.note(f"--- round {number}")
         logs = Logs(site.members)
         stage = Stage(site, self.load, random.Random(f"{self.seed} {number}"),
-                      patience)
+                      patience, is_brief=self.given.durable)
         self.load.run()
-        stage.nap(0.5, 1)
+        stage.nap(*(0.1, 0.5) if self.given.durable else (0.5, 1))
         play(stage, self.given.faults)
         is_back, found = recover(site, patience)
         if is_back:
             site.note("all are synced")
             time.sleep(0.4)  # those that came last get some writes, too
-            found += self.judge()
+            found += self.judge(logs)
+        if self.given.durable and logs.donors() and not stage.may_need_copy:
+            found.append(Finding("needless-copy", names(logs.joiners())))
         found += stage.findings + logs.findings()
         found += [Finding("damaged-folder", why)
                   for one in site.servers for why in one.damage]
         found = [one for one in found if one not in self.reported]
         self.reported.update(found)
-        counts = self.counts()
+        self.returns += stage.returns
+        counts = self.counts() + stage.counts
         counts["copies"] = len(logs.donors())
         return stage.story, found, counts
 
@@ -82,7 +88,7 @@ class Trial:
             one.blind_starts = 0
         return counts
 
-    def judge(self) -> list[Finding]:
+    def judge(self, logs: Logs) -> list[Finding]:
         if hanging := self.load.pause(self.given.patience):
             for one in self.site.servers:
                 self.site.note(f"{one.name}: {one.threads()}")
@@ -98,7 +104,11 @@ class Trial:
                                     f"{error}; {describe(self.site)}")]
                 time.sleep(0.25)
         first, history = states[self.site.servers[0].name], self.load.history
-        found = differences(states, self.site.shape.has_log_bin)
+        found = differences(states, self.site.shape.has_complete_log())
+        if self.given.durable and self.site.shape.has_complete_log():
+            for one in set(self.site.servers).difference(logs.joiners()):
+                found += unlogged(one.name, binary_log_of(one),
+                                  history[self.judged:])
         found += check(history, self.dropped | first.lists)
         found += check_turns(
             first.ring - self.ring, len(schema.RING),

@@ -37,6 +37,9 @@ class Work:
         self.tables = itertools.count(1)
         self.newest_row = 0
 
+    def has_ddl(self) -> bool:
+        return bool(ON_TABLES.keys() - self.without)
+
     def key(self, dice: random.Random) -> str:
         """One of a window that moves on, so that lists stay short."""
         row = self.newest_row + dice.randrange(KEYS)
