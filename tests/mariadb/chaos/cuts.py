@@ -29,7 +29,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def whole(site: Site) -> None:
-    demand(f"all are synced: {describe(site)}", comes_back(site, 60))
+    is_back = comes_back(site, 60)
+    demand(f"all are synced: {describe(site)}", is_back)
 
 
 def put(server: Database, number: int) -> None:

@@ -150,15 +150,20 @@ def binary_logs(site: Site) -> None:
 
 def miss_much(site: Site) -> None:
     with step("n3 loses power, and the others' history files wrap"):
-        first, _, third = site.servers
+        first, second, third = site.servers
         first.query("CREATE TABLE hauberk.large"
                     " (a INT PRIMARY KEY, b LONGBLOB)")
         first.query("INSERT INTO hauberk.large VALUES (0, '')")
         time.sleep(3)  # the DDL is over
         crash(site, [third])
-        for number in range(80):
+        missed = int(first.status()["last_committed"]) + 20
+
+        def have_wrapped() -> bool:
             first.query("UPDATE hauberk.large"
-                        f" SET b = REPEAT({number % 10}, 250000)")
+                        " SET b = REPEAT(MD5(RAND()), 8000)")
+            return all(int(one.status()["local_cached_downto"]) > missed
+                       for one in (first, second))
+        wait("no file has what n3 lacks", have_wrapped, 120)
 
 
 @contextlib.contextmanager
