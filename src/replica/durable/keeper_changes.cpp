@@ -83,12 +83,16 @@ bool keeper_changes::is_banned(const std::string& name) const {
   return (next != nullptr && next->name == name) || my_.views.newest->find_ban(name) != nullptr;
 }
 
-// A member that does not keep up stays the keeper that it is, and becomes none.
+// A member that does not keep up stays the keeper that it is, and becomes none. Nor does a file that
+// cannot claim yet: after a power cut the new keepers might have no quorum without it.
 std::vector<keeper> keeper_changes::present() const {
   const view& newest = *my_.views.newest;
   std::vector<keeper> made;
   for (const member& m : newest.members) {
-    const uuid id = storing_.said_by(m).id;
+    const synced said = storing_.said_by(m);
+    const uuid& id = said.id;
+    const bool is_known = std::ranges::find(newest.keepers.now, id, &keeper::id) != newest.keepers.now.end();
+    if (newest.keepers.is_binding() && !is_known && said.upto < my_.views.committed_at) continue;
     const bool stays = m.seat == my_.self || (!leaving_.is_leaver(m.seat) && !my_.is_suspected(m.seat));
     if (stays && !is_banned(m.name) && !id.is_nil() && m.weight_wanted > 0 &&
         (m.weight > 0 || has_name(newest.keepers.now, m.name)))

@@ -1,6 +1,7 @@
 #include "replica/durable/storing.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace hauberk::replica {
@@ -21,12 +22,14 @@ void storing::handle_file(file_state now, std::uint64_t answers) {
 }
 
 // A file ends in this history only if it has the first view of that. So entries of earlier eras count
-// together with that view, and never without it.
+// together with that view, and never without it. A view counts only once the state file has it, too, since a
+// founder takes the policy from the state files.
 synced storing::mine() const {
   const bool counts = !file_.id.is_nil() && !is_busy() && my_.views.committed &&
                       my_.views.committed->history == my_.history.id && file_.follows(*my_.views.committed);
   if (!counts) return {{}, 0, my_.progress.released()};
-  return {file_.id, file_.end.history == my_.history.id ? file_.end.position : 0, my_.progress.released()};
+  const position_t upto = file_.end.history == my_.history.id ? file_.end.position : 0;
+  return {file_.id, std::min(upto, my_.disk.held_upto), my_.progress.released()};
 }
 
 void storing::advance() {
@@ -100,11 +103,20 @@ position_t storing::synced_by(const keeper& one) const {
 time_point storing::lease() const {
   if (!is_in_durable_view()) return base::never;
   const duration span = my_.settings.suspect_timeout * 4 / 5;
-  return my_.views.committed->keepers.agreed([&](const keeper& one) {
-    if (is_mine(one)) return base::never;
-    const peer* p = find(one);
+  const auto echo_of = [&](const peer* p) {
     return p == nullptr || p->echo == 0 ? time_point{} : p->echoed_at + span;
-  });
+  };
+  const view& now = *my_.views.committed;
+  const time_point backed =
+      now.keepers.agreed([&](const keeper& one) { return is_mine(one) ? base::never : echo_of(find(one)); });
+  if (const member* me = now.find(my_.self); me != nullptr && me->is_weighted_data()) return backed;
+  // An arbitrator cannot take back a member with data that has lost a little. The group has to re-form then.
+  std::optional<time_point> with_data;
+  for (const member& m : now.members) {
+    if (m.is_weighted_data())
+      with_data = std::max(with_data.value_or(time_point{}), echo_of(my_.find_peer(m.seat.process)));
+  }
+  return std::min(backed, with_data.value_or(base::never));
 }
 
 view_ptr storing::view_for_file() const {

@@ -43,7 +43,9 @@ void rollout::consider() {
 // At commit, not at delivery: a slow application delays no change of policy.
 void rollout::note_committed(const view_ptr& v) {
   if (my_.is_leader() && epoch_.tried.in == v->number) {
-    requests_.conclude_proposals(epoch_.tried.what, epoch_.tried.answer, epoch_.tried.words);
+    // Else `drop_settled_proposals` answers, once the view is stored.
+    if (v->policy.step != policy_step::activate || !awaits_disks())
+      requests_.conclude_proposals(epoch_.tried.what, epoch_.tried.answer, epoch_.tried.words);
     epoch_.tried = {};
   }
   if (v->find(my_.self) == nullptr && !my_.seat.is_admitted) return;  // from before my own
@@ -56,8 +58,13 @@ void rollout::note_committed(const view_ptr& v) {
 }
 
 bool rollout::is_due() const {
-  return my_.views.newest->policy.prepared.empty() ? !requests_.proposals().empty()
+  return my_.views.newest->policy.prepared.empty() ? !requests_.proposals().empty() && !awaits_disks()
                                                    : judge_proofs().has_value();
+}
+
+// A quorum of keepers may go on without the newest view (DURABLE 2).
+bool rollout::awaits_disks() const {
+  return my_.progress.is_durable() && my_.progress.released() < my_.views.committed_at;
 }
 
 // `next` is the newest view with its number raised.
@@ -69,7 +76,7 @@ bool rollout::take_step(view& next) {
     return how.has_value();
   }
   drop_settled_proposals();
-  if (requests_.proposals().empty()) return false;
+  if (requests_.proposals().empty() || awaits_disks()) return false;
   const auto& wanted = std::get<policy_change>(requests_.proposals().front().what);
   p.step = policy_step::prepare;
   p.prepared = wanted.text;
@@ -179,7 +186,7 @@ void rollout::end(view& next, outcome_of_proofs how) {
 
 // Answers proposals that need no step, since they are in force already or can never be.
 void rollout::drop_settled_proposals() {
-  while (!requests_.proposals().empty()) {
+  while (!requests_.proposals().empty() && !awaits_disks()) {
     const auto& c = std::get<policy_change>(requests_.proposals().front().what);
     std::optional<error> end = objection_to(c);
     if (!end && my_.views.newest->policy.text == c.text) end = error(errc::ok, {});

@@ -54,6 +54,7 @@ class rollout {
 
   void note_proof(const seat_id& seat, const policy_proof& m);
   void tell_proof();
+  [[nodiscard]] bool awaits_disks() const;
   [[nodiscard]] const policy_proof* proof_of(const seat_id& seat) const;
   [[nodiscard]] bool has_proved(const seat_id& seat) const;
   [[nodiscard]] std::optional<outcome_of_proofs> judge_proofs() const;
