@@ -26,6 +26,7 @@ make_tree() {
   sources "$tree"
   cp tests/mutants/mutants.hpp "$tree/src/base/"
   cp tests/mutants/unit_replica.cpp "$tree/tests/unit/replica/mutant.cpp"
+  cp tests/mutants/unit_replica.cpp "$tree/tests/unit/history/mutant.cpp"
   cp tests/mutants/unit_replica.cpp "$tree/tests/wsrep/parts/mutant.cpp"
   patch --directory "$tree" --strip 1 --fuzz 0 --no-backup-if-mismatch --silent <"$patch" || {
     echo "mutants: the sources have changed where a bug of $patch stands: see the .rej files in $tree, put each where" \
@@ -57,10 +58,11 @@ timings=25  # of each directed scenario
 
 make_tree
 "$tree"/cmake/build.sh release -DCMAKE_CXX_FLAGS=-DHAUBERK_MUTANTS -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- \
-  hauberk_sim hauberk_directed unit_replica hauberk_provider_sim unit_wsrep
+  hauberk_sim hauberk_directed unit_replica unit_history hauberk_provider_sim unit_wsrep
 sim=$tree/build/release/tests/simulator/hauberk_sim
 directed=$tree/build/release/tests/simulator/hauberk_directed
 unit=$tree/build/release/tests/unit_replica
+files=$tree/build/release/tests/unit_history
 provider=$tree/build/release/tests/simulator/hauberk_provider_sim
 parts=$tree/build/release/tests/wsrep/unit_wsrep
 log=$(mktemp)
@@ -68,13 +70,14 @@ clock=$(mktemp)
 trap 'rm -f "$log" "$clock"' EXIT
 
 late=" $(sed 's/#.*//' tests/mutants/late | tr -s ' \n' ' ') "
-mapfile -t durable < <(sed -n 's/^void \([a-z_]*\)(stage& s) {$/\1/p' tests/simulator/directed/durable.cpp)
+mapfile -t durable < <(sed -n '/^}  ..  *namespace$/,$ s/^void \([a-z_]*\)(stage& s) {$/\1/p' \
+  tests/simulator/directed/durable.cpp)
 names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 
 # Without a bug nothing may be noticed, or the table below says nothing.
-"$directed" --seeds 5 >"$log" && "$unit" >"$log" && "$provider" --seeds 100 >"$log" && "$parts" >"$log" ||
-  { cat "$log"; exit 1; }
+"$directed" --seeds 5 >"$log" && "$unit" >"$log" && "$files" >"$log" && "$provider" --seeds 100 >"$log" &&
+  "$parts" >"$log" || { cat "$log"; exit 1; }
 
 # look COMMAND…: runs it until its first violation; leaves who noticed it, and where, in `oracle` and `where`.
 look() {
@@ -116,9 +119,10 @@ for name in "${names[@]}"; do
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||
       look "$provider" --mutant "$name" --no-replay --from 1 --seeds $((11 * seeds)) || unnoticed+=("$name")
   elif [[ $name == durable_* ]]; then
-    look "$sim" --durable --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
+    look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||
-      look "$sim" --durable --mutant "$name" --from 11 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
+      look env HAUBERK_MUTANT="$name" "$files" ||
+      look "$sim" --durable --mutant "$name" --from 201 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
       look "$directed" --mutant "$name" --seeds 1 ||

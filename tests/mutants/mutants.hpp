@@ -247,6 +247,21 @@
   M(durable_founds_unpromised, "founds without the promises of a quorum")                                   \
   M(durable_founds_without_copy, "founds from its own file, though another is higher")                      \
   M(durable_any_file_counts, "takes a new file under an old name for the keeper")                           \
+  M(durable_told_committed, "calls a broadcast committed that may not be stored")                           \
+  M(durable_orders_unbounded, "orders on while nothing is stored")                                          \
+  M(durable_stored_elsewhere, "ends a change of keepers on news from a later era")                          \
+  M(durable_leaves_early, "lets a member leave before the keepers have changed")                            \
+  M(durable_promises_at_once, "promises while a lease of its last seat may hold")                           \
+  M(durable_write_unpromised, "writes for a group without promising its era")                               \
+  M(durable_cut_for_lower, "cuts its file for a history of a lower era")                                    \
+  M(durable_old_mark, "a file that began anew takes its first mark from an earlier era")                    \
+  M(durable_overwrites_unsaved, "the ring overwrites what the application has not saved")                   \
+  M(durable_sync_repeated, "tries a failed sync again")                                                     \
+  M(durable_log_outruns_file, "an arbitrator trims its log while its file fills a gap")                     \
+  M(durable_policy_told_early, "says that a policy is in force before that is stored")                      \
+  M(durable_policy_unrecorded, "counts for a view that its state file lacks")                               \
+  M(durable_empty_keeper, "names a file as keeper that cannot claim yet")                                   \
+  M(durable_backed_without_data, "an arbitrator stays backed when all members with data are gone")          \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")

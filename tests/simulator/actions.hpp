@@ -17,7 +17,7 @@ using action_number = std::uint64_t;
 
 /// Where each kind of action starts to count.
 inline constexpr action_number scheduled_first = 1, late_first = 10000, broken_first = 20000,
-                               aimed_first = 100000;
+                               aimed_first = 100000, ambush_first = 10000000;
 
 /// A set of numbers, as text: "4,17,33-40"; nothing is "none".
 class number_set {

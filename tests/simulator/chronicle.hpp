@@ -34,6 +34,7 @@ struct broadcast {
   position_t position = 0;  ///< where it stands in the history; 0 = nowhere so far
   position_t promised = 0;  ///< told committed, at most here
   bool is_lost = false;     ///< stood where a re-formed group went on from an earlier point
+  bool is_durable = false;  ///< the group was when it was made
 };
 
 /// One process, alive or dead, as seen from outside.

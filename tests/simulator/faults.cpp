@@ -24,12 +24,13 @@ void faults::start() {
   is_on_ = true;
   if (drawn_.has(fault::late_joiner)) {
     for (machine_index i = drawn_.founders; i < group_.count(); ++i) {
-      const duration wait = group_.time().stream(part::late_join, i).below(duration(20s));
+      const duration wait = group_.time().stream(part::late_join, i).below(drawn_.paced(20s));
       if (actions_.begin(late_first + i)) unless_healed(wait, [this, i] { staff_.start(i); });
     }
   }
   next();
   if (drawn_.has(fault::aimed)) aim();
+  if (drawn_.is_dense) lie_in_wait();
 }
 
 // Looks at the group at fixed times, which number the actions. One that was asked for strikes whatever the
@@ -115,6 +116,11 @@ bool faults::may_die(machine_index which) {
 void faults::strike(action_number which) {
   if (!actions_.begin(which)) return;
   chance_ = group_.time().stream(part::action, which);
+  if (group_.time().is_traced()) group_.time().say("", "-- action " + std::to_string(which) + " --");
+  strike_any();
+}
+
+void faults::strike_any() {
   std::vector<fault> active;
   for (std::size_t i = 0; i < fault_count; ++i) {
     if (drawn_.faults[i] && i != static_cast<std::size_t>(fault::rolling_stop))
@@ -122,9 +128,7 @@ void faults::strike(action_number which) {
   }
   if (active.empty()) return;
   const fault what = active[chance_.below(active.size())];
-  if (group_.time().is_traced()) {
-    group_.time().say("", "-- action " + std::to_string(which) + ": " + name_of(what) + " --");
-  }
+  if (group_.time().is_traced()) group_.time().say("", std::string("-- ") + name_of(what) + " --");
   strike(what);
 }
 
@@ -207,14 +211,14 @@ void faults::kill(fault how) {
     const auto may_die_then = [this, victim, chance = base::random(chance_.next())] {
       chance_ = chance;
       if (!is_on_ || !may_die(victim)) return false;
-      staff_.bring_back(victim, 50ms + chance_.below(duration(8s)));
+      staff_.bring_back(victim, downtime());
       return true;
     };
     return chance_.percent(30) ? home.crash_at_write(may_die_then)
                                : home.crash_after_effects(effects, may_die_then);
   }
   home.crash(how == fault::power_off);
-  staff_.bring_back(victim, 50ms + chance_.below(duration(8s)));
+  staff_.bring_back(victim, downtime());
 }
 
 void faults::freeze() {
@@ -235,7 +239,7 @@ void faults::stall() {
   const machine_index from = any(), to = any();
   if (from == to) return;
   group_.block(from, to, true);
-  later(chance_.below(duration(5s)), [this, from, to] { group_.block(from, to, false); });
+  later(up_to(5s), [this, from, to] { group_.block(from, to, false); });
 }
 
 void faults::split(fault how) {
@@ -270,7 +274,7 @@ void faults::split(fault how) {
     const duration wait = drawn_.settings.suspect_timeout + chance_.below(drawn_.settings.inactive_timeout);
     later(wait, [this, which = is_first ? side.front() : rest.front()] { staff_.force(which); });
   }
-  later(100ms + chance_.below(duration(10s)), [this] { group_.heal(); });
+  later(100ms + up_to(10s), [this] { group_.heal(); });
 }
 
 void faults::flap(machine_index a, machine_index b, int times) {
@@ -329,7 +333,7 @@ void faults::black_out(bool loses_file) {
       const bool is_member = view && view->find(home.who()->status.self) != nullptr;
       if (is_member && chance_.percent(spared)) continue;
       home.crash(chance_.percent(drawn_.is_durable ? 80 : 20));
-      staff_.bring_back(i, 50ms + chance_.below(duration(8s)));
+      staff_.bring_back(i, downtime());
     }
     if (i == bereft) home.lose_file();
     if (i == bereft && drawn_.is_durable && chance_.percent(70)) home.lose_history();
@@ -368,7 +372,7 @@ void faults::starve() {
   const std::size_t appetite = 1 + chance_.below(5);
   group_.at(which).set_appetite(appetite, 5ms, appetite % 2 == 0 ? 100 * appetite : 0);
   group_.set_ailing(which, true);  // the leader may take its weight
-  later(chance_.below(duration(6s)), [this, which] {
+  later(up_to(6s), [this, which] {
     group_.at(which).set_appetite(0, 0us);
     group_.set_ailing(which, false);
   });
@@ -425,7 +429,7 @@ void faults::distrust() {
       if (is_over || i == by) group_.distrust(i, whom, is_on);
   };
   set(true);
-  later(100ms + chance_.below(duration(10s)), [set] { set(false); });
+  later(100ms + up_to(10s), [set] { set(false); });
 }
 
 void faults::tune() {
@@ -439,7 +443,7 @@ void faults::tune() {
 void faults::storm() {
   group_.wires().set_weather(drawn_.storm);
   for (machine_index i = 0; i < group_.count(); ++i) group_.set_ailing(i, true);
-  later(chance_.below(duration(5s)), [this] {
+  later(up_to(5s), [this] {
     group_.wires().set_weather(drawn_.calm);
     for (machine_index i = 0; i < group_.count(); ++i) group_.set_ailing(i, false);
   });

@@ -24,9 +24,18 @@ class faults {
   void next();
   /// Draws from the action's own stream from here on, also in what it lets happen later.
   void strike(action_number which);
+  void strike_any();
   void strike(fault what);
   /// Strikes while the group is changing, when it hurts most.
   void aim();
+  // ambush.cpp
+  void lie_in_wait();
+  void ambush(machine_index where);
+  void switch_off(machine_index which);
+
+  /// Less than `most`, and in a dense run much less.
+  [[nodiscard]] duration up_to(duration most) { return chance_.below(drawn_.paced(most)); }
+  [[nodiscard]] duration downtime() { return drawn_.paced(50ms) + up_to(8s); }
   [[nodiscard]] machine_index any();
   [[nodiscard]] bool may_die(machine_index which);
   [[nodiscard]] std::vector<machine_index> shuffled();
@@ -56,7 +65,7 @@ class faults {
   action_list& actions_;
   base::random schedule_, chance_;  // when the next one strikes; what the one under way draws
   std::uint64_t proposed_ = 1;      // names of policies
-  action_number next_ = scheduled_first;
+  action_number next_ = scheduled_first, ambushed_ = 0;
   bool is_on_ = false;
 };
 

@@ -219,7 +219,7 @@ bool liveness::check() {
     case stage::leader:
       if (has_leader()) {
         stage_ = stage::working;
-        wait_at_most(1s);
+        wait_at_most(drawn_.paced(1s));
       } else if (is_anybody_missing()) {
         connected_ = base::never;
         wait_for_leader();  // it may take the proof that its successor brings
@@ -240,8 +240,8 @@ bool liveness::check() {
       const std::string missing = complaint();
       if (missing.empty()) {
         if (stage_ == stage::settling_again) return true;
-        stage_ = stage::calm;
-        begin_calm();
+        stage_ = drawn_.is_dense ? stage::probing : stage::calm;
+        drawn_.is_dense ? wait_at_most(settle_of(drawn_)) : begin_calm();
       } else if (is_late && !is_patient_ && drawn_.settings.policy_timeout < relink &&
                  missing.ends_with(policy_words)) {
         is_patient_ = true;

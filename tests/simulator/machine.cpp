@@ -314,8 +314,8 @@ void machine::hand_in(const input& what, time_point now) {
 }
 
 void machine::finish_step(time_point now) {
-  if (std::vector<std::string> by = protection_.texts(); by != tuned_by_) {
-    tuned_by_ = std::move(by);
+  if (!protection_.has_texts(tuned_by_)) {
+    tuned_by_ = protection_.texts();
     process_->core.tune(now, settings());
     around_.seen.reach(state::retimed);
   }
@@ -327,7 +327,9 @@ void machine::finish_step(time_point now) {
   keep_past();
   process_->core.check();
   process_->who->is_paused = false;
-  around_.record.handle_step(*process_->who, process_->core.current(), process_->core.newest_view());
+  const replica::status status = process_->core.current();
+  show_moments(status);
+  around_.record.handle_step(*process_->who, status, process_->core.newest_view());
   if (farewell_) {
     end_process(false);
     return;
@@ -394,7 +396,7 @@ void machine::begin_write() {
   writes_.began = around_.time.now();
   const bool is_stuck = chance_.percent(around_.keeping.percent_stuck);
   const duration takes = std::max(std::exchange(stalled_for_, duration{}),
-                                  chance_.below(is_stuck ? duration(3s) : around_.keeping.usual));
+                                  chance_.below(is_stuck ? around_.keeping.stuck : around_.keeping.usual));
   if (is_stuck) around_.seen.reach(state::disk_stuck);
   around_.time.after(takes, [this, generation = generation_, number = writes_.under_way->number] {
     if (generation_ != generation || !writes_.under_way || writes_.under_way->number != number) return;
@@ -416,6 +418,7 @@ void machine::apply(const replica::group_policy& policy) {
   const replica::group_policy before = protection_.known();
   protection_.apply(policy);
   if (before.text == policy.text && before.prepared == policy.prepared) return;  // as it started
+  show(moment::policy);
   if (!policy.prepared.empty() && protection_.can()) {
     around_.time.after(protection_.loading_time(),
                        [this, generation = generation_, view = policy.prepared_in] {

@@ -14,6 +14,7 @@
 #include "simulator/dialer.hpp"
 #include "simulator/hostile.hpp"
 #include "simulator/network.hpp"
+#include "simulator/profile.hpp"
 #include "simulator/protection.hpp"
 #include "simulator/recorder.hpp"
 
@@ -23,6 +24,7 @@ namespace hauberk::simulator {
 struct disks {
   duration usual{};
   std::uint64_t percent_stuck = 0;
+  duration stuck = 3s;
 };
 
 /// What all machines of a run share.
@@ -40,6 +42,7 @@ struct surroundings {
   std::deque<class machine>* machines = nullptr;
   bool has_files = true;  ///< of their history
   disks keeping = {};
+  std::function<void(machine_index, moment)> watch = {};
 };
 
 /// How a process starts.
@@ -104,6 +107,8 @@ class machine {
   [[nodiscard]] bool has_history_failed() const { return keeping_.has_failed; }
   /// Its history file syncs nothing more until the process ends.
   void hang_history() { keeping_.hangs = true; }
+  /// Its next sync takes so long.
+  void stall_history(duration span) { keeping_.stalled_for = span; }
   void mend_history() { archive_.mend(); }
   /// Its folder is restored from a backup with this state file, and without a history file.
   void restore_file(const replica::record& older) {
@@ -193,6 +198,8 @@ class machine {
   void copy_file(const replica::copy_file& what);
   void after_sync(std::function<result<void>()> sync);
   void fail_keeper();
+  void show(moment what);
+  void show_moments(const replica::status& now);
   /// The record with that position, as far as a joiner may have it.
   [[nodiscard]] replica::past served(position_t from) const;
 
@@ -216,6 +223,8 @@ class machine {
     std::optional<replica::file_state> news;  // the process has yet to hear of it
     std::uint64_t answered = 0;
     time_point gap_since = base::never;
+    duration stalled_for{};
+    replica::view_ptr idle_in;  // the file has been settled for it, and has not changed since
     bool is_syncing = false, has_failed = false, hangs = false;
   } keeping_;
   position_t saved_ = 0;

@@ -34,6 +34,7 @@ void machine::work_keeper() {
   if (!keeping_.requests.empty()) {
     const replica::label_file asked = keeping_.requests.front();
     keeping_.requests.pop_front();
+    show(moment::label);
     return after_sync([this, asked] {
       keeping_.answered = asked.number;
       return keeper_->relabel(asked, chance_.id());
@@ -43,9 +44,11 @@ void machine::work_keeper() {
   if (const auto copy = std::exchange(keeping_.copy, std::nullopt)) return copy_file(*copy);
   const replica::view_ptr by = process_->core.view_for_file();
   if (!by || is_brought_) return;
+  if (by == keeping_.idle_in && !process_->core.next_past(archive_.last())) return;
   const replica::status now = process_->core.current();
   constexpr position_t saved_lag_max = 200;
-  saved_ = std::max(saved_, now.delivered - std::min(now.delivered, chance_.below(saved_lag_max)));
+  const position_t lag = chance_.percent(10) ? 0 : chance_.below(saved_lag_max);
+  saved_ = std::max(saved_, now.delivered - std::min(now.delivered, lag));
   archive_.retain_from(saved_ + 1);
   const replica::file_state before = keeper_->state();
   result<void> done = keeper_->settle(*by);
@@ -66,7 +69,9 @@ void machine::work_keeper() {
                  : keeper_->keep(*one, *by, now.view_at);
   }
   if (!done) return fail_keeper();
-  if (keeper_->state() != before) after_sync([this, stored = now.released] { return keeper_->sync(stored); });
+  if (keeper_->state() == before) return void(keeping_.idle_in = by);
+  show(moment::sync);
+  after_sync([this, stored = now.released] { return keeper_->sync(stored); });
 }
 
 // Some records at a time, as long as the other file stays what it was.
@@ -86,13 +91,16 @@ void machine::copy_file(const replica::copy_file& what) {
     done = keeper_->keep(from->archive_.at(mine.end.position + 1), *what.by, 0);
   }
   if (!done) return fail_keeper();
+  show(moment::copy);
   after_sync([this] { return keeper_->sync(0); });
 }
 
 void machine::after_sync(std::function<result<void>()> sync) {
   keeping_.is_syncing = true;
+  keeping_.idle_in = nullptr;
   const bool is_stuck = chance_.below(2000) < around_.keeping.percent_stuck;
-  const duration takes = 100us + chance_.below(is_stuck ? duration(3s) : around_.keeping.usual);
+  const duration takes = 100us + std::exchange(keeping_.stalled_for, {}) +
+                         chance_.below(is_stuck ? around_.keeping.stuck : around_.keeping.usual);
   around_.time.after(takes, [this, sync = std::move(sync), generation = generation_] {
     if (generation_ != generation) return;
     if (!sync()) return fail_keeper();
@@ -117,6 +125,18 @@ void machine::fail_keeper() {
     keeping_.news = replica::file_state{};
     soon();
   });
+}
+
+void machine::show(moment what) {
+  if (around_.watch) around_.watch(index_, what);
+}
+
+void machine::show_moments(const replica::status& now) {
+  const replica::status& before = process_->who->status;
+  if (now.history != before.history && !now.history.is_nil())
+    show(now.as == replica::role::leader ? moment::founding : moment::new_history);
+  if (now.self != before.self && !before.self.is_nil()) show(moment::seat_ended);
+  if (now.are_keepers_changing != before.are_keepers_changing) show(moment::keepers);
 }
 
 replica::past machine::served(position_t from) const {

@@ -33,7 +33,7 @@ using namespace hauberk::simulator;
 struct command {
   std::uint64_t from = 1, seeds = 1, seconds = 60, jobs = 1;
   bool is_single = false, is_traced = false, is_minimised = false, is_left_large = false, is_list = false;
-  bool is_wired = false, is_durable = false;
+  bool is_wired = false, is_durable = false, is_long = false;
   selection chosen;
 };
 
@@ -54,6 +54,7 @@ bool set_flag(const std::string& word, command& made) {
                : word == "--mutants"     ? &made.is_list
                : word == "--wire"        ? &made.is_wired
                : word == "--durable"     ? &made.is_durable
+               : word == "--long"        ? &made.is_long
                                          : nullptr;
   if (flag != nullptr) *flag = true;
   return flag != nullptr;
@@ -95,7 +96,8 @@ thread_local std::uint64_t current_seed = 0;
 std::string same_options;  // that every replay needs, too
 
 std::string switches_of(const command& how) {
-  return std::string(how.is_wired ? " --wire" : "") + (how.is_durable ? " --durable" : "");
+  return std::string(how.is_wired ? " --wire" : "") + (how.is_durable ? " --durable" : "") +
+         (how.is_long ? " --long" : "");
 }
 
 void handle_abort(int signal) {
@@ -163,6 +165,7 @@ run_options options_of(const command& how) {
   options.chosen = how.chosen;
   options.is_wired = how.is_wired;
   options.is_durable = how.is_durable;
+  options.is_long = how.is_long;
   return options;
 }
 
@@ -215,7 +218,8 @@ int main(int count, char** words) {
         "       hauberk_sim --from N --seeds K [--time SECONDS] [--jobs J] [--no-minimise]\n"
         "       hauberk_sim --mutants | --mutant NAME …\n"
         "       with --wire every frame goes through the codec\n"
-        "       with --durable the group has pc.durable=yes, and any number of its machines may die\n");
+        "       with --durable the group has pc.durable=yes, and any number of its machines may die\n"
+        "       with --long none of these runs is dense and short\n");
     return 2;
   }
   if (how->is_list) {

@@ -32,7 +32,7 @@ void operator_in_charge::found() {
   start_mode first;
   first.is_bootstrap = true;
   group_.at(0).start(first);
-  for (machine_index i = 1; i < drawn_.founders; ++i) bring_back(i, chance_of(i).below(duration(1s)));
+  for (machine_index i = 1; i < drawn_.founders; ++i) bring_back(i, chance_of(i).below(drawn_.paced(1s)));
 }
 
 // It has left an arbitrator behind, and nobody with data. With less than it had it would wait for ever, as
@@ -187,7 +187,7 @@ void operator_in_charge::make_rounds() {
   if (drawn_.has(fault::propose)) spread_policy();
   for (machine_index i = 0; i < group_.count(); ++i) {
     if (group_.at(i).is_running() || expected_[i] || abandoned_[i] || !started_[i]) continue;
-    bring_back(i, 100ms + chance_of(i).below(duration(3s)));
+    bring_back(i, drawn_.paced(100ms) + chance_of(i).below(drawn_.paced(3s)));
   }
 }
 

@@ -186,6 +186,53 @@ void make_durable(profile& drawn, base::random chance) {
   if (drawn.machines >= 3 && chance.percent(15)) drawn.arbitrator = 1 + chance.below(drawn.machines - 1);
 }
 
+void make_dense(profile& drawn, base::random chance) {
+  const auto set = [&](fault what, bool is_on) { drawn.faults[static_cast<std::size_t>(what)] = is_on; };
+  drawn.is_dense = true;
+  drawn.is_hostile = false;
+  drawn.with_codec = chance.percent(10);
+  drawn.machines = one_of<std::size_t>(chance, {2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5});
+  drawn.founders = chance.percent(80) ? drawn.machines : 1 + chance.below(drawn.machines);
+  drawn.arbitrator.reset();
+  if (drawn.machines >= 3 && chance.percent(20)) drawn.arbitrator = 1 + chance.below(drawn.machines - 1);
+
+  auto& how = drawn.settings;
+  how.suspect_timeout = 300ms;
+  how.keepalive_period = how.suspect_timeout / 5;
+  how.inactive_timeout = how.suspect_timeout * 2;
+  how.peer_timeout = how.suspect_timeout * 3;
+  how.policy_timeout = 1s;
+  how.window_bytes = one_of<std::uint64_t>(chance, {64 << 10, 64 << 10, 2 << 20});
+  how.send_window_bytes = std::min(how.send_window_bytes, how.window_bytes / 2);
+  how.chunk_bytes = std::max(how.chunk_bytes, 4U << 10U);
+  drawn.calm.delay_max = one_of<duration>(chance, {200us, 1ms, 5ms, 20ms});
+  drawn.calm.jitter = chance.percent(50) ? drawn.calm.delay_max / 4 : 0us;
+  drawn.calm.give_up_min = drawn.paced(drawn.calm.give_up_min);
+  drawn.calm.give_up_max = drawn.paced(drawn.calm.give_up_max);
+  drawn.storm = drawn.calm;
+  drawn.storm.jitter = one_of<duration>(chance, {5ms, 50ms, 200ms});
+
+  drawn.has_one_writer = false;
+  drawn.broadcast_gap_us = one_of<std::uint64_t>(chance, {30000, 100000, 300000});
+  drawn.batch_max = one_of<std::size_t>(chance, {1, 4});
+  drawn.burst_max = chance.percent(20) ? 30 : 0;
+  drawn.size_large = 12000;
+  drawn.percent_large = one_of<std::uint64_t>(chance, {0, 0, 30});
+
+  drawn.fault_gap = one_of<duration>(chance, {300ms, 600ms, 1200ms});
+  drawn.is_switched = chance.percent(20);
+  set(fault::propose, drawn.is_switched || chance.percent(15));
+  set(fault::late_joiner, drawn.founders < drawn.machines);
+  set(fault::blackout, chance.percent(80));
+  set(fault::leave, chance.percent(50));
+  set(fault::change_weight, chance.percent(35));
+  set(fault::aimed, false);
+  for (std::uint64_t& each : drawn.ambushes) each = one_of<std::uint64_t>(chance, {0, 0, 50, 250});
+  drawn.ambushes.at(static_cast<std::size_t>(moment::sync)) /= 10;
+  drawn.ambushes.at(static_cast<std::size_t>(moment::founding)) *= 2;
+  drawn.ambushes.at(static_cast<std::size_t>(moment::copy)) *= 2;
+}
+
 const char* name_of(fault what) { return fault_names[static_cast<std::size_t>(what)]; }
 
 std::string describe(const profile& drawn) {
@@ -205,6 +252,7 @@ std::string describe(const profile& drawn) {
     text += ", batches of " + std::to_string(drawn.settings.batch_delay / 1ms) + " ms";
   if (drawn.has_one_writer) text += ", one writer";
   if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
+  if (drawn.is_dense) text += ", dense";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);
   text += ", faults:";

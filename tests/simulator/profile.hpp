@@ -44,6 +44,19 @@ enum class fault : std::size_t {
 };
 inline constexpr std::size_t fault_count = static_cast<std::size_t>(fault::count_);
 
+/// When a fault hurts a durable group most.
+enum class moment : std::size_t {
+  label,        ///< a file is asked for a promise, or for an id
+  copy,         ///< or to become a copy of another
+  founding,     ///< a node begins a history
+  new_history,  ///< a node follows one, and its file may be cut
+  seat_ended,
+  keepers,  ///< a change of them begins or ends in a node's log
+  policy,   ///< a node has committed a step of it
+  sync,     ///< entries are written, and not yet synced
+  count_
+};
+
 struct profile {
   std::size_t machines = 3;
   std::size_t founders = 3;  ///< started at once; the rest joins later
@@ -61,6 +74,8 @@ struct profile {
   bool is_forced = true;     ///< an operator may force a side of an unguarded group
   std::array<bool, fault_count> faults{};
   duration fault_gap = 2s;  ///< mean time between two faults
+  bool is_dense = false;
+  std::array<std::uint64_t, static_cast<std::size_t>(moment::count_)> ambushes{};  ///< at so many of 1000
 
   std::uint64_t broadcast_gap_us = 20000;  ///< mean time between two broadcasts of one process
   bool has_one_writer = false;             ///< at a time; the others seldom broadcast or fence
@@ -70,6 +85,8 @@ struct profile {
   std::uint64_t bytes_max = 8U << 20U;  ///< of the whole run's workload
 
   [[nodiscard]] bool has(fault what) const { return faults[static_cast<std::size_t>(what)]; }
+  /// What takes so long in other runs, in this one.
+  [[nodiscard]] duration paced(duration usual) const { return is_dense ? usual / 8 : usual; }
 };
 
 /// Mixes that chance alone seldom makes.
@@ -78,6 +95,8 @@ enum class theme { none, chunks, slow_joiner };
 [[nodiscard]] profile draw_profile(base::random& chance);
 /// The same for a durable group, of which any number may die.
 void make_durable(profile& drawn, base::random chance);
+/// Makes the run of a durable group small and short, and aims its faults at the moments that matter.
+void make_dense(profile& drawn, base::random chance);
 [[nodiscard]] const char* name_of(fault what);
 [[nodiscard]] std::string describe(const profile& drawn);
 

@@ -67,4 +67,9 @@ std::vector<std::string> protection::texts() const {
   return {known_.text};
 }
 
+bool protection::has_texts(const std::vector<std::string>& these) const {
+  return these.size() == (is_ready_ ? 2 : 1) && these.back() == known_.text &&
+         (!is_ready_ || these.front() == known_.prepared);
+}
+
 }  // namespace hauberk::simulator

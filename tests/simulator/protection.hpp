@@ -41,6 +41,7 @@ class protection {
   [[nodiscard]] bool has_retired(const std::string& text) const { return !text.empty() && text == retired_; }
   /// What it would rather have first.
   [[nodiscard]] std::vector<std::string> texts() const;
+  [[nodiscard]] bool has_texts(const std::vector<std::string>& these) const;
 
  private:
   void put_in_force(const replica::group_policy& now);

@@ -50,8 +50,10 @@ void recorder::handle_accepted(witness& who, std::uint64_t first_ticket,
     throw violation("outcome", who.name + " gets ticket " + std::to_string(first_ticket) + ", expected " +
                                    std::to_string(who.first_ticket + who.broadcasts.size()));
   }
-  for (const auto& each : payloads)
+  for (const auto& each : payloads) {
     who.broadcasts.push_back({each, who.status.self, fate::open, who.delivered(), time_.now()});
+    who.broadcasts.back().is_durable = who.status.durable == replica::durability::on;
+  }
   who.open += payloads.size();
 }
 
@@ -340,6 +342,23 @@ void recorder::begin(position_t shared, const replica::view& first) {
   for (const auto& each : oracles_) each->handle_fork(shared);
 }
 
+// The founding was judged by a position of the other branch, which says nothing about this one.
+void recorder::judge_going_back(const witness& by, position_t common) {
+  time_.say("", "-- back to a branch that was left --");
+  const auto last = std::ranges::find_if(chronicle_.log.rbegin(), chronicle_.log.rend(),
+                                         [](const entry& each) { return each.view != nullptr; });
+  if (last == chronicle_.log.rend()) return;
+  for (const witness& each : chronicle_.processes) {
+    const replica::member* member = last->view->find_name(each.name);
+    const uuid& lives_in = each.history.is_nil() ? each.recovered.history : each.history;
+    if (!each.is_alive || each.is_arbitrator || member == nullptr || member->weight == 0 ||
+        lives_in != chronicle_.history || each.delivered() <= common)
+      continue;
+    throw violation("reform", by.name + " goes back to a branch that was left at " + std::to_string(common) +
+                                  ", but " + each.name + " has " + std::to_string(each.delivered()));
+  }
+}
+
 void recorder::deliver(witness& who, position_t where, entry what) {
   // An arbitrator may begin at a later view than the first of a history.
   const bool is_forked = what.view && !what.view->forks.empty();
@@ -351,7 +370,9 @@ void recorder::deliver(witness& who, position_t where, entry what) {
   // The founder has a copy of what an earlier one went on without, and all that came since is lost.
   if (is_forked && !chronicle_.histories.contains(what.view->history) && shared > chronicle_.newest() &&
       what.view->forks.back() == who.recovered && chronicle_.is_void(who.recovered.history, shared)) {
-    fork(who, std::min(chronicle_.over.at(who.recovered.history), chronicle_.newest()), *what.view);
+    const position_t common = std::min(chronicle_.over.at(who.recovered.history), chronicle_.newest());
+    judge_going_back(who, common);
+    fork(who, common, *what.view);
     chronicle_.over[who.recovered.history] = shared;
     while (chronicle_.log.size() < shared) chronicle_.log.emplace_back().what = kind::unseen;
   }
@@ -361,8 +382,10 @@ void recorder::deliver(witness& who, position_t where, entry what) {
     who.next = where + 1;
     return;
   }
-  // An arbitrator may begin at any view.
-  while (who.is_arbitrator && what.view && where > chronicle_.log.size() + 1) {
+  // An arbitrator may begin at any view; in a durable group before that, behind any stored position.
+  const bool is_outside = !who.view || who.view->find(who.status.self) == nullptr;
+  const bool may_begin = what.view || (is_outside && proposed_ && proposed_->keepers.is_on());
+  while (who.is_arbitrator && may_begin && where > chronicle_.log.size() + 1) {
     chronicle_.log.emplace_back().what = kind::unseen;
   }
   const bool is_new = where == chronicle_.log.size() + 1;
@@ -499,6 +522,9 @@ void recorder::handle(witness& who, const replica::change_event& what) {
   }
   if (what.reason == errc::ok && who.history == chronicle_.history)
     chronicle_.changes.push_back(asked->second);
+  for (const auto& each : oracles_) {
+    if (what.reason == errc::ok) each->handle_changed(who, asked->second);
+  }
   const auto* permission = std::get_if<replica::permission>(&asked->second);
   if (what.reason == errc::ok && permission != nullptr) {
     lifted_[permission->name] = chronicle_.now;

@@ -62,6 +62,8 @@ class recorder {
   [[nodiscard]] bool is_out_of_reach(const witness& who, const witness& by) const;
   /// The same, when it is delivered: the history shares everything up to `shared` with the one before.
   void fork(const witness& by, position_t shared, const replica::view& first);
+  /// `by` gives up all that the newest history has behind `common`.
+  void judge_going_back(const witness& by, position_t common);
   void begin(position_t shared, const replica::view& first);
   /// Finds which broadcast of its sender a message is, or says that it is none.
   void identify(entry& message, position_t where);

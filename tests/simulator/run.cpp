@@ -14,8 +14,9 @@
 namespace hauberk::simulator {
 namespace {
 
-constexpr duration round_time = 200ms;  ///< between two looks at who has ended by itself
-constexpr duration look_time = 50ms;    ///< between two looks at what liveness still waits for
+constexpr duration round_time = 200ms;      ///< between two looks at who has ended by itself
+constexpr duration look_time = 50ms;        ///< between two looks at what liveness still waits for
+constexpr std::uint64_t long_one_in = 100;  ///< of the seeds of a durable group; the others are dense
 
 class seed_run {
  public:
@@ -30,7 +31,9 @@ class seed_run {
     if (how.trace) group_.time().listen(how.trace);
     if (how.is_wired) group_.wire_all();
     base::random chance = group_.time().stream(part::disk, machines_max);
-    if (chance.percent(60)) group_.set_disks({1us + chance.below(duration(20ms)), chance.below(20)});
+    if (chance.percent(60))
+      group_.set_disks({1us + chance.below(duration(20ms)), chance.below(20), drawn.paced(3s)});
+    if (drawn.is_dense) group_.mesh().set_retry(10ms, 100ms);
   }
 
   void play() {
@@ -40,14 +43,14 @@ class seed_run {
     staff_.found();
     load_.start();
     make_rounds();
-    group_.time().after(1s, [this] { faults_.start(); });
-    group_.time().run_until(time_point(how_.length * 6 / 10));
+    group_.time().after(drawn_.paced(1s), [this] { faults_.start(); });
+    group_.time().run_until(time_point(drawn_.paced(how_.length) * 6 / 10));
     heal();
     if (drawn_.is_guarded || (drawn_.is_durable && await_keepers(group_, drawn_, staff_))) {
       liveness judge(group_, drawn_, staff_, load_);
       while (!judge.check()) group_.time().run_until(group_.time().now() + look_time);
     } else {
-      group_.time().run_until(time_point(how_.length));
+      group_.time().run_until(time_point(drawn_.paced(how_.length)));
     }
     group_.record().handle_end();
   }
@@ -183,6 +186,8 @@ void run(std::uint64_t seed, const run_options& how, run_result& result) {
   base::random chance(seed);
   profile drawn = draw_profile(chance);
   if (how.is_durable) make_durable(drawn, base::random(~seed));
+  if (how.is_durable && !how.is_long && seed % long_one_in != 0)
+    make_dense(drawn, base::random(base::random(~seed).next()));
   if (how.chosen.machines != 0) {
     drawn.machines = how.chosen.machines;
     drawn.founders = std::min(drawn.founders, drawn.machines);

@@ -8,8 +8,7 @@ namespace {
 
 using machine_list = std::vector<machine_index>;
 
-/// Returns the machines, in an order that the seed draws.
-machine_list form_durable(stage& s) {
+void configure_durable(stage& s) {
   for (machine_index i = 0; i < s.count(); ++i) {
     replica::group_policy policy = s.at(i).protected_by().known();
     policy.text += durable_line;
@@ -17,6 +16,11 @@ machine_list form_durable(stage& s) {
     s.at(i).perfect_history_file();  // no ring wraps, so nobody needs a copy
   }
   s.group().set_disks({2ms, 0});
+}
+
+/// Returns the machines, in an order that the seed draws.
+machine_list form_durable(stage& s) {
+  configure_durable(s);
   s.form(s.count());
   s.expect([&] {
     return s.at(0).core()->keeper_statuses().size() == s.count() && !s.status(0).are_keepers_changing;
@@ -148,6 +152,102 @@ void last_change_of_keepers_is_on_one_disk(stage& s) {
   write(s, all[1], 3);
   s.wait(s.suspect() * 3);
   s.settle();
+}
+
+// B's file takes an id, and then nothing more. Had B become a keeper, A would wait for it for ever after the
+// power cut.
+void new_keeper_has_nothing_yet(stage& s) {
+  configure_durable(s);
+  s.form(1);
+  s.group().watch([&s](machine_index at, moment what) {
+    if (at == 1 && what == moment::label) s.group().time().after(0us, [&s] { s.at(1).hang_history(); });
+  });
+  s.start(1);
+  s.expect([&] { return s.weight(1, 0) == 1 && !s.at(1).kept_history().id.is_nil(); });
+  s.wait(s.suspect());
+  s.group().watch({});
+  cut_power(s, {0, 1});
+  s.arrive();
+  bring_back(s, {0, 1});
+  s.settle();
+}
+
+// The arbitrator is a quorum of members and of keepers by itself. The only member with data comes back with
+// less than the arbitrator's log has.
+void arbitrator_outweighs_the_data(stage& s) {
+  configure_durable(s);
+  s.form(1);
+  start_mode heavy;
+  heavy.is_arbitrator = true;
+  heavy.weight = 3;
+  s.at(1).start(heavy);
+  s.expect(
+      [&] { return s.at(0).core()->keeper_statuses().size() == 2 && !s.status(0).are_keepers_changing; });
+  const recovered_position saved = s.at(0).state();
+  write(s, 0, 5);
+  s.wait(s.suspect());
+  s.crash(0);
+  s.expect([&] { return s.leads(1); });
+  s.arrive();
+  s.restart(0, saved);
+  s.settle();
+}
+
+// A's broadcasts are committed in memory, and so is a view without A. It hears of that, and ends. Then the
+// others lose both.
+void removed_before_it_is_stored(stage& s) {
+  const machine_list all = form_durable(s), others{all[1], all[2]};
+  for (const machine_index i : others) s.at(i).hang_history();
+  s.broadcast_some(all[0], 5);
+  s.wait(50ms);
+  s.split({all[0]}, others);
+  s.expect([&] { return s.weight(all[0], all[1]) < 0 && s.weight(all[0], all[2]) < 0; });
+  const seat_id seat = s.status(all[0]).self;
+  s.group().heal();
+  s.expect([&] { return s.status(all[0]).self != seat; });
+  s.arrive();
+  s.at(all[0]).leave();
+  s.wait(s.suspect());
+  cut_power(s, all);
+  bring_back(s, others);
+  demand_primary(s, others);
+  s.settle();
+}
+
+// Two disks of three hang. The leader orders a quarter of a window, and what was on its way by then.
+void leader_waits_for_the_disks(stage& s) {
+  constexpr std::size_t size = 32U << 10U;
+  const machine_list all = form_durable(s);
+  const replica::settings& how = s.group().settings();
+  for (const machine_index i : {all[1], all[2]}) s.at(i).stall_history(2s);
+  for (std::uint64_t sent = 0; sent < how.window_bytes; sent += size) {
+    (void)s.broadcast(all[0], size);
+    s.wait(5ms);
+  }
+  s.arrive();
+  const replica::status now = s.status(s.leader());
+  s.demand(
+      [&] { return (now.log_end - now.released) * size <= how.window_bytes / 4 + how.send_window_bytes; },
+      "the leader stops ordering while the disks hang", 0s);
+  s.settle();
+}
+
+// Three of five keepers are members, and two of these commit a new policy. The third does not hear of it, or
+// has it in its history file before its state file. It goes on with the two that were away.
+void policy_is_on_too_few_disks(stage& s) {
+  machine_list all = form_durable(s);
+  for (const machine_index i : {all[3], all[4]}) remove_by_crash(s, i, all[0]);
+  std::iter_swap(all.begin(), std::ranges::find(all, s.leader()));
+  const auto policy = [&] { return s.at(all[0]).core()->newest_view()->policy; };
+  s.at(all[0]).ask(replica::policy_change{std::string("new") + durable_line, policy().number, false});
+  s.expect([&] { return policy().step == replica::policy_step::activate; });
+  s.chance().percent(50) ? s.hold({all[0], all[1]}, {all[2]}) : s.at(all[2]).stall_disk(10s);
+  s.wait(100ms);
+  cut_power(s, all);
+  s.arrive();
+  const machine_list back{all[2], all[3], all[4]};
+  bring_back(s, back);
+  s.wait(s.suspect() * 5);  // they cannot link if the third has put it in force
 }
 
 }  // namespace hauberk::simulator::directed

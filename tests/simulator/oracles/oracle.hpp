@@ -27,6 +27,8 @@ class oracle {
   virtual void handle_own(const witness& /*who*/, std::uint64_t /*ticket*/, position_t /*where*/) {}
   virtual void handle_outcome(const witness& /*who*/, const replica::outcome_event& /*told*/) {}
   virtual void handle_fence(const witness& /*who*/, const replica::fence_event& /*told*/) {}
+  /// It is told that what it asked for is done.
+  virtual void handle_changed(const witness& /*who*/, const replica::change& /*what*/) {}
   /// A view event without a position: primary lost or resumed.
   virtual void handle_news(const witness& /*who*/, const replica::view_event& /*told*/) {}
   virtual void handle_farewell(const witness& /*who*/, const replica::farewell_event& /*told*/) {}
@@ -58,6 +60,7 @@ std::unique_ptr<oracle> make_views(const chronicle& seen);
 std::unique_ptr<oracle> make_single_primary(const chronicle& seen);
 std::unique_ptr<oracle> make_committed_stays(const chronicle& seen);
 std::unique_ptr<oracle> make_durable(const chronicle& seen);
+std::unique_ptr<oracle> make_durable_policy(const chronicle& seen);
 std::unique_ptr<oracle> make_quorum(const chronicle& seen);
 std::unique_ptr<oracle> make_outcome(const chronicle& seen);
 std::unique_ptr<oracle> make_fences(const chronicle& seen);

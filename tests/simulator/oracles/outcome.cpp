@@ -1,5 +1,6 @@
 // Outcome: every accepted broadcast ends once, as its own delivery or as an outcome; `never` is delivered
-// nowhere, and `committed, at most here` is found at most there.
+// nowhere, and `committed, at most here` is found at most there. A durable group calls nothing
+// committed that is not stored.
 #include <map>
 
 #include "simulator/oracles/oracle.hpp"
@@ -27,6 +28,16 @@ class outcome final : public oracle {
       fail(who.name + "'s ticket " + std::to_string(told.ticket) + " is told never, but was delivered at " +
            std::to_string(mine.position));
     }
+    // Only a delivery shows that it is stored.
+    if (told.result == replica::outcome::committed && mine.position == 0 && mine.is_durable && !may_be_off_ &&
+        seen_.forced.empty()) {
+      fail(who.name + "'s ticket " + std::to_string(told.ticket) +
+           " is told committed in a durable group, but may not be stored");
+    }
+  }
+
+  void handle_proposed(const witness& /*leader*/, const replica::view& what) override {
+    may_be_off_ = may_be_off_ || what.keepers.is_ending();
   }
 
   // Unknown is for who is cut off for good: this stay in the group is over.
@@ -65,6 +76,7 @@ class outcome final : public oracle {
 
  private:
   std::map<seat_id, std::uint64_t> cut_off_;  // seats with a ticket that was told unknown
+  bool may_be_off_ = false;                   // durability
 
   const broadcast& find(const witness& who, std::uint64_t ticket) const {
     if (ticket < who.first_ticket || ticket - who.first_ticket >= who.broadcasts.size()) {

@@ -137,5 +137,30 @@ TEST(Keeper, IsNotCutForAnEarlierEra) {
   EXPECT_EQ(kept.state(), before);
 }
 
+TEST(Keeper, MakesNoClaimAfterItBeganAnewUntilItHasAViewOfItsOwnEra) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, ring::bytes_min);
+  keeper kept(file, 4096);
+  replica::view earlier;
+  earlier.history = earlier.root = uuid{{2}};
+  earlier.number = earlier.keepers.era = 1000;
+  replica::view by = earlier;
+  by.fork(uuid{{3}}, 10);
+  by.number = by.keepers.era = 2000;
+  const auto keep = [&](position_t at, const replica::view& what) {
+    past one;
+    one.what.first = at;
+    one.what.entry_epoch = 1;
+    one.what.items.emplace_back(replica::order_view{std::make_shared<const replica::view>(what)});
+    return kept.keep(std::move(one), by, 11) && kept.sync(0);
+  };
+  ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}}) && kept.settle(by));
+  EXPECT_EQ(kept.state().promised, 2000U) << "nothing else keeps it from following the earlier era";
+  ASSERT_TRUE(keep(10, earlier));
+  EXPECT_FALSE(kept.state().can_claim()) << "it may have been counted for more than that view";
+  ASSERT_TRUE(keep(11, by));
+  EXPECT_TRUE(kept.state().can_claim());
+}
+
 }  // namespace
 }  // namespace hauberk::history

@@ -132,6 +132,8 @@ TEST_F(claimed_files, do_not_decide_once_a_member_has_seen_the_end_of_durability
 /// Member a, among the keepers a, b and c of era 2.
 class one_keeper : public one_member {
  protected:
+  using one_member::one_member;
+
   static view durable_view() {
     view made = view_of("abc", 2);
     made.keepers = {2, keepers_of("abc"), {}, false};
@@ -200,6 +202,52 @@ TEST_F(one_keeper, counts_only_what_its_file_has_of_this_history_and_era) {
   file = file_of('a', 2);
   file.promised = 3;
   EXPECT_EQ(says(file), 0U) << "it has promised a later era";
+}
+
+TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {
+  begin("abc", 'a');
+  view changing = durable_view();
+  changing.keepers = {2, keepers_of("abc"), keepers_of("ab"), true};
+  log_.store_upto(2);  // as a joiner from a later era may say
+  commit(std::move(changing));
+  my_.primary.is_backed = true;
+  storing_.handle_file(file_of('a', 2), 0);
+  EXPECT_EQ(keeper_changes_.next_step(), std::nullopt);
+  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
+  EXPECT_EQ(keeper_changes_.next_step(), (keeper_set{2, keepers_of("ab"), {}, false}));
+}
+
+class keeping_arbitrator : public one_keeper {
+ protected:
+  keeping_arbitrator() : one_keeper(true) {}
+};
+
+TEST_F(keeping_arbitrator, holds_its_log_while_its_file_fills_a_gap) {
+  log_.restart(10);
+  begin("abc", 'b');
+  log_.store_upto(12);
+  commit(durable_view());
+  log_.stabilize_upto(12);
+  storing_.handle_file(file_of('a', 5), 0);
+  const auto start_once_filed = [&](position_t upto) {
+    (void)feed_.next(upto);
+    trimming_.trim();
+    return my_.log.start();
+  };
+  EXPECT_EQ(start_once_filed(5), 11U);
+  EXPECT_EQ(start_once_filed(11), 12U);
+  EXPECT_EQ(start_once_filed(12), 13U);
+}
+
+TEST_F(one_keeper, promises_only_when_the_leases_of_its_last_seat_are_over) {
+  restart();
+  refounding_.note_seat_ended();
+  hear('b', file_of('b', 10));
+  EXPECT_FALSE(founds());
+  EXPECT_FALSE(asked<label_file>());
+  my_.now += my_.settings.lease_max();
+  EXPECT_FALSE(founds());
+  EXPECT_TRUE(asked<label_file>());
 }
 
 TEST_F(one_keeper, founds_once_a_quorum_has_promised) {

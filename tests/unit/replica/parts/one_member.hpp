@@ -54,7 +54,9 @@ inline bool is_nothing(const next_step& what) { return is<std::monostate>(what);
 
 class one_member : public testing::Test {
  protected:
-  one_member() { my_.now = time_point{} + 1h; }
+  explicit one_member(bool is_arbitrator = false) : my_(settings{}, identity_of_a(is_arbitrator)) {
+    my_.now = time_point{} + 1h;
+  }
 
   /// In epoch 1 of a group of these members, in which all hear each other.
   void begin(std::string_view names, char leader) {
@@ -119,14 +121,15 @@ class one_member : public testing::Test {
     return found;
   }
 
-  static identity identity_of_a() {
+  static identity identity_of_a(bool is_arbitrator) {
     identity who;
     who.process = process_of('a');
     who.name = "a";
+    who.arbitrator = is_arbitrator;
     return who;
   }
 
-  member_state my_{settings{}, identity_of_a()};
+  member_state my_;
   output out_{my_, base::logger()};
   log_writer log_{my_, my_, my_.senders};
   recorder recorder_{my_, out_, my_.disk, {}};
