@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos power (default: all)
 # HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -145,7 +145,7 @@ step_upgrade() {
 }
 
 # With our provider: each fault with three servers, the change from Galera's and back, tools, options, and MariaDB's own
-# suites. The fault `mixed` also gets the provider of an older commit. Each command runs even if another one failed.
+# suites. The mixed clusters get the provider of an older commit. Each command runs even if another one failed.
 step_mariadb() {
   local provider=build/release/libhauberk_wsrep.so commit=1f13ede old=build/older-provider older=() failed=()
   try() { echo "--- $*"; "$@" || failed+=("$*"); }
@@ -158,6 +158,7 @@ step_mariadb() {
   try tests/mariadb/run.sh fault all $provider "${older[@]}"
   try tests/mariadb/run.sh chaos $provider --rounds 24 --cluster-rounds 6 "${older[@]}"
   try tests/mariadb/run.sh cuts $provider
+  try tests/mariadb/run.sh durable $provider "${older[@]}"
   try tests/mariadb/run.sh machines $provider "${older[@]}"
   try tests/mariadb/run.sh switch $provider
   try tests/mariadb/run.sh tools $provider
@@ -179,6 +180,16 @@ step_chaos() {
   tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --minutes "${HAUBERK_CHAOS_MINUTES:-60}"
 }
 
+# Durable clusters of real servers: 300 power cuts, 60 more amid DDL, and then all other faults.
+step_power() {
+  local failed=0 chaos=(tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --durable --cluster-rounds 10)
+  cmake/build.sh release -- hauberk_wsrep hauberk_tool
+  "${chaos[@]}" --cuts 300 --without ddl || failed=1
+  "${chaos[@]}" --cuts 60 || failed=1
+  "${chaos[@]}" --minutes 10 --faults all || failed=1
+  return $failed
+}
+
 run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not the night
   local began=$SECONDS verdict=passed
   echo "=== $1"
@@ -187,7 +198,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos power)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

@@ -14,8 +14,9 @@ from writer import Writer
 
 from .compare import LOGGED, binary_log_of
 from .cuts import ROWS, beside, stop, survives, whole
+from .logs import Logs
 from .members import Database
-from .recovery import describe
+from .recovery import bootstrap, describe
 from .service import Service, names
 from .site import DURABLE, GTID_DOMAIN, Shape, Site
 from .system import withdraw
@@ -156,14 +157,21 @@ def miss_much(site: Site) -> None:
         first.query("INSERT INTO hauberk.large VALUES (0, '')")
         time.sleep(3)  # the DDL is over
         crash(site, [third])
-        missed = int(first.status()["last_committed"]) + 20
+        missed = int(first.status()["last_committed"]) + 10
 
         def have_wrapped() -> bool:
             first.query("UPDATE hauberk.large"
                         " SET b = REPEAT(MD5(RAND()), 8000)")
             return all(int(one.status()["local_cached_downto"]) > missed
                        for one in (first, second))
-        wait("no file has what n3 lacks", have_wrapped, 120)
+        for _ in range(24):
+            have_wrapped()
+        # A file keeps all that the certification index has. That begins anew
+        # when a server joins.
+        crash(site, [second])
+        site.bring_back([second])
+        whole(site)
+        wait("no file has what n3 lacks", have_wrapped, 60)
 
 
 @contextlib.contextmanager
@@ -213,20 +221,53 @@ def copied_keeper(miss: Callable[[Site], None], first_stays: bool,
         go_on(site, [first], writers)
 
 
-def cut_in_ddl(count: int, site: Site) -> None:
-    with step("all lose power during DDL"):
-        with during_ddl(site) as writers:
-            crash(site, site.members)
-    back = site.members[-count:]
-    with step(f"{names(back)} go on, and have lost nothing"):
-        writers = go_on(site, back, writers)
-    with step("all are back, and can change that table"):
-        go_on(site, site.members, writers)
-        site.servers[0].query("ALTER TABLE hauberk.slow ADD c INT")
+def cut_in_ddl(site: Site) -> list[Writer]:
+    with step("all lose power during DDL"), during_ddl(site) as writers:
+        crash(site, site.members)
+    return writers
+
+
+def go_on_after_ddl(site: Site, members: Sequence[Service],
+                    writers: list[Writer]) -> None:
+    with step("they go on, have lost nothing, and can change that table"):
+        go_on(site, members, writers)
+        servers = [one for one in site.servers if one.is_up()]
+        servers[0].query("ALTER TABLE hauberk.slow ADD c INT")
         demand("it has its rows", all(one.value(
             "SELECT COUNT(*) FROM hauberk.slow", sync=True) == "300"
-            for one in site.servers))
+            for one in servers))
         site.check_equal()
+
+
+def ddl_all(site: Site) -> None:
+    go_on_after_ddl(site, site.members, cut_in_ddl(site))
+
+
+def ddl_majority(site: Site) -> None:
+    """n1 may have finished the statement, and acknowledged more."""
+    writers = cut_in_ddl(site)
+    with step("n2 and n3 wait for n1, and say so"):
+        logs = Logs(site.members)
+        site.bring_back(site.servers[1:])
+        wait("one says so", lambda: any(
+            re.search(r"waits for n1\b", text)
+            for text in logs.texts().values()))
+        demand("none takes clients",
+               not any(one.is_synced() for one in site.servers))
+    go_on_after_ddl(site, site.members, writers)
+
+
+def ddl_forced(site: Site) -> None:
+    """n1 is gone for good."""
+    writers, left = cut_in_ddl(site), site.servers[1:]
+    with step("the server with the highest position is bootstrapped"):
+        best = max(left, key=lambda one: int(
+            one.recover().split(":")[1].split(",")[0]))
+        site.network.heal()
+        site.network.unplug("n1")
+        bootstrap(best)
+        whole(site)
+    go_on_after_ddl(site, left, writers)
 
 
 def switch_on(server: Database) -> bool:
@@ -308,9 +349,9 @@ def all_cases() -> Iterator[tuple[str, Case]]:
                 ("wrapped", partial(copied_keeper, miss_much, False)),
                 ("wrapped-live", partial(copied_keeper, miss_much, True)),
                 ("ddl-one", partial(copied_keeper, miss_ddl, False)),
-                ("ddl-all", partial(cut_in_ddl, 3)),
-                ("ddl-majority", partial(cut_in_ddl, 2))):
+                ("ddl-all", ddl_all), ("ddl-majority", ddl_majority)):
             yield f"{name}-{method}", Case(test, shape, SMALL_FILES)
+    yield "ddl-forced", Case(ddl_forced, Shape("three", False, "rsync", 0))
     yield "upgrade", Case(upgrade, Shape("three", False, "rsync", 2), "")
 
 

@@ -67,6 +67,9 @@ def majority_back(stage: Stage) -> None:
     dead = stage.some(stage.dice.choice([size, size, site.majority()]))
     stage.crash(dead, is_power_cut=True)
     back = stage.dice.sample(dead, site.majority() - (size - len(dead)))
+    if stage.may_need_copy and all(one.is_in_doubt() for one in site.servers
+                                   if one in back or one.is_up()):
+        return  # an absent one may have finished that DDL, so they wait
     logs = Logs(site.members)
     stage.tell(f"back {names(back)}")
     site.bring_back(back)

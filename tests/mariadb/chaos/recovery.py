@@ -69,6 +69,14 @@ def restart_stragglers(site: Site) -> None:
         one.bring_up()
 
 
+def bootstrap(server: Database) -> None:
+    saved = server.disk.folder / "grastate.dat"
+    if saved.exists():
+        saved.write_text(saved.read_text().replace("safe_to_bootstrap: 0",
+                                                   "safe_to_bootstrap: 1"))
+    server.bring_up("--wsrep-new-cluster")
+
+
 def bootstrap_newest(site: Site) -> None:
     """By the positions of the last start, as Galera's manual has it."""
     shut_down(site.members)
@@ -76,11 +84,7 @@ def bootstrap_newest(site: Site) -> None:
         (one.position or ":-1").split(":")[1].split(",")[0]))
     for one in site.servers:
         (one.disk.folder / "gvwstate.dat").unlink(missing_ok=True)
-    saved = newest.disk.folder / "grastate.dat"
-    if saved.exists():
-        saved.write_text(saved.read_text().replace("safe_to_bootstrap: 0",
-                                                   "safe_to_bootstrap: 1"))
-    newest.bring_up("--wsrep-new-cluster")
+    bootstrap(newest)
     comes_back(site, STOP_PATIENCE)
     for one in site.members:
         one.bring_up()
