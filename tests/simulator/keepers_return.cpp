@@ -53,8 +53,9 @@ void lose_some(simulation& group, const profile& drawn, operator_in_charge& staf
 }  // namespace
 
 bool await_keepers(simulation& group, const profile& drawn, operator_in_charge& staff) {
-  if (drawn.is_hostile || !group.seen().forced.empty() || drawn.has(fault::lost_file) || drawn.is_switched)
-    return false;
+  if (drawn.is_hostile || !group.seen().forced.empty() || drawn.has(fault::lost_file)) return false;
+  // While durability is off, an arbitrator may be left alone with what no application has saved.
+  if (drawn.is_switched && drawn.arbitrator) return false;
   lose_some(group, drawn, staff);
   const auto is_awaited = [&](machine_index i) {
     machine& each = group.at(i);

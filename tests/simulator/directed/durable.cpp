@@ -154,6 +154,21 @@ void last_change_of_keepers_is_on_one_disk(stage& s) {
   s.settle();
 }
 
+// B is stopped, and then C, whose disk is slow. A is the only keeper before C is gone.
+void leavers_wait_for_the_keepers(stage& s) {
+  const machine_list all = form_durable(s);
+  s.at(all[1]).leave();
+  s.expect([&] { return !s.at(all[1]).is_running(); });
+  s.wait(s.suspect());
+  s.at(all[2]).stall_history(s.suspect() / 2);
+  s.at(all[2]).leave();
+  s.expect([&] { return !s.at(all[2]).is_running(); });
+  s.arrive();
+  s.wait(s.suspect());
+  demand_primary(s, {all[0]});
+  s.settle();
+}
+
 // B's file takes an id, and then nothing more. Had B become a keeper, A would wait for it for ever after the
 // power cut.
 void new_keeper_has_nothing_yet(stage& s) {
@@ -241,7 +256,7 @@ void policy_is_on_too_few_disks(stage& s) {
   const auto policy = [&] { return s.at(all[0]).core()->newest_view()->policy; };
   s.at(all[0]).ask(replica::policy_change{std::string("new") + durable_line, policy().number, false});
   s.expect([&] { return policy().step == replica::policy_step::activate; });
-  s.chance().percent(50) ? s.hold({all[0], all[1]}, {all[2]}) : s.at(all[2]).stall_disk(10s);
+  s.chance().percent(30) ? s.hold({all[0], all[1]}, {all[2]}) : s.at(all[2]).stall_disk(10s);
   s.wait(100ms);
   cut_power(s, all);
   s.arrive();
