@@ -119,6 +119,10 @@ void describe(CLI::App& command, setup_request& setup) {
       .add_option("SERVER", setup.servers, "NAME, or NAME,ADDRESS if the others do not reach it by its name")
       ->required();
   command
+      .add_option("--durable", setup.is_durable,
+                  "whether the cluster has pc.durable; default: as the last time, and yes for a new one")
+      ->type_name("yes|no");
+  command
       .add_option("--arbitrator", setup.arbitrators, "also a folder for an arbitrator, named like a SERVER")
       ->type_name("NAME")
       ->expected(1)

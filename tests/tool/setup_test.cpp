@@ -35,7 +35,7 @@ class ClusterSetup : public testing::Test {
   void SetUp() override {
     for (const char* program : {"wsrep_sst_rsync", "wsrep_sst_mariabackup", "wsrep_sst_mysqldump", "rsync"})
       add_program(program, "");
-    std::ofstream(folder_ / "libhauberk_wsrep.so") << "only its name counts";
+    std::ofstream(folder_ / "libhauberk_wsrep.so") << "only its name counts, and that it knows pc.durable";
   }
   /// Doctor finds only these programs, and install.sh finds them first.
   void add_program(const std::string& name, const std::string& script) {
@@ -130,6 +130,48 @@ TEST_F(ClusterSetup, CanBeRepeatedForMoreServersAndAfterARenewal) {
   std::filesystem::remove_all(path("authority"));
   EXPECT_THAT(set_up({"db1", "db2"}, 3), HasSubstr("put the folder of that CA back"));
   EXPECT_EQ(content_of(path("db1/db1-key.pem")), key);
+}
+
+TEST_F(ClusterSetup, MakesANewClusterDurableAndLeavesAnOldOneAsItIs) {
+  const auto is_durable_after = [&](std::vector<std::string> flags) {
+    flags.insert(flags.end(), {"--arbitrator", "arb", "db1", "db2"});
+    set_up(std::move(flags));
+    const std::string lines = content_of(path("db2/90-hauberk.cnf"));
+    const bool is_durable = lines.find(";pc.durable=yes\"\n") != std::string::npos;
+    EXPECT_EQ(lines.find("\ninnodb_flush_log_at_trx_commit=2\n") != std::string::npos, is_durable);
+    EXPECT_EQ(content_of(path("arb/arbitrator.cnf")).find("\npc.durable = yes\n") != std::string::npos,
+              is_durable);
+    return is_durable;
+  };
+  EXPECT_TRUE(is_durable_after({}));
+  EXPECT_TRUE(is_durable_after({}));
+  std::filesystem::remove(path("authority/durable.txt"));  // as an earlier version has left the folder
+  EXPECT_FALSE(is_durable_after({}));
+  EXPECT_THAT(set_up({"--arbitrator", "arb", "db1", "db2"}), HasSubstr("--durable yes"));
+  EXPECT_TRUE(is_durable_after({"--durable", "yes"}));
+  EXPECT_TRUE(is_durable_after({}));
+  EXPECT_FALSE(is_durable_after({"--durable", "no"}));
+  EXPECT_FALSE(is_durable_after({}));
+  set_up({"--durable", "perhaps", "--arbitrator", "arb", "db1", "db2"}, 2);
+}
+
+TEST_F(ClusterSetup, InstallerRefusesAProviderThatWouldIgnoreDurability) {
+  std::ofstream(folder_ / "libhauberk_wsrep.so") << "an older one";
+  set_up({"db1"});
+  EXPECT_THAT(install("db1", "vm7", "192.0.2.1").text, HasSubstr("upgrade the package hauberk-wsrep"));
+  EXPECT_FALSE(std::filesystem::exists(folder_ / "mariadb.conf.d/90-hauberk.cnf"));
+  set_up({"--durable", "no", "db1"});
+  EXPECT_EQ(install("db1", "vm7", "192.0.2.1").status, 0);
+}
+
+TEST_F(ClusterSetup, DoctorAcceptsCommitsWithoutASyncOnlyIfTheyAreDurable) {
+  set_up({"db1"});
+  EXPECT_EQ(doctor_says("innodb_flush_log_at_trx_commit=0"), "");
+  EXPECT_EQ(doctor_says("log_bin\nsync_binlog=1"), "warning:innodb_flush_log_at_trx_commit ");
+  EXPECT_THAT(doctor_text(), HasSubstr("the binary log can lack"));
+  const std::string file = path("db1/90-hauberk.cnf"), text = content_of(file);
+  std::ofstream(file) << std::regex_replace(text, std::regex(";pc.durable=yes"), "");
+  EXPECT_EQ(doctor_says(""), "warning:innodb_flush_log_at_trx_commit ");
 }
 
 TEST_F(ClusterSetup, CountsOnlyTheMembersThatItHasMade) {
@@ -231,7 +273,8 @@ TEST_F(ClusterSetup, DoctorReadsOnlyTheGroupsOfTheInstalledVersion) {
       "[mariadb-10.11]\nbinlog_format=mixed\nwsrep_provider_options='gcache.size=plenty'\n"
       "[mysqld-11.8]\nwsrep_sync_wait=0\n[mariadb-11.80]\nwsrep_on=OFF\n[mariadb]\nlog_bin\n";
   add_program("mariadbd", "echo 'mariadbd  Ver 11.8.3-MariaDB-0+deb13u1 for debian-linux-gnu'");
-  EXPECT_EQ(doctor_says(lines), "warning:wsrep_sync_wait warning:sync_binlog ");
+  EXPECT_EQ(doctor_says(lines),
+            "warning:innodb_flush_log_at_trx_commit warning:wsrep_sync_wait warning:sync_binlog ");
   add_program("mariadbd", "echo 'mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu'");
   EXPECT_THAT(doctor_text(2), HasSubstr("plenty"));
 }
@@ -279,7 +322,7 @@ TEST_F(ClusterSetup, WritesNothingForANameThatCouldBeTakenForMore) {
 }
 
 TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
-  set_up({"db1"});
+  set_up({"--durable", "no", "db1"});
   for (const auto& [lines, check] : std::initializer_list<std::pair<const char*, std::string>>{
            {"innodb_flush_log_at_trx=0", "innodb_flush_log_at_trx_commit"},
            {"innodb-autoinc-lock-mode=1 # old", "innodb_autoinc_lock_mode"},

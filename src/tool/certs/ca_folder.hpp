@@ -7,6 +7,7 @@
 //   crl.pem                                 the newest revocation list of each authority
 //   NAME.pem NAME-key.pem                   a node
 //   members.txt                             the nodes that `hauberk setup` has made
+//   durable.txt                             is there if that command gives them pc.durable=yes
 #pragma once
 
 #include <string>

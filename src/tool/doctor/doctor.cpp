@@ -168,11 +168,12 @@ void examine_here(const config& options, const own_policy& by, std::int64_t now,
 }
 
 /// If the file is one of a MariaDB server.
-server_findings examine_server_file(const config::values& values, const std::string& path, report& into) {
+server_findings examine_server_file(const config::values& values, const std::string& path, bool is_durable,
+                                    report& into) {
   if (!values.is_server || values.arbitrator) return {};
   const auto lines = all_server_lines(path);
   if (std::ranges::find(lines, "wsrep_provider", &base::options::assignment::key) == lines.end()) return {};
-  server_findings server = examine_server(lines, values.bootstrap);
+  server_findings server = examine_server(lines, values.bootstrap, is_durable);
   for (const finding& one : server.all) into.add(report::here, one);
   if (server.bootstraps)
     into.doubt("as it is, this node tries to bootstrap a cluster instead of joining one");
@@ -270,7 +271,7 @@ int run_doctor(const doctor_request& what) {
   examine_options((as_group ? *as_group : *options).inside(), all);
   examine_here(*options, by, now, all);
   examine_history(values, all);
-  const server_findings server = examine_server_file(values, what.config_file, all);
+  const server_findings server = examine_server_file(values, what.config_file, by.common.is_durable, all);
   examine_account(values, what.config_file, server, all);
   if (!by.problem) {
     visitor who = visitor_of(*options, std::move(by), now);

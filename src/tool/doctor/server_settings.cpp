@@ -166,8 +166,8 @@ void examine_files(const std::vector<base::options::assignment>& lines, std::vec
 
 }  // namespace
 
-server_findings examine_server(const std::vector<base::options::assignment>& lines,
-                               bool has_bootstrap_option) {
+server_findings examine_server(const std::vector<base::options::assignment>& lines, bool has_bootstrap_option,
+                               bool is_durable) {
   const server_variables set(lines);
   const std::string provider = set.as_written("wsrep_provider").value_or("");
   const std::optional<std::string> address = set.as_written("wsrep_cluster_address");
@@ -178,6 +178,8 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                                                                  : "";
   const std::optional<std::string> format = set.find("binlog_format");  // else its command line may have it
   constexpr std::uint64_t waits_before_reads = 1;
+  const bool has_log_bin = set.find("log_bin").value_or("off") != "off";
+  constexpr const char* short_log = "after a power cut the binary log can lack commits that the tables have";
   std::vector<finding> found{
       set.judge("wsrep_on", set.is_on("wsrep_on"), "ON", "OFF", "the server does not replicate",
                 set.find("wsrep_on") ? grade::bad : grade::warning),
@@ -189,9 +191,12 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                 "inserts from other servers can deadlock"),
       examine_bind_address(set),
       examine_receive_address(set),
-      set.judge("innodb_flush_log_at_trx_commit", set.number("innodb_flush_log_at_trx_commit", 1) % 2 == 1,
-                "1", "1",
-                "acknowledged commits are lost if all servers lose power, and with 0 also if all crash"),
+      set.judge("innodb_flush_log_at_trx_commit",
+                set.number("innodb_flush_log_at_trx_commit", 1) % 2 == 1 || (is_durable && !has_log_bin), "1",
+                "1",
+                is_durable ? short_log
+                           : "without pc.durable=yes, acknowledged commits are lost if all servers lose "
+                             "power, and with 0 also if all crash"),
       set.judge("innodb_snapshot_isolation", set.is_on("innodb_snapshot_isolation"), "ON",
                 "OFF before MariaDB 11.6.2",
                 "OFF allows lost updates: a transaction can overwrite a change that it has not seen"),
@@ -199,9 +204,11 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
           "wsrep_sync_wait",
           (set.number("wsrep_sync_wait", 0) & waits_before_reads) != 0 || set.is_on("wsrep_causal_reads"),
           "1", "0", "that allows stale reads: a client can miss what was committed at another server")};
-  if (set.find("log_bin").value_or("off") != "off") {
-    found.push_back(set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
-                              "with a binary log, acknowledged commits are lost if all servers lose power"));
+  if (has_log_bin) {
+    found.push_back(
+        set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
+                  is_durable ? short_log
+                             : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
   examine_sst_method(set, found);
   examine_files(lines, found);

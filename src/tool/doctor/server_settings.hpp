@@ -18,7 +18,8 @@ struct server_findings {
 };
 
 /// `lines` are those of its option files, with `server_lines::all`. `has_bootstrap_option`: pc.bootstrap.
+/// `is_durable`: pc.durable, by the policy that the server goes by.
 [[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
-                                             bool has_bootstrap_option);
+                                             bool has_bootstrap_option, bool is_durable);
 
 }  // namespace hauberk::tool

@@ -104,7 +104,7 @@ fi
                      fmt::arg("name", one.name), fmt::arg("members", base::join(all, " ", name_and_host)));
 }
 
-std::string config_for_arbitrator(const server& one, const std::vector<server>& all) {
+std::string config_for_arbitrator(const server& one, const std::vector<server>& all, bool is_durable) {
   return fmt::format(
       R"(# The arbitrator {name} of a MariaDB cluster that replicates with Hauberk. Check it with:
 #   hauberk doctor --config /etc/hauberk/arbitrator.cnf
@@ -117,10 +117,11 @@ socket.ssl_cert = {folder}/{name}.pem
 socket.ssl_key = {folder}/{name}-key.pem
 socket.ssl_ca = {folder}/ca.pem
 socket.ssl_identity = name
-# The servers' wsrep_cluster_name.
+{durable}# The servers' wsrep_cluster_name.
 group.name = my_wsrep_cluster
 )",
       fmt::arg("name", one.name), fmt::arg("state", arbitrator_folder),
+      fmt::arg("durable", is_durable ? "pc.durable = yes\n" : ""),
       fmt::arg("folder", of_arbitrator.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "node.address = " + host_of(one) + "\n"));
 }
@@ -153,20 +154,25 @@ result<std::vector<server>> read_servers(const std::vector<std::string>& servers
 
 const char* config_name_for(const server& one) { return destination_of(one).config; }
 
-std::string config_for(const server& one, const std::vector<server>& all) {
-  if (one.is_arbitrator) return config_for_arbitrator(one, all);
+std::string config_for(const server& one, const std::vector<server>& all, bool is_durable) {
+  if (one.is_arbitrator) return config_for_arbitrator(one, all, is_durable);
+  constexpr const char* flush_lines = R"(
+# With pc.durable=yes a commit is on the disks of a majority before its client gets OK, so InnoDB need not sync it.
+# Set this to 1 before you switch that option off, or if you need a complete binary log after a power cut.
+innodb_flush_log_at_trx_commit=2
+)";
   return fmt::format(
       R"(# The server {name} of a cluster that replicates with Hauberk. Check it with:
 #   hauberk doctor --config /etc/mysql/my.cnf
 [galera]
 wsrep_on=ON
 wsrep_provider={provider}
-wsrep_provider_options="socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem;socket.ssl_identity=name"
+wsrep_provider_options="socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem;socket.ssl_identity=name{durable}"
 wsrep_cluster_address=gcomm://{hosts}
 wsrep_node_name={name}
 {address}binlog_format=ROW
 innodb_autoinc_lock_mode=2
-
+{flush}
 # A read sees all that was committed before it, at any server. With 0 reads are faster, and may be stale.
 wsrep_sync_wait=1
 # A transaction fails with error 1020 if it changes a row that another one has changed since its snapshot.
@@ -180,14 +186,20 @@ wsrep_sst_receive_address=127.0.0.1:4444
 sockopt=bind=127.0.0.1
 )",
       fmt::arg("name", one.name), fmt::arg("provider", provider_file),
-      fmt::arg("folder", of_server.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
+      fmt::arg("flush", is_durable ? flush_lines : ""), fmt::arg("folder", of_server.certificates),
+      fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));
 }
 
-std::string installer_for(const server& one, const std::vector<server>& all) {
+std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable) {
   const destination& to = destination_of(one);
-  const std::string provider_check =
+  std::string provider_check =
       fmt::format("[ -e {} ] || fail \"install the package hauberk-wsrep first\"\n", provider_file);
+  if (is_durable)  // an older provider would ignore the option, and InnoDB would not sync either
+    provider_check += fmt::format(
+        "grep -qF pc.durable {} || fail \"upgrade the package hauberk-wsrep first: it lacks pc.durable\"\n",
+        provider_file);
   return fmt::format(R"sh(#!/bin/sh
 # Installs the key, the certificates and the configuration of {name}. It restarts nothing.
 set -eu

@@ -21,8 +21,8 @@ struct server {
 
 [[nodiscard]] const char* config_name_for(const server& one);
 /// The lines for MariaDB's configuration, or the arbitrator's.
-[[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all);
+[[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all, bool is_durable);
 /// A script that puts the files beside it in their places.
-[[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all);
+[[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable);
 
 }  // namespace hauberk::tool

@@ -20,6 +20,7 @@ namespace hauberk::tool {
 namespace {
 
 constexpr const char* members_file = "members.txt";  ///< in the authority's folder
+constexpr const char* durable_file = "durable.txt";  ///< likewise
 
 /// Only its owner can enter a new one.
 result<void> make_private_folder(const std::filesystem::path& path) {
@@ -64,6 +65,16 @@ result<void> note_members(const ca_folder& authority, const std::vector<server>&
   std::set<std::string> names = read_members(authority);
   for (const server& one : all) names.insert(one.name);
   return tls::replace_by_text(base::join(names, "\n") + "\n", authority.file(members_file), 0644);
+}
+
+/// A new member must have the setting of its cluster. The folders of earlier versions have no such file.
+result<void> note_durable(const ca_folder& authority, bool is_durable) {
+  const std::string file = authority.file(durable_file);
+  if (is_durable) return tls::replace_by_text("The members have pc.durable=yes.\n", file, 0644);
+  std::error_code failure;
+  std::filesystem::remove(file, failure);
+  if (!failure) return {};
+  return error(errc::bad_file, "cannot remove '" + file + "': " + failure.message());
 }
 
 /// The configuration of a server that lacks the others would make it a cluster of its own.
@@ -117,14 +128,14 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
 }
 
 result<void> write_folder(const std::filesystem::path& into, const ca_folder& authority, const server& one,
-                          const std::vector<server>& all) {
+                          const std::vector<server>& all, bool is_durable) {
   const tls::pair_files files = authority.pair(one.name);
   result<void> good = make_private_folder(into);
   if (good) good = tls::replace_by_copy(authority.anchors(), into / "ca.pem", 0644);
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
-  if (good) good = tls::replace_by_text(config_for(one, all), into / config_name_for(one), 0644);
-  if (good) good = tls::replace_by_text(installer_for(one, all), into / "install.sh", 0755);
+  if (good) good = tls::replace_by_text(config_for(one, all, is_durable), into / config_name_for(one), 0644);
+  if (good) good = tls::replace_by_text(installer_for(one, all, is_durable), into / "install.sh", 0755);
   return good;
 }
 
@@ -177,7 +188,9 @@ result<void> set_up(const setup_request& what) {
   if (auto good = authority.lock(); !good) return good;
   const bool is_new = !exists(ca.cert);
   const std::int64_t now = std::time(nullptr);
+  const bool is_durable = what.is_durable.value_or(is_new || exists(authority.file(durable_file)));
   if (is_new) {
+    if (auto good = note_durable(authority, is_durable); !good) return good;  // it may end behind the CA
     drop_lone_key(ca);
     if (const auto made = tls::make_ca({.name = "hauberk-ca"}, ca, now); !made) return made.error();
   }
@@ -185,9 +198,14 @@ result<void> set_up(const setup_request& what) {
   for (const server& one : *all)
     if (auto good = provide_certificate(authority, one, now); !good) return good;
   if (auto good = note_members(authority, *all); !good) return good;
+  if (auto good = note_durable(authority, is_durable); !good) return good;
   for (const server& one : *all)
-    if (auto good = write_folder(folder / one.name, authority, one, *all); !good) return good;
+    if (auto good = write_folder(folder / one.name, authority, one, *all, is_durable); !good) return good;
   say_what_follows(folder, *all, is_new);
+  if (!is_durable && !what.is_durable)
+    std::cout
+        << "\nThese folders are for a cluster without pc.durable. If you have switched it on, repeat the "
+           "command with --durable yes.\n";
   if (exists(authority.crl()))
     std::cout << "\nThese folders do not revoke anything. For that, give " << authority.crl()
               << " to one server as socket.ssl_crl.\n";

@@ -69,6 +69,13 @@ def check_encrypted(server):
     wait("all three links are encrypted", summary, every=0.5)
 
 
+def check_durable(server, keepers):
+    def value(name):
+        return server.query(f"SHOW STATUS LIKE 'wsrep_hauberk_{name}'")[0][1]
+    wait(f"commits are durable, with {keepers} keepers",
+         lambda: (value("durable"), value("keepers_present")) == ("ON", str(keepers)), every=0.5)
+
+
 def go_through_faults(site, load, setup):
     machines = site.machines
     with survives("a server is killed", load):
@@ -128,6 +135,7 @@ def three_servers(site):
             install_server(site, server)
         start_servers(servers)
         check_encrypted(servers[0])
+        check_durable(servers[0], 3)
     with step("hauberk doctor finds nothing to change, but perhaps the clock"):
         said = servers[0].run(TOOL.format("doctor"))
         has_warning = re.search(r"^(bad|warning +(?! |clock))", said, re.M)
@@ -165,6 +173,7 @@ def two_servers_and_arbitrator(site):
         arbitrator.run(start)
         demand("it votes when systemctl returns", votes(arbitrator))
         check_encrypted(servers[0])
+        check_durable(servers[0], 3)
     with step("the service has its own account, and few rights") as result:
         pid = arbitrator.unit(ARBITRATOR, "MainPID")
         demand("hauberk runs it", arbitrator.run(f"stat -c %U /proc/{pid}") == "hauberk\n")
@@ -204,7 +213,7 @@ def upgrade(site):
     servers = site.boot(3)
     with step("a cluster of version 0.1"):
         # That version has to be told its address.
-        site.administer("rm -rf cluster; hauberk setup db1,10.7.0.1 db2,10.7.0.2 db3,10.7.0.3")
+        site.administer("rm -rf cluster; hauberk setup --durable no db1,10.7.0.1 db2,10.7.0.2 db3,10.7.0.3")
         for server in servers:
             site.hand_out(server)
             server.run(f"apt install --yes ./older/*.deb; sh {server.name}/install.sh")
