@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 
 from .disk import Disk
 from .network import address_of
-from .system import inside, processes_in
+from .system import inside, is_stopped, processes_in
 
 RESTART_DELAY = 1.0
 
@@ -97,6 +97,13 @@ class Service:
     def freeze(self) -> None:
         self.is_frozen = True
         self.signal_all(signal.SIGSTOP)
+
+    def wait_frozen(self) -> None:
+        """Until one thread has taken the signal, the others run on."""
+        while self.process and self.process.poll() is None:
+            if is_stopped(self.process.pid):
+                return
+            time.sleep(0.001)
 
     def thaw(self) -> None:
         if self.is_frozen:

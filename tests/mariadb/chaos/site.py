@@ -24,7 +24,6 @@ GALERA_OPTIONS = ("evs.keepalive_period=PT0.3S;evs.install_timeout=PT3S;"
                   "evs.join_retrans_period=PT0.3S;pc.wait_prim_timeout=PT900S")
 DURABLE = "pc.durable=yes"
 CONFIG = """
-innodb_buffer_pool_size=16M
 innodb_log_file_size=8M
 innodb_log_buffer_size=2M
 innodb_use_native_aio=OFF
@@ -54,7 +53,10 @@ class Shape:
         return self.has_log_bin and self.flush == self.sync_binlog == 1
 
     def config(self) -> str:
-        return (f"{CONFIG}innodb_flush_log_at_trx_commit={self.flush}\n"
+        # In a small pool InnoDB evicts pages, and syncs its log for that.
+        pool = "16M" if self.flush == 1 else "64M"
+        return (f"{CONFIG}innodb_buffer_pool_size={pool}\n"
+                f"innodb_flush_log_at_trx_commit={self.flush}\n"
                 f"sync_binlog={self.sync_binlog}\n"
                 + LOG_BIN.format(domain=GTID_DOMAIN) * self.has_log_bin)
 
@@ -130,6 +132,7 @@ class Site(Cluster):
         if is_power_cut:
             for one in members:
                 one.freeze()
+                one.wait_frozen()
                 one.disk.cut_power()
             for one in members:  # a dead machine closes no connection
                 self.network.unplug(one.name)

@@ -1,6 +1,7 @@
 # What is needed of Linux: namespaces, and the programs that set them up.
 import contextlib
 import ctypes
+import glob
 import os
 import subprocess
 from collections.abc import Iterator
@@ -50,6 +51,15 @@ def inside(name: str) -> Iterator[None]:
             yield
         finally:
             succeed(LIBC.setns(former.fileno(), NETWORK), f"leaving {name}")
+
+
+def is_stopped(pid: int) -> bool:
+    """Whether any of its threads is."""
+    for path in glob.glob(f"/proc/{pid}/task/*/stat"):
+        with contextlib.suppress(OSError), open(path) as file:  # it has ended
+            if file.read().rpartition(")")[2].startswith(" T"):
+                return True
+    return False
 
 
 def processes_in(name: str) -> list[int]:
