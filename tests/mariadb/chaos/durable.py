@@ -292,9 +292,8 @@ def upgrade(site: Site) -> None:
                     known = first.log_size()
                     demand("SET fails", not switch_on(first))
                     said = first.log_from(known)
-                    print(said)
                     demand(f"the log names an old member: {said}", any(
-                        re.search(rf"\b{each.name}\b.*version", said)
+                        re.search(rf"{each.name} cannot: .*upgrade", said)
                         for each in old))
                     demand("it is off",
                            first.status()["hauberk_durable"] == "OFF")
