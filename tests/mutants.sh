@@ -76,8 +76,8 @@ names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 
 # Without a bug nothing may be noticed, or the table below says nothing.
-"$directed" --seeds 5 >"$log" && "$unit" >"$log" && "$files" >"$log" && "$provider" --seeds 100 >"$log" &&
-  "$parts" >"$log" || { cat "$log"; exit 1; }
+{ "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 100 && "$parts"; } >"$log" ||
+  { cat "$log"; exit 1; }
 
 # look COMMAND…: runs it until its first violation; leaves who noticed it, and where, in `oracle` and `where`.
 look() {

@@ -54,8 +54,8 @@ enum class moment : std::size_t {
   keepers,  ///< a change of them begins or ends in a node's log
   policy,   ///< a node has committed a step of it
   sync,     ///< entries are written, and not yet synced
-  count_
 };
+inline constexpr std::size_t moment_count = static_cast<std::size_t>(moment::sync) + 1;
 
 struct profile {
   std::size_t machines = 3;
@@ -75,7 +75,7 @@ struct profile {
   std::array<bool, fault_count> faults{};
   duration fault_gap = 2s;  ///< mean time between two faults
   bool is_dense = false;
-  std::array<std::uint64_t, static_cast<std::size_t>(moment::count_)> ambushes{};  ///< at so many of 1000
+  std::array<std::uint64_t, moment_count> ambushes{};  ///< at so many of 1000
 
   std::uint64_t broadcast_gap_us = 20000;  ///< mean time between two broadcasts of one process
   bool has_one_writer = false;             ///< at a time; the others seldom broadcast or fence
