@@ -46,7 +46,8 @@ def binary_log_of(server: Database) -> str:
     files = [server.disk.folder / name
              for name, *_ in server.query("SHOW BINARY LOGS")]
     return call("mariadb-binlog", "--no-defaults", "--verbose",
-                "--base64-output=decode-rows", *files)
+                "--skip-gtid-strict-mode", "--base64-output=decode-rows",
+                *files)
 
 
 def unlogged(name: str, log: str,

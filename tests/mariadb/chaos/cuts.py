@@ -15,7 +15,7 @@ from steps import Failed, demand, step, tell, wait
 from .members import Database
 from .recovery import comes_back, describe
 from .site import Shape, Site
-from .system import withdraw
+from .system import Broken, withdraw
 
 HICCUP = 4.0  # seconds
 ROWS = "hauberk.written"
@@ -378,7 +378,7 @@ def survives(site: Site, case: Callable[[Site], None]) -> bool:
             whole(site)
         case(site)
         return True
-    except (Failed, Lost, SqlError) as error:
+    except (Broken, Failed, Lost, SqlError) as error:
         tell(error, site)
         return False
     finally:

@@ -13,13 +13,13 @@ from steps import demand, step, wait
 from writer import Writer
 
 from .compare import LOGGED, binary_log_of
-from .cuts import ROWS, beside, stop, survives, whole
+from .cuts import ROWS, beside, has, put, stop, survives, whole
 from .logs import Logs
 from .members import Database
 from .recovery import bootstrap, describe
 from .service import Service, names
 from .site import DURABLE, GTID_DOMAIN, Shape, Site
-from .system import withdraw
+from .system import call, withdraw
 
 # How old a lost commit may be where the manual says "about the last second",
 # and "about the last 10 ms". InnoDB's timer counts in whole seconds.
@@ -147,6 +147,36 @@ def binary_logs(site: Site) -> None:
             wait(f"{one.name} has purged its logs", lambda: not one.query(
                 f"PURGE BINARY LOGS TO '{newest}'")
                 and len(one.query("SHOW BINARY LOGS")) == 1, 10)
+
+
+def prepared_out_of_order(site: Site) -> None:
+    """MariaDB's recovery commits what is prepared and in the binary log.
+
+    The position of the tables must not pass over an earlier transaction then.
+    """
+    first, second, _ = site.servers
+    first.query("CREATE TABLE hauberk.held (a INT PRIMARY KEY, b INT)")
+    first.query("INSERT INTO hauberk.held VALUES (0, 0)")
+    second.query("SET GLOBAL innodb_flush_log_at_timeout=60", sync=True)
+    time.sleep(3)  # the DDL is over
+    with step("n2's redo log reaches the disk with the later of two prepared"):
+        with second.connect() as holder:
+            holder.query("SET SESSION wsrep_on=OFF")  # appliers wait for it
+            holder.query("BEGIN")
+            holder.query("SELECT b FROM hauberk.held FOR UPDATE")
+            first.query("UPDATE hauberk.held SET b = 1")
+            put(first, 1)
+            time.sleep(0.5)
+            demand("it has committed neither", not has(second, 1))
+            call("sync", second.disk.folder / "ib_logfile0")
+        second.query("DO 0", sync=True)
+    with step("it loses power after both, and comes back with both"):
+        crash(site, [second])
+        site.bring_back([second])
+        whole(site)
+        demand("it has the earlier one",
+               second.value("SELECT b FROM hauberk.held", sync=True) == "1")
+        demand("it has the later one", has(second, 1))
 
 
 def miss_much(site: Site) -> None:
@@ -342,6 +372,9 @@ def all_cases() -> Iterator[tuple[str, Case]]:
     for flush, sync in ((1, 1), (1, 0), (2, 1)):
         yield f"log-bin-{flush}-{sync}", Case(
             binary_logs, Shape("three", True, "rsync", flush, sync))
+    for name, flush in (("log-bin-order", 1), ("log-bin-hole", 2)):
+        yield name, Case(prepared_out_of_order,
+                         Shape("three", True, "rsync", flush))
     for method in ("rsync", "mariabackup"):
         shape = Shape("three", False, method, 2)
         for name, test in (
