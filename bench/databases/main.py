@@ -14,6 +14,7 @@ def options():
     parser.add_argument("--provider", default=OURS)
     parser.add_argument("--galera", default=GALERA, help="the provider to compare with")
     parser.add_argument("--tests", default="update_index,write_only", help="of sysbench: oltp_…; `reads`: single rows, each up to date (wsrep_sync_wait=1)")
+    parser.add_argument("--durable", action="store_true", help="ours with pc.durable=yes, the others with a sync at each commit; all with snapshot isolation and wsrep_sync_wait=1")
     parser.add_argument("--threads", default="1,4,16")
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
@@ -84,10 +85,13 @@ def compare(clusters, given, test, threads):
     return {"test": test, "threads": threads, "ratio": ratio, "rounds": rounds}
 
 
-def start(provider, given, is_alone):
+def start(provider, given, name):
     """With the same tables everywhere."""
-    cluster = Cluster(provider, count=1 if is_alone else 3,
-                      config="innodb_buffer_pool_size=128M" + "\nwsrep_on=OFF\nwsrep_provider=none" * is_alone)
+    is_alone, is_durable = name == "alone", given.durable and name == "hauberk"
+    config = ["innodb_buffer_pool_size=128M"]
+    if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
+    if given.durable: config += ["innodb_snapshot_isolation=ON", f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"]
+    cluster = Cluster(provider, count=1 if is_alone else 3, config="\n".join(config), options="pc.durable=yes" * is_durable)
     first = cluster.servers[0]
     if is_alone:
         cluster.install(first)
@@ -95,6 +99,7 @@ def start(provider, given, is_alone):
         wait("the server alone takes clients", first.status)
     else:
         cluster.start()
+    if is_durable: wait("all three are keepers", lambda: first.status().get("hauberk_keepers_present") == "3")
     first.query("CREATE DATABASE sbtest")
     sysbench(first, given, "write_only", 1, "prepare")
     return cluster
@@ -113,13 +118,13 @@ def main():
         clusters = {}
         for name, provider in (("hauberk", given.provider), ("galera", given.galera), ("alone", given.galera)):
             if name == "alone" and given.no_alone: continue
-            clusters[name] = start(provider, given, name == "alone")
+            clusters[name] = start(provider, given, name)
             ends.callback(clusters[name].close)
         results = []
         print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
         for test in given.tests.split(","):
             for one in clusters.values():
-                for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads')}")
+                for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.durable)}")
             results += [compare(clusters, given, test, count) for count in threads]
         if given.json:
             with open(given.json, "w") as into: json.dump(results, into, indent=1)

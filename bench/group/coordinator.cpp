@@ -3,6 +3,7 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <stdexcept>
 
@@ -73,6 +74,10 @@ std::string coordinator::options_of(const std::string& name, const std::string& 
   if (!what_.compression.empty()) text += "; socket.ssl_compression=" + what_.compression;
   if (what_.window != 0) text += "; evs.send_window=" + std::to_string(what_.window);
   if (!what_.history.empty()) text += "; gcache.dir=" + what_.history + "; gcache.name=" + name + ".history";
+  if (state_) {
+    std::filesystem::create_directory(*state_ / name);
+    text += "; pc.durable=yes; node.state_dir=" + *state_ / name;
+  }
   if (!what_.options.empty()) text += "; " + what_.options;
   return text;
 }
@@ -131,6 +136,7 @@ void coordinator::cast() {
   for (member& one : members_) {
     if (one.result.is_victim || wanted == 0) continue;
     if (what_.fences != asker::nobody && one.result.was_leader != (what_.fences == asker::leader)) continue;
+    if (what_.followers_send && one.result.was_leader) continue;
     one.result.is_sender = true;
     --wanted;
   }
@@ -215,7 +221,11 @@ void coordinator::load() {
   for (member& one : members_) {
     if (!one.program->is_running() || one.result.is_joiner) continue;
     one.result.done = await(one, "done", std::max(how.to, now_ns()) + patience);
-    if (one.result.done) continue;
+    if (one.result.done) {
+      if (state_ && what_.what == fault::none && (*one.result.done)["keepers_present"] != what_.nodes)
+        throw std::runtime_error("node " + one.result.name + " does not count all as keepers" + log_tail(one));
+      continue;
+    }
     if (!one.result.is_victim)
       throw std::runtime_error("node " + one.result.name + " ended under load: " + one.farewell +
                                log_tail(one));

@@ -38,6 +38,7 @@ class coordinator {
  public:
   explicit coordinator(const parameters& what) : what_(what), authority_(folder_) {
     if (what.round_trip != 0) distance_.emplace(std::chrono::milliseconds(what.round_trip));
+    if (!what.durable.empty()) state_.emplace(what.durable);
   }
   /// Everything; throws std::runtime_error with a sentence.
   group_result run();
@@ -72,6 +73,7 @@ class coordinator {
 
   const parameters what_;
   scratch folder_;
+  std::optional<scratch> state_;  ///< of a durable group
   authority authority_;
   std::optional<distance> distance_;
   unsigned far_port_ = 0;  ///< of the newest node, when there is a distance

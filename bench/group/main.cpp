@@ -43,6 +43,8 @@ void describe(CLI::App& app, parameters& to) {
       ->transform(CLI::CheckedTransformer(
           std::map<std::string, asker>{{"leader", asker::leader}, {"follower", asker::follower}}))
       ->excludes(loop, "--rate", "--senders");
+  app.add_flag("--followers-send", to.followers_send, "the leader is none of the senders")
+      ->excludes("--fences");
   app.add_option("--batch", to.batch, "messages in a call of broadcast, but in a closed loop")
       ->check(CLI::Range(1, 8192))
       ->capture_default_str();
@@ -51,6 +53,9 @@ void describe(CLI::App& app, parameters& to) {
   app.add_option("--compression", to.compression, "socket.ssl_compression");
   app.add_flag("--text", to.text, "payloads that can be compressed");
   app.add_option("--history", to.history, "a folder where each node keeps its history file");
+  app.add_option("--durable", to.durable, "pc.durable=yes, with the nodes' files below this folder")
+      ->check(CLI::ExistingDirectory)
+      ->excludes("--history");
   app.add_option("--options", to.options, "further options for all nodes, as 'key=value; key=value'");
   app.add_option("--fault", to.what,
                  "in the middle of the measured time: kill a node, stop (freeze) one, or let others join")
@@ -90,6 +95,8 @@ std::string contradiction(const parameters& what) {
   if (what.senders > what.nodes - victims)
     return "--senders " + std::to_string(what.senders) + ": at most " + std::to_string(what.nodes - victims) +
            " nodes can send (the victim of a --fault does not)";
+  if (what.followers_send && what.senders + (what.hits_leader ? 0 : victims) >= what.nodes)
+    return "--followers-send: there are fewer followers than --senders";
   if (victims != 0 && what.nodes < 3)
     return "--fault: a group of fewer than 3 nodes has no quorum without one";
   if (what.large > 2147483647 && !what.from_source) return "--large: expected at most 2147483647 bytes";

@@ -115,6 +115,7 @@ struct sample {
   std::uint64_t at = 0, messages = 0;
   double cpu = 0;
   std::uint64_t faults = 0;
+  double syncs = 0, sync_seconds = 0;  ///< of a keeper's history file
   std::map<std::string, std::uint64_t> calls{};
 };
 
@@ -292,8 +293,13 @@ class node {
     if (!pump_ && resolved_ >= sent_ && (largest_ == 0 || large_at_ != 0)) end();
   }
 
+  [[nodiscard]] double metric(std::string_view name) const {
+    const auto value = group_.metric(name);
+    return value ? *value : 0;
+  }
+
   [[nodiscard]] sample sampled(std::uint64_t now) const {
-    return {now, count_, cpu_seconds(), page_faults(),
+    return {now, count_, cpu_seconds(), page_faults(), metric("hauberk_sync_seconds_count"), metric("hauberk_sync_seconds_sum"),
             calls_ ? calls_->counted() : std::map<std::string, std::uint64_t>()};
   }
 
@@ -326,6 +332,9 @@ class node {
          {"cpu_seconds", last_.cpu - first_.cpu},
          {"page_faults", last_.faults - first_.faults},
          {"system_calls", last_.calls},
+         {"keepers_present", metric("hauberk_keepers_present")},
+         {"syncs", last_.syncs - first_.syncs},
+         {"sync_seconds", last_.sync_seconds - first_.sync_seconds},
          {"sent", sent_},
          {"position", position_},
          {"latency", latency},

@@ -34,10 +34,12 @@ struct parameters {
   double rate = 0;               ///< open loop with so many a second from each sender; 0 = off
   std::size_t batch = 1;         ///< messages per call of `broadcast`, but in a closed loop
   asker fences = asker::nobody;  ///< who asks for one fence after the other, in the place of all sending
+  bool followers_send = false;   ///< the leader is no sender
   bool plain = false;
   bool text = false;  ///< compressible payloads
   std::string cipher, compression, options;
   std::string history;  ///< a folder for the nodes' history files; empty = none
+  std::string durable;  ///< a folder on the disk that a durable group uses; empty = it is not durable
   std::string logs;     ///< folder for the nodes' logs; empty = they go with the run
   fault what = fault::none;
   bool hits_leader = false;  ///< else a follower

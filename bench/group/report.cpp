@@ -70,6 +70,7 @@ ordered_json parameters_of(const parameters& what) {
           {"compression", what.compression},
           {"payload", what.text ? "text" : "random"},
           {"history", what.history},
+          {"durable", what.durable},
           {"options", what.options},
           {"fault", name_of(what.what)},
           {"target", what.hits_leader ? "leader" : "follower"},
@@ -104,6 +105,10 @@ ordered_json node_of(const node_result& node, std::size_t size, std::uint64_t mi
   if (messages > 0) line["page_faults_per_mib"] = rounded(done["page_faults"].get<double>() / sent);
   for (const auto& [kind, count] : done["system_calls"].items())
     if (messages > 0) line["system_calls_per_message"][kind] = rounded(count.get<double>() / messages);
+  if (const double syncs = done["syncs"]; syncs > 0) {
+    line["messages_per_sync"] = rounded(messages / syncs);
+    line["sync_us"] = rounded(done["sync_seconds"].get<double>() / syncs * 1e6);
+  }
   line["longest_commit_gap_before_ms"] = milliseconds(done, "longest_gap_before");
   line["longest_commit_gap_ms"] = milliseconds(done, "longest_gap");
   for (const auto& gap : done["gaps"]) {
@@ -214,6 +219,11 @@ std::string table(const ordered_json& report) {
     row(name);
     number(node, "cores", 3) << " cores, ";
     number(node, "max_rss_mib", 0) << " MiB resident at most\n";
+    if (node.contains("sync_us")) {
+      row("  history file");
+      number(node, "messages_per_sync", 1) << " messages in a write and sync of ";
+      number(node, "sync_us", 0) << " µs\n";
+    }
     if (!node.contains("system_calls_per_message")) continue;
     row("  system calls") << std::setprecision(3);
     for (const auto& [kind, count] : node["system_calls_per_message"].items())

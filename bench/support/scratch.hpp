@@ -15,8 +15,8 @@ namespace hauberk::bench {
 
 class scratch {
  public:
-  scratch() {
-    path_ = (std::filesystem::temp_directory_path() / "hauberk-bench-XXXXXX").string();
+  explicit scratch(const std::filesystem::path& in = std::filesystem::temp_directory_path())
+      : path_((in / "hauberk-bench-XXXXXX").string()) {
     if (::mkdtemp(path_.data()) == nullptr)
       throw std::runtime_error("no temporary folder " + path_ + ": " + std::strerror(errno));
   }
