@@ -62,6 +62,12 @@ if(NOT value GREATER 0)
   message(FATAL_ERROR "a fence takes ${value} in\n${said}")
 endif()
 
+run(said ${GROUP_BENCH} --durable . --followers-send --in-flight 1 --seconds 1 --warm-up 1 --json)
+string(JSON value GET "${said}" per_node 0 sync_us)
+if(NOT value GREATER 0)
+  message(FATAL_ERROR "a sync takes ${value} in\n${said}")
+endif()
+
 # Every fault, on a load that a busy machine carries.
 foreach(fault "kill --target follower" "kill --target leader" "stop --target follower"
     "stop --target leader" "join --joiners 2")

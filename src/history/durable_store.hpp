@@ -23,6 +23,9 @@ class durable_store : public store {
   /// Synced by the next `sync`. A power cut before that leaves this label or the last synced one. Errors: of
   /// the disk.
   virtual result<void> relabel(std::string_view bytes) = 0;
+  /// The same for a label that may be lost: after damage the one before may be found. It may reach the disk
+  /// before the entries do. In return it costs no sync of its own.
+  virtual result<void> amend_label(std::string_view bytes) { return relabel(bytes); }
   /// Entries from `first` on are never overwritten: the store grows for them, and `append` fails if the
   /// volume has no room. 0 retains nothing, as in a store that was just opened.
   virtual void retain_from(position_t first) = 0;

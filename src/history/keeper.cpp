@@ -128,24 +128,29 @@ result<void> keeper::sync(position_t stored) {
   if (unnoted_bytes_ >= note_bytes_ && std::min(stored, in_.last()) > label_.stored) {
     label_.stored = std::min(stored, in_.last());
     unnoted_bytes_ = 0;
-    if (auto done = write_label(); !done) return done;
+    const std::size_t marks = label_.marks.size();
+    const bool was_stale = is_label_stale_;
+    const std::string bytes = next_label();
+    // An older position is still true, and opening cuts one that is ahead of the entries.
+    const bool may_be_lost = !was_stale && label_.marks.size() == marks;
+    if (auto done = may_be_lost ? in_.amend_label(bytes) : in_.relabel(bytes); !done) return done;
   }
   return in_.sync();
 }
 
 // What is stored is never cut, so the newest mark up to there is the oldest that is needed. One more stays,
 // in case the newest entries are lost before they are synced.
-result<void> keeper::write_label() {
+std::string keeper::next_label() {
   auto& marks = label_.marks;
   while (marks.size() > replica::file_state::marks_max || (marks.size() > 2 && marks[2].at <= label_.stored))
     marks.erase(marks.begin());
   while (wire::bytes_of(label_).size() > durable_store::label_bytes_max) marks.erase(marks.begin());
   is_label_stale_ = false;
-  return in_.relabel(wire::bytes_of(label_));
+  return wire::bytes_of(label_);
 }
 
 result<void> keeper::sync_label() {
-  if (auto done = write_label(); !done) return done;
+  if (auto done = in_.relabel(next_label()); !done) return done;
   return in_.sync();
 }
 

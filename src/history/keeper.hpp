@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "history/durable_store.hpp"
 #include "replica/file_state.hpp"
@@ -37,7 +38,8 @@ class keeper {
   result<void> begin_anew(const uuid& history);
   /// True if that is a new mark.
   bool mark(position_t at, const replica::view& what);
-  result<void> write_label();
+  /// Drops the marks that are not needed any more.
+  [[nodiscard]] std::string next_label();
   result<void> sync_label();
 
   durable_store& in_;

@@ -1,5 +1,6 @@
 // The label of a ring of version 2, in two copies at the beginning of its disk. Only one of them is ever
-// unsynced, so a power cut leaves the other. Both get each label, so damage to one loses nothing.
+// unsynced, so a power cut leaves the other. Both get each label, so damage to one loses an amendment at
+// most.
 #pragma once
 
 #include <cstddef>

@@ -55,6 +55,7 @@ class ring final : public durable_store {
   result<void> sync() override;
   [[nodiscard]] const std::string& label() const override { return label_; }
   result<void> relabel(std::string_view bytes) override;
+  result<void> amend_label(std::string_view bytes) override;
   void retain_from(position_t first) override { retained_from_ = first; }
   /// When it was opened, a synced part of its end was found damaged.
   [[nodiscard]] bool is_end_damaged() const { return is_end_damaged_; }
@@ -197,6 +198,7 @@ class ring final : public durable_store {
   std::uint64_t stamp_ = 0;           ///< of the last block
   std::uint64_t unsynced_bytes_ = 0;  ///< of the newest segment
   bool is_relabelled_ = false;        ///< since the last sync
+  bool is_amended_ = false;           ///< likewise
   bool is_end_marked_ = false;        ///< an empty block follows the last one
   bool has_partial_record_ = false;   ///< behind the last one
   bool is_end_damaged_ = false;

@@ -20,7 +20,11 @@ constexpr std::uint64_t filled_ahead_bytes = 256U << 10U;
 result<void> ring::sync() {
   if (failure_) return *failure_;
   if (!is_version_2_) return sync_disk();
-  if (unsynced_bytes_ > 0) {
+  const bool is_amended = std::exchange(is_amended_, false) && !is_relabelled_;
+  if (is_amended) {
+    if (auto done = or_fail(labels_.write(label_, labels_.synced_segment())); !done) return done;
+  }
+  if (unsynced_bytes_ > 0 || is_amended) {
     fill_ahead();
     if (auto done = sync_disk(); !done) return done;
   }
@@ -66,6 +70,14 @@ result<void> ring::relabel(std::string_view bytes) {
   }
   label_ = bytes;
   is_relabelled_ = true;
+  return {};
+}
+
+// Only one copy gets it.
+result<void> ring::amend_label(std::string_view bytes) {
+  if (failure_ || label_.empty() || bytes.size() > label_bytes_max) return relabel(bytes);
+  label_ = bytes;
+  is_amended_ = true;
   return {};
 }
 

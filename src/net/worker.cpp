@@ -18,11 +18,14 @@ void worker::stop() {
 }
 
 void worker::run(std::function<void()> task) {
-  const std::lock_guard hold(mutex_);
+  std::unique_lock hold(mutex_);
   if (is_ending_) return;
   tasks_.push_back(std::move(task));
-  changed_.notify_one();
-  if (!from_.execute || std::exchange(is_working_, true)) return;
+  if (!from_.execute) {
+    hold.unlock();  // or the thread would wake only to wait for it
+    return changed_.notify_one();
+  }
+  if (std::exchange(is_working_, true)) return;
   thread_ = thread(from_, name_, [this] { work(false); });  // the one before has nothing left to do
 }
 

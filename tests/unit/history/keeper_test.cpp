@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -27,12 +28,16 @@ class line_of_histories {
       next.keepers.now = {{"a", dice_.id(), 1}};
       return add_view(std::move(next));
     }
+    add_message(dice_.below(3000));
+  }
+  void add_message(std::size_t bytes) {
     past made = record_at(log_.size() + 1);
     made.what.items.emplace_back(replica::order_run{{uuid{{7}}, 1}, 1, 1});
-    made.payloads.push_back(base::buffer::copy(std::string(dice_.below(3000), 'x')));
+    made.payloads.push_back(base::buffer::copy(std::string(bytes, 'x')));
     log_.push_back({std::move(made), newest(), log_.back().view_at});
   }
-  [[nodiscard]] result<void> write_to(keeper& file) {
+  [[nodiscard]] result<void> write_to(keeper& file, position_t stored = 0) {
+    stored_ = std::max(stored_, stored);
     if (auto done = file.settle(*newest()); !done) return done;
     for (position_t at = file.state().end.position; at < log_.size(); ++at) {
       if (auto done = file.keep(log_[at].what, *newest(), log_.back().view_at); !done) return done;
@@ -118,6 +123,24 @@ TEST(Keeper, ClaimsItsNewestViewAndAllThatIsStoredAfterAnyPowerCut) {
       disk.cut_power();
     }
   }
+}
+
+TEST(Keeper, NotesWhatIsStoredWithTheSyncOfItsEntries) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, 32 * ring::bytes_min);
+  keeper kept(file, 4096);
+  line_of_histories group(1);
+  ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}}) &&
+              group.write_to(kept));
+  disk.syncs = 0;
+  for (position_t stored = 1; stored <= 10; ++stored) {
+    group.add_message(5000);
+    ASSERT_TRUE(group.write_to(kept, stored));
+  }
+  EXPECT_EQ(disk.syncs, 10U);
+  disk.cut_power();
+  ring again(disk, 32 * ring::bytes_min);
+  EXPECT_EQ(keeper(again, 4096).state().stored, 10U);
 }
 
 TEST(Keeper, IsNotCutForAnEarlierEra) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "history/ring.hpp"
@@ -112,9 +113,9 @@ class trial {
 
   void act(ring& kept) {
     const std::uint64_t choice = disk_.segment_bytes() == 0 ? 0 : dice_.below(200);
-    if (choice < 10) {
+    if (choice < 20) {
       label_ = entry{dice_.next(), std::array<std::size_t, 3>{9, 700, 65'000}[dice_.below(3)]}.text();
-      if (kept.relabel(label_)) sync(kept);
+      if (choice < 10 ? kept.relabel(label_) : kept.amend_label(label_)) sync(kept);
     } else if (choice < 60) {
       sync(kept);
     } else if (choice < 68 && kept.first() != 0) {
@@ -229,6 +230,21 @@ TEST(labelled_ring, keeps_its_label_when_one_copy_is_damaged) {
     damaged->bytes[(1 - copy) * label_copies::copy_bytes + 20] ^= std::byte{1};
     EXPECT_EQ(ring(*damaged, ring_bytes).label(), "new") << "the first one was repaired";
   }
+}
+
+TEST(labelled_ring, loses_no_more_than_an_amendment_when_one_copy_is_damaged) {
+  power_cut_disk disk(1);
+  ring kept(disk, ring_bytes);
+  ASSERT_TRUE(kept.relabel("old") && kept.sync());
+  ASSERT_TRUE(kept.relabel("new") && kept.amend_label("newer") && kept.sync());
+  ASSERT_TRUE(kept.amend_label("newest") && kept.sync());
+  std::set<std::string> found;
+  for (const std::size_t copy : {0U, 1U}) {
+    const auto damaged = disk_with(disk.bytes);
+    damaged->bytes[copy * label_copies::copy_bytes + 20] ^= std::byte{1};
+    found.insert(ring(*damaged, ring_bytes).label());
+  }
+  EXPECT_EQ(found, (std::set<std::string>{"newer", "newest"}));
 }
 
 TEST(labelled_ring, loses_its_label_whenever_damage_has_taken_a_synced_entry_of_its_end) {
