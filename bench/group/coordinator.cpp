@@ -223,7 +223,8 @@ void coordinator::load() {
     one.result.done = await(one, "done", std::max(how.to, now_ns()) + patience);
     if (one.result.done) {
       if (state_ && what_.what == fault::none && (*one.result.done)["keepers_present"] != what_.nodes)
-        throw std::runtime_error("node " + one.result.name + " does not count all as keepers" + log_tail(one));
+        throw std::runtime_error("node " + one.result.name + " does not count all as keepers" +
+                                 log_tail(one));
       continue;
     }
     if (!one.result.is_victim)

@@ -299,7 +299,12 @@ class node {
   }
 
   [[nodiscard]] sample sampled(std::uint64_t now) const {
-    return {now, count_, cpu_seconds(), page_faults(), metric("hauberk_sync_seconds_count"), metric("hauberk_sync_seconds_sum"),
+    return {now,
+            count_,
+            cpu_seconds(),
+            page_faults(),
+            metric("hauberk_sync_seconds_count"),
+            metric("hauberk_sync_seconds_sum"),
             calls_ ? calls_->counted() : std::map<std::string, std::uint64_t>()};
   }
 
