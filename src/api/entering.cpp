@@ -39,6 +39,13 @@ engine::donor_wishes wishes_of(const host& hooks) {
   return wishes;
 }
 
+engine::settings as_stand_in(engine::settings guest) {
+  guest.stands_in = guest.arbitrator = true;
+  guest.bootstrap = guest.bootstrap_forced = guest.may_found = false;
+  guest.card.clear();
+  return guest;
+}
+
 }  // namespace
 
 engine::settings settings_of(const config::values& from, std::optional<recovered_position> recovered,
@@ -78,13 +85,24 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   engine::settings how = settings_of(from, std::nullopt, words, hooks);
   how.is_guest = true;
   how.guest_has = who.has;
-  auto started = engine::engine::start(std::move(how));
+  auto started = engine::engine::start(how);
   if (!started) return started.error();
-  const held_engine guest(std::move(*started));
+  std::optional<held_engine> guest(std::in_place, std::move(*started));
   const auto patience = std::chrono::ceil<std::chrono::milliseconds>(from.wait_prim_timeout);
   engine::donor_wishes wishes = wishes_of(hooks);
   for (int tries = 1;; ++tries) {
-    const auto source = guest->ask_for_state(wishes, timeout, patience);
+    auto source = (*guest)->ask_for_state(wishes, timeout, patience);
+    if (!source && source.error().code == errc::timed_out && who.is_refused && tries == 1 &&
+        (*guest)->was_keeper()) {
+      words(base::level::info,
+            "its durable group gives no copy without a quorum of keepers: this node joins as an arbitrator "
+            "until it has one, so that its history file counts");
+      guest.reset();
+      started = engine::engine::start(as_stand_in(how));
+      if (!started) return started.error();
+      guest.emplace(std::move(*started));
+      source = (*guest)->ask_for_state(wishes, timeout, patience);
+    }
     if (!source && source.error().code == errc::timed_out)
       words(base::level::info,
             "has no copy of the state yet: " + source.error().text +

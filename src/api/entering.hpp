@@ -19,9 +19,11 @@ namespace hauberk {
 struct joiner {
   uuid id;  ///< with which it enters after the copy
   std::optional<recovered_position> has;
+  bool is_refused = false;  ///< the group has said that it cannot go on from that
 };
 
 /// A copy of the state from a member's application, by a guest of the group that has links and is no member.
+/// Only where a durable group gives none does a keeper that `is_refused` stand in (DURABLE 13).
 /// `timeout`: for somebody to answer at all. Once one has, `copied_in` has the view that it sent, or null.
 result<recovered_position> take_state(const config::values& from, const base::logger& words,
                                       const host& hooks, const joiner& who, std::chrono::milliseconds timeout,

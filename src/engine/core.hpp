@@ -68,6 +68,10 @@ class core final : private net::handler {
 
   // Any thread.
 
+  [[nodiscard]] bool was_keeper() const {
+    const replica::record& past = kept_.begun_with();
+    return !past.is_empty() && !past.given_up && past.newest()->keepers.is_on() && settings_.weight > 0;
+  }
   /// There is something to do for the strand.
   void wake();
   /// The node leaves, once what was broadcast has been ordered.

@@ -80,6 +80,8 @@ class engine {
   result<std::shared_ptr<byte_stream>> ask_for_state(const donor_wishes& wishes,
                                                      std::chrono::milliseconds timeout,
                                                      std::chrono::milliseconds patience);
+  /// By its state file at the start, a durable group counts on this node's history file.
+  [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
 
   // The same for who must not wait: each returns at once. `then` and `answer` are called once, from this call
   // or from another thread, at the latest when this ends; they must not wait either.

@@ -69,6 +69,7 @@ std::size_t core::pull_events() {
       break;
     }
   }
+  if (settings_.stands_in) (void)delivery_.take_staged();  // nobody would receive them
   if (!past_.to_replica.is_under_way()) past_.own.feed();  // before the log is trimmed
   return count;
 }

@@ -69,7 +69,9 @@ struct settings : node_options {
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
   std::string history_file;                ///< empty = history is kept in memory alone
-  bool is_guest = false;                   ///< has links, for streams, and never joins
+  bool is_guest = false;                   ///< has links, for streams, and no application
+  /// A guest that joins, as `arbitrator`, so that its history file counts meanwhile (DURABLE 13).
+  bool stands_in = false;
   std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for
   replay_hook replay{};                         ///< may be empty; called only while the engine starts
 

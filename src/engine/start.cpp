@@ -171,7 +171,8 @@ void core::begin() {
   strand_.mesh->start(strand_.now);
   use_policies();
   anchors_.want(false);
-  if (!settings_.is_guest) founding_.begin(settings_.meshing.self, replication().suspect_timeout);
+  if (!settings_.is_guest || settings_.stands_in)
+    founding_.begin(settings_.meshing.self, replication().suspect_timeout);
   run();
 }
 

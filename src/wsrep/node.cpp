@@ -66,9 +66,9 @@ bool node::end_rollback(std::uint64_t transaction) {
   return !found.empty() && found.mapped().is_known;
 }
 
-bool node::begin_change() {
+bool node::begin_change(position_t at) {
   schema.begin_change();
-  if (!has_failed && keep(&folder_state::begin_change)) return true;
+  if (!has_failed && keep([at](folder_state& data) { return data.begin_change(at); })) return true;
   schema.end_change();
   return false;
 }
@@ -127,7 +127,8 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (words == nullptr || words->size == 0) return true;
   const std::string_view said(static_cast<const char*>(words->bytes), words->size);
   const ballot own = ballot::of_failure(said);
-  if (!keep(&folder_state::begin_change)) return false;  // the tables have its position already
+  // The tables have its position already.
+  if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
   const votes::tally end = errors.ask(at, own);
   if (end == votes::tally::failed) return keep(&folder_state::end_change);
   if (end != votes::tally::unknown) {

@@ -173,7 +173,7 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   std::optional<rebuilt_index> index;
   const history_replay replay = [&](const history_reader& read) {
     index = is_copied ? std::nullopt : rebuild(read, here->position);
-    return index.has_value();
+    return index && (hooks.may_found || !node_.folder.with(&folder_state::is_apart));
   };
   auto joined = join_with_unique_name(settings, node_.host, here, hooks, replay);
   // The group accepts no copy that is older than its donor. The history may lead on from there all the same.
@@ -220,8 +220,9 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
 }
 
 std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables) {
-  if (node_.folder.with(&folder_state::is_apart)) return std::nullopt;
-  auto made = rebuild_index(read, tables, node_.folder.checkpoints.load());
+  const bool is_apart = node_.folder.with(&folder_state::is_apart);
+  if (is_apart && !node_.folder.with(&folder_state::cut_in)) return std::nullopt;
+  auto made = rebuild_index(read, tables, node_.folder.checkpoints.load(), {}, is_apart);
   if (!made) {
     node_.host.log(log_level::info,
                    "this server does not recover from its history file: " + made.error().text);

@@ -88,7 +88,7 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
 }
 
 bool history_file::open_now(replica::view_ptr decided, std::optional<position_t> end) {
-  if (settings_.history_file.empty() || settings_.is_guest) return false;
+  if (settings_.history_file.empty() || (settings_.is_guest && !settings_.stands_in)) return false;
   auto disk = open_history(settings_);
   if (!disk) {
     settings_.log(base::level::warning, disk.error().text + "; the history is kept only in memory");

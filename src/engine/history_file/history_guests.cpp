@@ -128,8 +128,11 @@ bool history_guests::is_served(const std::string& name, const claim& of) const {
   });
 }
 
-/// It is a member, and the log has all that it lacks.
+/// It is a member with data, and the log has all that it lacks.
 bool history_guests::has_caught_up(const uuid& process) const {
+  const replica::view_ptr now = strand_.replica->current_view();
+  const replica::member* member = now ? now->find_process(process) : nullptr;
+  if (member == nullptr || member->arbitrator) return false;
   const position_t log_start = strand_.replica->current().log_start;
   return std::ranges::any_of(strand_.replica->member_statuses(), [&](const replica::member_status& one) {
     return one.seat.process == process && one.held != 0 && one.held + 1 >= log_start;

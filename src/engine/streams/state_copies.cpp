@@ -53,7 +53,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
         made = streams_.open(name, purpose, answer_max, true);
       }
       if (made && !is_notice && !(*made)->brings().history.is_nil()) return made;
-      if (made ? is_notice : made.error().code == errc::refused)  // a live group, and only busy
+      if ((made ? is_notice : made.error().code == errc::refused) || is_standing_in())  // a live group
         end = std::min(begun + std::min<std::chrono::milliseconds>(patience, 24h),
                        std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
       else
@@ -86,6 +86,15 @@ std::vector<state_question> state_copies::next_round(const donor_wishes& wishes)
 
 void state_copies::hear(const uuid& process, const replica::envelope& said) {
   if (const auto* beat = std::get_if<replica::beat>(&said.what)) backlogs_[process] = beat->backlog;
+}
+
+// The group will be primary once this node's history file has caught up.
+bool state_copies::is_standing_in() {
+  if (!settings_.stands_in) return false;
+  const auto asked = std::make_shared<std::promise<bool>>();
+  auto answer = asked->get_future();
+  strand_.post([this, asked] { asked->set_value(strand_.replica->current().is_committing); });
+  return answer.get();
 }
 
 std::vector<donor> state_copies::donors() {

@@ -28,6 +28,7 @@ class state_copies {
   void hear(const uuid& process, const replica::envelope& said);
 
  private:
+  [[nodiscard]] bool is_standing_in();
   [[nodiscard]] std::vector<donor> donors();
   [[nodiscard]] std::vector<state_question> next_round(const donor_wishes& wishes);
 

@@ -91,14 +91,17 @@ std::string file_assembly::missing() const {
 const file_assembly::one* file_assembly::founder() const {
   if (best_ == nullptr) return nullptr;
   const file_state& best = best_->said->file;
-  const auto merit = [](const one& c) {
-    return std::tuple(c.said->weight > 0, c.said->file.rank(), c.process);
+  const auto needs_no_help = [&](const claim& said) { return said.can_replay || said.recovered == best.end; };
+  const auto merit = [&](const one& c) {
+    return std::tuple(needs_no_help(*c.said), c.said->weight > 0, c.said->file.rank(), c.process);
   };
   const one* found = nullptr;
   for (const one& c : all_) {
     const claim& said = *c.said;
-    const bool lacks_nothing = said.recovered == best.end;
-    if (!(said.can_replay || lacks_nothing) || !said.file.can_claim() ||
+    // A database that needs help gets the entries all the same, and settles with the others who has the data.
+    const bool can_receive =
+        said.needs_copy && !said.recovered.history.is_nil() && said.file.first <= said.recovered.position + 1;
+    if (!(needs_no_help(said) || can_receive) || !said.file.can_claim() ||
         !best.newest().continues(said.recovered) || said.recovered.position > best.end.position)
       continue;
     if (said.file.rank() < best.rank() && source_for(said.file) == nullptr) continue;

@@ -146,7 +146,7 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
   plan made;
   reform_plan& history = made.history;
   const recovered_position& has = joining_.recovered();
-  const bool has_more = claims_.mine().can_replay && my_.file.can_claim() &&
+  const bool has_more = (claims_.mine().can_replay || !is_insisting_) && my_.file.can_claim() &&
                         my_.file.newest().continues(has) && has.position < my_.file.end.position;
   made.end = has_more ? my_.file.end : has;
   made.stored = those.stored_of(my_.file);

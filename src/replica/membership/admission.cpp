@@ -151,8 +151,8 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
 bool admission::has_state(candidate& c, const view& next) {
   const join& asked = c.asked;
   // A group without a quorum of keepers may be over, and the joiner's state newer than all that is here.
-  const bool is_ahead =
-      !my_.views.newest->continues(asked.recovered) || asked.recovered.position > my_.log.end();
+  const bool is_ahead = asked.recovered.position != 0 && (!my_.views.newest->continues(asked.recovered) ||
+                                                          asked.recovered.position > my_.log.end());
   if (is_ahead && !my_.primary.is_backed) return false;
   if (!asked.arbitrator && !my_.views.newest->continues(asked.recovered)) {
     c.is_refused = true;

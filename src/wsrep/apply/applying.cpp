@@ -10,7 +10,7 @@ namespace hauberk::wsrep {
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const bool is_change = (set.flags & abi::isolated) != 0 || set.creates_table;
-  if (at.has_failed || (is_change && !at.begin_change())) return at.lose(set.at);
+  if (at.has_failed || (is_change && !at.begin_change(set.at))) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;

@@ -26,6 +26,8 @@ void stream_reader::start(const std::optional<recovered_position>& here, bool is
   order_.start(at.position, of_.folder.with(&folder_state::is_apart));
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   if (index) order_.resume(std::move(*index));
+  if (const auto cause = of_.folder.with(&folder_state::cut_in)) order_.resume(*cause, of_.is_chosen);
+  members_ = of_.folder.with(&folder_state::members);
   of_.errors.start(at.position);
   of_.committed.start(at.position);
   of_.applied.start(at.position);
@@ -122,7 +124,7 @@ void stream_reader::take(event& one) {
   if (const auto* none = std::get_if<filler>(&one)) return order_.take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie, mine->result);
   if (auto* asked = std::get_if<state_request>(&one)) {
-    if (order_.take_request(asked->to.peer(), asked->has)) copies_.give(std::move(*asked));
+    if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose()))) copies_.give(std::move(*asked));
     return;
   }
   if (const auto* last = std::get_if<farewell>(&one)) return end(*last);
@@ -394,6 +396,10 @@ void stream_reader::begin_view(const view& now, bool is_own) {
   of_.index_size = order_.index().size();
   of_.set_history(now.history);
   of_.errors.begin(now, is_own);
+  if (auto names = is_durable(*from_) ? servers_of(now) : std::vector<std::string>(); names != members_) {
+    members_ = std::move(names);
+    queue_change([names = members_](folder_state& data) { return data.set_members(names); });
+  }
   servers_.clear();
   for (const member& one : now.members) servers_[one.name] = to_abi(server_card::of(one).server);
 }

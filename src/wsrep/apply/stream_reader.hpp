@@ -78,6 +78,7 @@ class stream_reader final : private sequence_taker {
   received_set got_;
   fragment_watch fragments_;
   std::map<std::string, abi::id, std::less<>> servers_;
+  std::vector<std::string> members_;  // that grastate.dat is to name
   struct returned_view {
     std::uint64_t number = 0;
     std::vector<server_card> members;

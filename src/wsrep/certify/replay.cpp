@@ -13,8 +13,8 @@ namespace {
 /// Does with the index what the `sequencer` has done with it before.
 class index_replay {
  public:
-  index_replay(position_t tables, std::optional<wire::Checkpoint> checkpoint, index_limits limits)
-      : tables_(tables), checkpoint_(std::move(checkpoint)), made_{certifier(limits)} {}
+  index_replay(position_t tables, std::optional<wire::Checkpoint> checkpoint, index_limits limits, bool is_apart)
+      : tables_(tables), is_apart_(is_apart), checkpoint_(std::move(checkpoint)), made_{certifier(limits)} {}
 
   void take(const event& one) {
     const auto* const got = std::get_if<message>(&one);
@@ -22,7 +22,8 @@ class index_replay {
     if (!std::exchange(has_begun_, true)) begin(at - 1);
     const bool is_read = got != nullptr && read(got->payload, set_);
     if (at > tables_) {
-      has_skip_ahead_ = has_skip_ahead_ || (is_read && set_.said.has_skip());
+      // A server that is apart goes on only if no other has newer data: then nobody has acted on such a skip.
+      if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
       return;
     }
     bool is_refused = false;
@@ -93,6 +94,7 @@ class index_replay {
   }
 
   const position_t tables_;
+  const bool is_apart_;
   std::optional<wire::Checkpoint> checkpoint_;  // until its position is reached
   rebuilt_index made_;
   received_set set_;
@@ -108,10 +110,10 @@ std::uint64_t fingerprint_of(std::string_view sender, const wire::Message& said)
 }
 
 result<rebuilt_index> rebuild_index(const history_reader& read, position_t tables,
-                                    std::optional<wire::Checkpoint> checkpoint, index_limits limits) {
+                                    std::optional<wire::Checkpoint> checkpoint, index_limits limits, bool is_apart) {
   if (checkpoint && checkpoint->position() > tables) checkpoint.reset();  // they were restored
   const position_t first = checkpoint ? checkpoint->after() + 1 : 1;
-  index_replay replay(tables, std::move(checkpoint), limits);
+  index_replay replay(tables, std::move(checkpoint), limits, is_apart);
   if (auto done = read(first, [&](const event& one) { replay.take(one); }); !done) return done.error();
   return replay.end();
 }

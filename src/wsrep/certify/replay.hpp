@@ -29,6 +29,6 @@ struct rebuilt_index {
 /// error says why the index cannot be rebuilt.
 [[nodiscard]] result<rebuilt_index> rebuild_index(const history_reader& read, position_t tables,
                                                   std::optional<wire::Checkpoint> checkpoint,
-                                                  index_limits limits = {});
+                                                  index_limits limits = {}, bool is_apart = false);
 
 }  // namespace hauberk::wsrep

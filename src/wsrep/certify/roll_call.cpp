@@ -13,6 +13,18 @@ constexpr std::size_t servers_max = 1024;
 
 }  // namespace
 
+std::vector<std::string> servers_of(const view& now) {
+  std::vector<std::string> names;
+  for (const member& one : now.members)
+    if (!one.arbitrator) names.push_back(one.name);
+  return names;
+}
+
+void roll_call::expect(const std::vector<std::string>& servers, position_t next) {
+  for (const std::string& name : servers) servers_[name] = {.named_at = next, .had_data = true};
+  expects_ = true;
+}
+
 void roll_call::begin(const view& now, bool is_own) {
   is_in_view_ = is_own;
   if (!now.primary) return;
@@ -25,11 +37,11 @@ void roll_call::begin(const view& now, bool is_own) {
   for (const member& one : now.members) {
     if (one.arbitrator) {
       arbitrators_.insert(one.name);
-      servers_.erase(one.name);
+      if (!expects_ || !servers_[one.name].had_data) servers_.erase(one.name);
     } else {
       known_server& known = servers_[one.name];
       known.named_at = now.start;
-      known.is_member = true;
+      known.is_member = known.had_data = true;
     }
   }
   for (const std::string& name : now.banned) servers_.erase(name);  // an operator has given it up
@@ -90,7 +102,7 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
       is_my_turn = false;  // that one goes on, skips, or leaves for a copy
     }
   }
-  if (std::string names = away(next); !names.empty()) return {way_out::kind::wait_away, std::move(names)};
+  if (std::string names = away(next); !names.empty() && !is_forced_) return {way_out::kind::wait_away, std::move(names)};
   return {is_my_turn ? way_out::kind::skip : way_out::kind::wait};
 }
 

@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
@@ -25,8 +26,17 @@ struct way_out {
   std::string whom{};
 };
 
+/// The names of its members with data.
+[[nodiscard]] std::vector<std::string> servers_of(const view& now);
+
 class roll_call {
  public:
+  /// Before the first event: these were members at `next`. Until `expect_no_more` an arbitrator may be a
+  /// server that stands in.
+  void expect(const std::vector<std::string>& servers, position_t next);
+  /// Until then it waits for no server that is away, by an operator's word.
+  void give_up_absent() noexcept { is_forced_ = true; }
+  void expect_no_more() noexcept { expects_ = is_forced_ = false; }
   /// `asked`: see below; of a view before the first event.
   void resume(std::uint64_t asked) noexcept { asked_ = asked; }
   /// Each view, as it is received. `is_own`: this server is in it, and has a quorum.
@@ -52,6 +62,7 @@ class roll_call {
   struct known_server {
     position_t named_at = 0;  // by a view, last
     bool is_member = false;
+    bool had_data = false;  // for certain: a view does not say that of those who are gone
     answer said{};
   };
   [[nodiscard]] static bool has_more(const answer& other, position_t next);
@@ -63,6 +74,7 @@ class roll_call {
   std::string me_;
   std::uint64_t asked_ = 0;
   bool is_in_view_ = false;
+  bool expects_ = false, is_forced_ = false;
 };
 
 }  // namespace hauberk::wsrep

@@ -19,6 +19,12 @@ void sequencer::resume(rebuilt_index from) {
   known_.recall(from.verdicts);
 }
 
+void sequencer::resume(const cut_change& cause, bool is_forced) {
+  cut_at_ = cause.at;
+  others_.expect(cause.servers, last_ + 1);
+  if (is_forced) others_.give_up_absent();
+}
+
 wire::Stand sequencer::stand() const {
   if (is_apart_) return wire::APART;
   return certifier_.is_whole() && kept_.empty() ? wire::SOUND : wire::BEHIND;
@@ -58,9 +64,11 @@ void sequencer::take(const filler& none) {
   go_on();
 }
 
-bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has) {
+bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has, bool has_given_up) {
   if (is_over_) return false;
-  others_.hear_request(newest_, name, has ? known_.shares(*has) : 0);
+  const position_t upto = has ? known_.shares(*has) : 0;
+  // One that has lost its data, or their position, may have acknowledged what would be skipped.
+  if (upto != 0 || has_given_up || cut_at_.value_or(0) <= last_) others_.hear_request(newest_, name, upto);
   go_on();
   return stand() == wire::SOUND;
 }
@@ -102,7 +110,8 @@ void sequencer::answer() {
 void sequencer::find_way_out() {
   const position_t next = last_ + 1;
   way_out way = others_.decide(next, is_apart_);
-  if (way.what == way_out::kind::skip && !to_.may_skip())
+  const std::optional<position_t> from = skips_from();
+  if (way.what == way_out::kind::skip && !from)
     way = {way_out::kind::wait_away, "a server that can certify it (pc.durable=yes)"};
   if (way.what == way_out::kind::wait) return;
   const std::string lack = is_apart_ ? "the data here may not be those of position " + std::to_string(last_)
@@ -121,10 +130,21 @@ void sequencer::find_way_out() {
   } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {
     to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
     wire::Skip& skip = *note_.emplace().mutable_skip();
-    skip.set_from(next);
+    skip.set_from(*from);
     skip.set_view(others_.asked());
     skip.set_alone(is_apart_);
   }
+}
+
+// A server finishes a change of the schema on its disk before it acknowledges anything behind it. So if the
+// newest tables lack its position, all from there on is void. If they have it, nothing is.
+std::optional<position_t> sequencer::skips_from() const {
+  const position_t next = last_ + 1;
+  if (cut_at_) {
+    const position_t from = *cut_at_ < next ? newest_ + 1 : std::min(*cut_at_, newest_ + 1);
+    if (from == next || certifier_.is_whole()) return from;
+  }
+  return to_.may_skip() ? std::optional(next) : std::nullopt;
 }
 
 // ---- in order ----
@@ -146,7 +166,7 @@ bool sequencer::handle(const ordered& one, const received_set& got) {
     skip(one, got);
     return true;
   }
-  if (is_apart_) return false;
+  if (is_stuck()) return false;
   if (got.is_note()) {
     advance(one.at, false);
     to_.take_note(one, got);
@@ -167,30 +187,29 @@ bool sequencer::handle(const ordered& one, const received_set& got) {
 
 bool sequencer::handle(const view& now) {
   const bool is_new = now.primary && now.start > last_;
-  if (is_skipped(is_new ? now.start : last_ + 1)) {
-    is_in_skipped_view_ = now.primary;
-    if (!is_new) return true;
-    skipped_view_ = now;
-    last_ = now.start;
+  const bool is_void = is_skipped(is_new ? now.start : last_ + 1);
+  if (!is_void && is_stuck()) return false;
+  is_in_last_view_ = now.primary;
+  if (is_new) last_view_ = now;
+  if (is_void) {
+    if (is_new) last_ = now.start;
     return true;
   }
-  if (is_apart_) return false;
   if (is_new) enter(now);
   to_.take_view(now);
   return true;
 }
 
 bool sequencer::handle(const filler& none) {
-  if (is_skipped(none.position)) {
-    if (none.past) {
-      skipped_view_ = *none.past;
-      is_in_skipped_view_ = false;
-    }
-    last_ = none.position;
-    return true;
-  }
-  if (is_apart_) return false;
+  const bool is_void = is_skipped(none.position);
+  if (!is_void && is_stuck()) return false;
   if (none.past) {
+    last_view_ = *none.past;
+    is_in_last_view_ = false;
+  }
+  if (is_void) {
+    last_ = none.position;
+  } else if (none.past) {
     enter(*none.past);
     to_.take_past_view(*none.past);
   } else {
@@ -222,13 +241,15 @@ void sequencer::skip(const ordered& one, const received_set& got) {
     return;
   }
   skips_.erase(skips_.begin());
-  view shown = std::exchange(skipped_view_, {});
+  view shown = last_view_;
   shown.start = one.at;
   shown.joined.clear();
   for (const member& each : shown.members) shown.joined.push_back(each.name);
   known_.forget({shown.history, one.at});
   enter(shown);
-  is_in_skipped_view_ ? to_.take_view(shown) : to_.take_past_view(shown);
+  is_in_last_view_ ? to_.take_view(shown) : to_.take_past_view(shown);
+  cut_at_.reset();
+  others_.expect_no_more();
   if (std::exchange(is_apart_, false)) to_.set_apart(false);
 }
 

@@ -18,6 +18,7 @@
 #include "wsrep/certify/replay.hpp"
 #include "wsrep/certify/roll_call.hpp"
 #include "wsrep/commit/write_set.hpp"
+#include "wsrep/folder/folder_state.hpp"
 
 namespace hauberk::wsrep {
 
@@ -74,14 +75,17 @@ class sequencer {
   void start(position_t upto, bool is_apart);
   /// Right after `start`, and after that of `known`: it judges by itself from the first event on.
   void resume(rebuilt_index from);
+  /// Right after `start`: that is why its data are apart. `is_forced`: an operator has chosen them.
+  void resume(const cut_change& cause, bool is_forced = false);
 
   // The group's events.
   /// `got` is what `read` has made of `payload`.
   void take(const ordered& one, const received_set& got, std::span<const std::byte> payload);
   void take(const view& now);
   void take(const filler& none);
-  /// That server asks for a copy. False: this one has none to give.
-  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has);
+  /// That server asks for a copy. False: this one has none to give. `has_given_up`: see `folder_state`.
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has,
+                                  bool has_given_up = false);
 
   /// What this server has to tell the others now; null: nothing. `refusals_to_tell::tell` adds the rest.
   [[nodiscard]] const wire::Message* note() const noexcept {
@@ -117,6 +121,9 @@ class sequencer {
   void go_on();
   void answer();
   void find_way_out();
+  [[nodiscard]] std::optional<position_t> skips_from() const;
+  /// A skip of its own lets a server that is apart go on.
+  [[nodiscard]] bool is_stuck() const { return is_apart_ && skips_.empty(); }
 
   // Each false where it cannot be judged until others tell more.
   bool handle(const ordered& one, const received_set& got);
@@ -149,8 +156,9 @@ class sequencer {
   std::uint64_t bytes_since_checkpoint_ = 0;
 
   std::map<position_t, position_t> skips_;  // from the first up to the second
-  view skipped_view_;                       // the newest in the one under way
-  bool is_in_skipped_view_ = false;
+  view last_view_;                          // that was handed on, or skipped
+  bool is_in_last_view_ = false;
+  std::optional<position_t> cut_at_;  // see `cut_change`
   std::uint64_t skipped_for_ = 0;  // the view for which this server has sent one
 
   std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none

@@ -140,7 +140,7 @@ bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted)
   of_.schema.end_pause();
   if (!is_in_turn) return false;
   of_.creating = at;
-  if (of_.keep(&folder_state::begin_change)) return true;
+  if (of_.keep([at](folder_state& data) { return data.begin_change(at); })) return true;
   of_.lose(at);
   return false;
 }
@@ -287,7 +287,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
-  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !of_.begin_change()) {
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !of_.begin_change(one->at)) {
     if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
     std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end

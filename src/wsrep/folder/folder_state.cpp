@@ -28,6 +28,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     if (recovered) compare(*recovered);
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
+  if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
   is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
   now_.is_own = true;
   now_.history = here_ ? here_->history : uuid{};
@@ -52,10 +53,16 @@ void folder_state::compare(const recovered_position& recovered) {
   now_.position.reset();
 }
 
+std::optional<cut_change> folder_state::cut_in() const {
+  if (!is_apart_ || !now_.change || now_.members.empty()) return std::nullopt;
+  return cut_change{*now_.change, now_.members};
+}
+
 bool folder_state::save() {
   now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
   saved_position next = now_;
   next.servers = servers_with_parts();
+  if (!next.is_in_doubt || next.members.empty()) next.change.reset();
   if (is_copy_ || is_spoiled_) next = {};
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
@@ -135,7 +142,21 @@ bool folder_state::forget_earlier_parts() {
   return save();
 }
 
-bool folder_state::begin_change() {
+bool folder_state::set_members(std::vector<std::string> servers) {
+  now_.members = std::move(servers);
+  return now_.history.is_nil() || save();
+}
+
+// What lies before the change should not have to be applied again over half of it.
+bool folder_state::begin_change(position_t at) {
+  if (!now_.members.empty() && !disk_.sync_tables()) return false;
+  if (!is_apart_ || now_.change) now_.change = at;
+  is_changing_ = true;
+  return save();
+}
+
+bool folder_state::begin_vote(position_t at) {
+  if (now_.change != at) now_.change.reset();
   is_changing_ = true;
   return save();
 }
@@ -155,6 +176,7 @@ bool folder_state::end_aftermath() {
 
 bool folder_state::set_apart(bool is_so) {
   if (!is_so && !disk_.sync()) return false;
+  if (is_so) now_.change.reset();
   is_apart_ = is_so;
   return save();
 }

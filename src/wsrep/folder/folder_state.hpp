@@ -30,8 +30,18 @@ struct saved_position {
   /// Its half went on by `pc.ignore_sb`: all members before that. Empty once most of them have met again.
   weights whole{};
   bool has_lone_commits = false;  ///< in that half
+  /// In a durable group: the servers of the newest view, by the group's names for them.
+  std::vector<std::string> members{};
+  /// The doubt has no other cause than changes of the schema, and the last one began at this position.
+  std::optional<position_t> change{};
 
   bool operator==(const saved_position&) const = default;
+};
+
+/// A change of the schema that a crash has cut short, in a durable group.
+struct cut_change {
+  position_t at = 0;
+  std::vector<std::string> servers;  ///< that may have finished it
 };
 
 /// Each call is false where the disk refuses.
@@ -61,8 +71,14 @@ class folder_state {
   [[nodiscard]] const std::optional<recovered_position>& here() const noexcept { return here_; }
   /// The stream cannot continue these data. They may still be the newest: see roll_call.hpp.
   [[nodiscard]] bool is_apart() const noexcept { return is_apart_; }
+  /// If they are apart for that reason alone.
+  [[nodiscard]] std::optional<cut_change> cut_in() const;
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
+  /// The data gave way to a copy from a server that had all of them, or were outvoted.
+  [[nodiscard]] bool has_given_up() const noexcept {
+    return written_ && written_->is_own && written_->history.is_nil();
+  }
   /// What was odd at the start, for people; mostly empty.
   [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
   /// That of the tables; nil while there is none.
@@ -92,8 +108,13 @@ class folder_state {
   /// The tables have no parts but those of `part_senders`.
   [[nodiscard]] bool forget_earlier_parts();
 
-  /// Around a change that is not written together with its position: of the schema, or one that has failed.
-  [[nodiscard]] bool begin_change();
+  /// Before a view is shown. `servers`: see `saved_position::members`; none unless the group is durable.
+  [[nodiscard]] bool set_members(std::vector<std::string> servers);
+  [[nodiscard]] const std::vector<std::string>& members() const noexcept { return now_.members; }
+
+  // Around a change that is not written together with its position: of the schema, or one that has failed.
+  [[nodiscard]] bool begin_change(position_t at);
+  [[nodiscard]] bool begin_vote(position_t at);
   [[nodiscard]] bool end_change();
   /// Keeps the doubt of a change beyond its end, while others begin and end.
   void begin_aftermath() noexcept { ++aftermaths_; }

@@ -25,7 +25,8 @@ std::string_view trimmed(std::string_view text) {
 }
 
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
-                           whole_key = "# before the split:";
+                           whole_key = "# before the split:", change_key = "# in the change at:",
+                           members_key = "# members:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
@@ -35,6 +36,33 @@ std::optional<position_t> position_of(std::string_view text) {
   const auto read = std::from_chars(text.data(), text.data() + text.size(), position);
   if (read.ec != std::errc() || read.ptr != text.data() + text.size()) return std::nullopt;
   return position;
+}
+
+// Scripts search this file for words, so names are hexadecimal. The full stop shows that the line is whole.
+std::string line_of(const std::vector<std::string>& members) {
+  if (members.empty()) return {};
+  std::string line(members_key);
+  for (const std::string& name : members) {
+    line += ' ';
+    for (const char one : name) line += fmt::format("{:02x}", static_cast<unsigned char>(one));
+  }
+  return line + ".\n";
+}
+
+std::vector<std::string> members_of(std::string_view text) {
+  std::vector<std::string> all{""};
+  while (text != ".") {
+    if (text.starts_with(' ')) {
+      all.emplace_back();
+      text.remove_prefix(1);
+    }
+    unsigned char one = 0;
+    if (text.size() < 2 || std::from_chars(text.data(), text.data() + 2, one, 16).ptr != text.data() + 2)
+      return {};
+    all.back() += static_cast<char>(one);
+    text.remove_prefix(2);
+  }
+  return all;
 }
 
 std::string text_of(const saved_position& from) {
@@ -48,7 +76,9 @@ std::string text_of(const saved_position& from) {
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
          (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
-         (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") + servers;
+         (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
+         (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") + servers +
+         line_of(from.members);
 }
 
 void add_weight(std::string_view text, weights& to) {
@@ -84,6 +114,10 @@ std::optional<saved_position> position_file::load() const {
       add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
+    if (line.starts_with(change_key))
+      made.change = position_of(trimmed(std::string_view(line).substr(change_key.size())));
+    if (line.starts_with(members_key))
+      made.members = members_of(trimmed(std::string_view(line).substr(members_key.size())));
     if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));
     const std::size_t colon = line.find(':');
     if (line.starts_with('#') || colon == line.npos) continue;

@@ -150,6 +150,7 @@ void copies::choose_donors(const donor_list& list, const config& options, host& 
       say_waiting(of_.host, list, members);
     }
     auto round = donor_requests(list, segment, members, std::random_device()());
+    if (of_.folder.with(&folder_state::has_given_up)) add_given_up(round);
     return clock::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
   };
 }

@@ -7,7 +7,7 @@ namespace hauberk::wsrep {
 namespace {
 
 // Words of a request's purpose.
-constexpr std::string_view notice_word = "notice", reliable_word = "reliable", segment_word = "segment=";
+constexpr std::string_view notice_word = "notice", reliable_word = "reliable", segment_word = "segment=", given_up_word = "given-up";
 
 /// Without blanks around them. Empty parts stay.
 std::vector<std::string_view> parts_of(std::string_view text, char separator) {
@@ -80,6 +80,12 @@ std::vector<donor_request> first_choice(const donor_list& list, std::vector<dono
   round.erase(std::ranges::find_if(round, is_weaker), round.end());
   return round;
 }
+
+void add_given_up(std::vector<donor_request>& round) {
+  for (donor_request& request : round) request.purpose += " " + std::string(given_up_word);
+}
+
+bool says_given_up(std::string_view purpose) { return std::ranges::count(parts_of(purpose, ' '), given_up_word) != 0; }
 
 std::optional<std::string> refusal_to_donate(const donor_state& donor, std::string_view purpose) {
   for (const std::string_view word : parts_of(purpose, ' ')) {

@@ -34,6 +34,10 @@ struct donor_list {
 [[nodiscard]] std::vector<donor_request> first_choice(const donor_list& list,
                                                       std::vector<donor_request> round);
 
+/// The joiner tells each server that it `folder_state::has_given_up` its data.
+void add_given_up(std::vector<donor_request>& round);
+[[nodiscard]] bool says_given_up(std::string_view purpose);
+
 struct donor_state {
   bool is_synced = false;
   bool has_failed = false;  ///< its last copy, not long ago

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 
 #include <cstring>
+#include <filesystem>
 #include <future>
 
 #include "loopback/group_cluster.hpp"
@@ -403,6 +404,74 @@ TEST_F(GroupState, BothEndsKnowOfEachOtherBeforeTheCopy) {
     all_.back()->start(std::move(*joined));
     EXPECT_TRUE(eventually([&] { return id_of(*(**all_[0]).current_view(), name) == own_id; }));
   }
+  expect_equal();
+}
+
+// Two of three keepers are back, and one of them needs a copy.
+class DurableGroupState : public GroupState {
+ public:
+  ~DurableGroupState() override {
+    all_.clear();
+    std::filesystem::remove_all(folder_);
+  }
+
+ protected:
+  DurableGroupState() {
+    std::string name = testing::TempDir() + "hauberk-state-XXXXXX";
+    folder_ = mkdtemp(name.data());
+  }
+
+  /// With that state, or with a copy.
+  void enter(const std::string& name, ledger has, const std::string& more = {}) {
+    std::filesystem::create_directory(folder_ + "/" + name);
+    const config parsed = config::parse(options(name, "pc.durable=yes; gcache.size=5M; gcache.mem_size=1M; "
+                                                      "pc.wait_prim_timeout=PT120S; node.state_dir=" +
+                                                          folder_ + "/" + name + "; " + more))
+                              .value();
+    host hooks = words_.hooks(name);
+    hooks.take_state = taker(has);
+    hooks.needs_copy = true;
+    auto joined = group::join(parsed, has.at.history.is_nil() ? std::nullopt : std::optional(has.at), hooks);
+    ASSERT_TRUE(joined) << joined.error().text;
+    peers_ += (peers_.empty() ? "" : ",") + ("127.0.0.1:" + std::to_string(joined->port()));
+    all_.push_back(std::make_unique<accountant>(has));
+    all_.back()->start(std::move(*joined));
+  }
+  [[nodiscard]] bool has_keepers(double present) {
+    return eventually([&] {
+      return *(**all_[0]).metric("hauberk_keepers_present") == present &&
+             *(**all_[0]).metric("hauberk_keepers") == 3 && *(**all_[0]).metric("hauberk_durable_changing") == 0;
+    });
+  }
+  ledger crash_last() {
+    all_.back()->stop();
+    const ledger had = all_.back()->kept();
+    all_.pop_back();
+    return had;
+  }
+
+  std::string folder_;
+};
+
+TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
+  enter("db1", {}, "pc.bootstrap=yes");
+  writer_ = all_.front().get();
+  enter("db2", {});
+  enter("db3", {});
+  ASSERT_TRUE(has_keepers(3));
+  const ledger old = crash_last();
+  for (int i = 0; i < 600; ++i) send(std::string(20'000, 'a'));
+  ASSERT_TRUE(eventually([&] { return writer_->messages == sent_; }));
+  (void)crash_last();
+  ASSERT_TRUE(eventually([&] { return !(**writer_).current_view()->primary; }));
+
+  enter("db3", old);
+  ASSERT_EQ(all_.size(), 2U);
+  EXPECT_THAT(words_.said(), HasSubstr("joins as an arbitrator"));
+  EXPECT_TRUE(has_keepers(2));
+  ASSERT_TRUE((**writer_).wait_primary(patience));
+  send("with the quorum of db1 and db3");
+  EXPECT_TRUE(eventually([&] { return writer_->messages == sent_; }));
   expect_equal();
 }
 

@@ -1,7 +1,7 @@
 // The provider's decisions on simulated replicas, under random faults.
 //   hauberk_provider_sim --from N --seeds K [--mutant NAME]
 //   hauberk_provider_sim --seed N --trace
-// With --no-replay no server recovers from its history file.
+// With --no-replay no server recovers from its history file. With --durable the group has pc.durable=yes.
 #include <unistd.h>
 
 #include <algorithm>
@@ -28,7 +28,9 @@ constexpr std::uint64_t seeds_for_moments = 2000;
 
 struct command {
   std::uint64_t from = 1, seeds = 1;
-  bool is_traced = false, replays = true;
+  bool is_traced = false;
+  provider::trial_kind kind = provider::trial_kind::usual;
+  std::string_view flag;  ///< that has chosen it
 };
 
 std::optional<command> parse(const std::vector<std::string_view>& words) {
@@ -37,8 +39,9 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
     const std::string_view key = *word;
     if (key == "--trace") {
       made.is_traced = true;
-    } else if (key == "--no-replay") {
-      made.replays = false;
+    } else if (key == "--no-replay" || key == "--durable") {
+      made.kind = key == "--durable" ? provider::trial_kind::durable : provider::trial_kind::no_replay;
+      made.flag = key;
     } else if (++word == words.end()) {
       return std::nullopt;
     } else if (key == "--mutant") {
@@ -51,6 +54,12 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
     }
   }
   return made;
+}
+
+bool is_one_missed(const provider::moment_counts& reached, provider::trial_kind kind) {
+  const auto* const durable = reached.begin() + static_cast<std::size_t>(provider::moment::started_in_change);
+  if (kind == provider::trial_kind::durable) return std::count(durable, reached.end(), 0U) != 0;
+  return kind == provider::trial_kind::usual && std::count(reached.begin(), durable, 0U) != 0;
 }
 
 /// What is said if an assertion ends the process.
@@ -70,7 +79,7 @@ int main(int count, char** words) {
   const auto how = parse({words + 1, words + count});
   if (!how) {
     std::cerr << "usage: hauberk_provider_sim --from N --seeds K [--mutant NAME] | --seed N --trace; "
-                 "[--no-replay]\n";
+                 "[--no-replay | --durable]\n";
     return 2;
   }
   std::cout << std::unitbuf;
@@ -81,23 +90,22 @@ int main(int count, char** words) {
   for (std::uint64_t seed = how->from; seed < how->from + how->seeds; ++seed) {
     last_words() = "seed " + std::to_string(seed) + ": the process ends with signal 6\n";
     const provider::trial_result result =
-        provider::run_trial(seed, how->replays, how->is_traced ? trace : nullptr);
+        provider::run_trial(seed, how->kind, how->is_traced ? trace : nullptr);
     std::ranges::transform(reached, result.reached, reached.begin(), std::plus());
-    if (seed == how->from && provider::run_trial(seed, how->replays).hash != result.hash) {
+    if (seed == how->from && provider::run_trial(seed, how->kind).hash != result.hash) {
       std::cout << "seed " << seed << ": determinism: the same seed runs in another way\n";
       return 1;
     }
     if (result.violation.empty()) continue;
     ++violations;
     std::cout << "seed " << seed << ": " << result.violation << "\n  replay: hauberk_provider_sim --seed "
-              << seed << (how->replays ? "" : " --no-replay") << " --trace\n";
+              << seed << " --trace " << how->flag << "\n";
     if (has_mutant()) return 1;
   }
   for (std::size_t i = 0; i < reached.size(); ++i)
     std::cout << "  " << provider::moment_names.at(i) << ' ' << reached.at(i) << '\n';
   std::cout << how->seeds << " seeds, " << violations << " violations\n";
-  const bool has_missed = !has_mutant() && how->replays && how->seeds >= seeds_for_moments &&
-                          std::ranges::count(reached, 0U) != 0;
+  const bool has_missed = !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(reached, how->kind);
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
   return violations != 0 || has_missed ? 1 : 0;
 }

@@ -42,6 +42,7 @@ void server::start(bool founds) {
       !has.data.at.history.is_nil() && (!has.file || !has.file->position || chance_.percent(50));
   state_.emplace(disk_, has.file, is_asked ? std::optional(has.data.at) : std::nullopt);
   if (state_->is_apart()) around_.reach(moment::started_in_doubt, index_);
+  if (state_->cut_in()) around_.reach(moment::started_in_change, index_);
   if (state_->here() || founds) return enter(state_->here(), founds, nullptr);
   here_.reset();
   ask_for_copy(time_.now() + alive_within);
@@ -49,6 +50,8 @@ void server::start(bool founds) {
 
 void server::enter(const std::optional<recovered_position>& here, bool founds,
                    const replica::view_ptr& copied_in) {
+  if (std::exchange(stands_in_, false)) home_.crash(false);
+  is_refused_ = false;
   here_ = here;
   is_copy_ = copied_in != nullptr;
   events_.clear();
@@ -57,8 +60,8 @@ void server::enter(const std::optional<recovered_position>& here, bool founds,
   how.recovered = here.value_or(recovered_position());
   how.needs_copy = true;
   how.copied_in = copied_in;
-  index_at_start_ = here && !is_copy_ && !state_->is_apart() ? rebuild(*here) : std::nullopt;
-  how.replays = index_at_start_.has_value();
+  index_at_start_ = here && !is_copy_ && (!state_->is_apart() || state_->cut_in()) ? rebuild(*here) : std::nullopt;
+  how.replays = index_at_start_ && !state_->is_apart();
   how.application = [this](const replica::event& one) {
     events_.push_back(one);
     soon({});
@@ -79,7 +82,7 @@ std::optional<wsrep::rebuilt_index> server::rebuild(const recovered_position& he
     for (const replica::past* record : records) give_events(*record, std::max(first, begins), take);
     return result<void>();
   };
-  auto made = wsrep::rebuild_index(read, here.position, disk_.now.checkpoint, around_.index);
+  auto made = wsrep::rebuild_index(read, here.position, disk_.now.checkpoint, around_.index, state_->is_apart());
   if (!made) {
     time_.say(home_.name(), "does not replay: " + made.error().text);
     return std::nullopt;
@@ -104,12 +107,23 @@ void server::ask_for_copy(time_point until) {
       server& donor = around_.servers[(first + i) % around_.servers.size()];
       if (!donor.stay_ || !reaches(donor.index_) || !donor.home_.core()->current().primary) continue;
       donor.soon({});
-      if (donor.stay_->take_request(home_.name(), here_)) return take_copy(donor.index_);
+      if (donor.stay_->take_request(home_.name(), here_, state_->has_given_up())) return take_copy(donor.index_);
       is_refused = true;
     }
-    if (is_refused) return ask_for_copy(time_.now() + alive_within);
-    time_.now() < until ? ask_for_copy(until) : enter(here_, false, nullptr);
+    if (is_refused || (stands_in_ && home_.is_running() && home_.core()->current().is_committing))
+      return ask_for_copy(time_.now() + alive_within);
+    if (time_.now() < until) return ask_for_copy(until);
+    is_refused_ && around_.has_keepers && !stands_in_ ? stand_in() : enter(here_, false, nullptr);
   });
+}
+
+void server::stand_in() {
+  stands_in_ = true;
+  start_mode how;
+  how.is_arbitrator = true;
+  home_.start(how);
+  around_.reach(moment::stood_in, index_);
+  ask_for_copy(time_.now() + alive_within);
 }
 
 void server::take_copy(machine_index from) {
@@ -159,6 +173,7 @@ void server::read() {
     if (last.reason != errc::state_transfer_needed)
       throw violation("no_person", home_.name() + " cannot join: " + last.text);
     events_.clear();
+    is_refused_ = true;
     return is_copy_ ? end(false) : ask_for_copy(time_.now() + alive_within);
   }
   for (; stay_ && !events_.empty(); stay_->pay()) {
@@ -203,7 +218,7 @@ void server::end(bool is_silent) {
   stay_.reset();
   state_.reset();
   events_.clear();
-  is_paused_ = is_due_ = false;
+  is_paused_ = is_due_ = is_refused_ = stands_in_ = false;
   stalled_until_ = {};
   home_.crash(is_silent);
 }
@@ -231,6 +246,7 @@ void server::resume() {
 
 void server::restore(const backup& from) {
   home_.restore_file(from.state_file);
+  if (around_.has_keepers) home_.lose_history();
   disk_.now = from.files;
   disk_.sync();
 }

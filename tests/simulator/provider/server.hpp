@@ -47,6 +47,7 @@ class server {
   void enter(const std::optional<recovered_position>& here, bool founds, const replica::view_ptr& copied_in);
   [[nodiscard]] std::optional<wsrep::rebuilt_index> rebuild(const recovered_position& here);
   void ask_for_copy(time_point until);
+  void stand_in();
   void take_copy(machine_index from);
   [[nodiscard]] bool reaches(machine_index other) const;
   void soon(duration wait);
@@ -70,6 +71,8 @@ class server {
   std::optional<wsrep::rebuilt_index> index_at_start_;
   time_point stalled_until_{};
   bool is_copy_ = false, is_paused_ = false, is_due_ = false;
+  bool is_refused_ = false;  // the group has sent it for a copy
+  bool stands_in_ = false;   // as an arbitrator, while it waits for that
 };
 
 }  // namespace hauberk::simulator::provider

@@ -26,6 +26,7 @@ stay::stay(site& around, machine_index index, volume& disk, wsrep::folder_state&
   is_copy ? known_.forget(at) : known_.start(at);
   order_.start(at.position, state.is_apart());
   if (rebuilt) order_.resume(std::move(*rebuilt));
+  if (const auto cause = state.cut_in()) order_.resume(*cause);
   is_held_ = here && !is_copy;
   if (is_held_) steps_.emplace_back([this] { keep(state_.open()); });
 }
@@ -44,6 +45,8 @@ void stay::take(const replica::event& what) {
   } else if (const auto* none = std::get_if<replica::filler_event>(&what)) {
     has_seen_view_ = has_seen_view_ || none->what;
     order_.take(std::get<filler>(event_of(engine::filler_item{none->position, none->what})));
+  } else if (const auto* step = std::get_if<replica::policy_event>(&what)) {
+    order_.take(filler{step->position});
   } else if (const auto* last = std::get_if<replica::farewell_event>(&what)) {
     take_farewell(*last);
   }
@@ -75,6 +78,7 @@ void stay::take_farewell(const replica::farewell_event& last) {
   is_held_ = false;
   steps_.emplace_back([this] {
     is_synced_ = false;
+    for (; !aftermaths_.empty(); aftermaths_.pop_front()) keep(state_.end_aftermath());
     if (!state_.history().is_nil()) write_position(applied());
     keep(state_.stop(applied_, last_message_, members_ == 1));
     end_ = wanted_;
@@ -101,6 +105,8 @@ bool stay::send(wsrep::write_set& content) {
 }
 
 void stay::pay() {
+  for (; !aftermaths_.empty() && aftermaths_.front() <= around_.group.time().now(); aftermaths_.pop_front())
+    keep(state_.end_aftermath());
   if (order_.note() == nullptr) return;
   wsrep::wire::Message rest = *order_.note();
   wsrep::write_set nothing;
@@ -202,7 +208,7 @@ void stay::apply(position_t at, transaction_id id) {
   steps_.emplace_back([this, at, id, is_ddl] {
     keep(state_.run());
     is_changing_ = is_ddl;
-    if (is_ddl) keep(state_.begin_change());
+    if (is_ddl) keep(state_.begin_change(at));
     around_.book.commit(home_.name(), disk_.now.data, id);
     if (is_ddl) {
       disk_.sync_tables();
@@ -215,6 +221,10 @@ void stay::apply(position_t at, transaction_id id) {
   if (!is_ddl) return;
   steps_.emplace_back([this, at] { write_position({state_.history(), at}); });
   steps_.emplace_back([this, at, id] {
+    if (around_.has_keepers && open_.contains(id) && id % 3 == 0) {  // as after CREATE TABLE … SELECT
+      state_.begin_aftermath();
+      aftermaths_.push_back(around_.group.time().now() + 2s);
+    }
     keep(state_.end_change());
     is_changing_ = false;
     pass(at);
@@ -243,6 +253,8 @@ void stay::take_view(const view& now) {
 void stay::take_past_view(const view& then) { show(then, false); }
 
 void stay::show(const view& now, bool is_owed) {
+  if (around_.has_keepers)
+    steps_.emplace_back([this, names = wsrep::servers_of(now)] { keep(state_.set_members(names)); });
   const bool is_new = std::exchange(history_, now.history) != now.history;
   if (!is_owed && !is_new && now.joined.empty() && now.left.empty() && now.lost.empty())
     return take_nothing(now.start);

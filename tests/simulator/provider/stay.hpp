@@ -31,8 +31,8 @@ class stay final : private wsrep::sequence_taker {
   void write(base::random& chance, bool is_ddl);
   void leave();
   /// Whether it gives that server a copy.
-  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has) {
-    return order_.take_request(name, has) && applied_ == last_;
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has, bool has_given_up) {
+    return order_.take_request(name, has, has_given_up) && applied_ == last_;
   }
 
   [[nodiscard]] bool is_synced() const { return is_synced_; }
@@ -52,6 +52,7 @@ class stay final : private wsrep::sequence_taker {
   void set_apart(bool is_so) override;
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override;
+  [[nodiscard]] bool may_skip() const override { return !around_.has_keepers; }
 
   void take_farewell(const replica::farewell_event& last);
   [[nodiscard]] std::string name_of(const uuid& sender) const;
@@ -73,6 +74,7 @@ class stay final : private wsrep::sequence_taker {
   wsrep::sequencer order_{*this, known_, around_.index, around_.checkpoints};
   std::deque<std::function<void()>> steps_;
   std::map<transaction_id, std::vector<std::size_t>> open_;  // of clients here, with the rows that they lock
+  std::deque<time_point> aftermaths_;  // when each ends
   uuid history_;
   position_t last_ = 0, applied_ = 0, last_message_ = 0;
   std::size_t members_ = 0;

@@ -62,9 +62,16 @@ std::string state_of(const server& one) {
          std::to_string(one.inside()->applied().position);
 }
 
+bool is_keeper(const machine& home) {
+  const replica::keeper_set& keepers = home.core()->current_view()->keepers;
+  const replica::file_state file = home.kept_history();
+  return !keepers.is_changing && file.can_claim() && file.newest().keepers == keepers &&
+         std::ranges::find(keepers.now, file.id, &replica::keeper::id) != keepers.now.end();
+}
+
 class trial {
  public:
-  trial(std::uint64_t seed, base::random chance, bool replays, moment_counts& reached)
+  trial(std::uint64_t seed, base::random chance, trial_kind kind, moment_counts& reached)
       : chance_(chance),
         drawn_(draw_layout(chance_)),
         group_(seed, drawn_.machines, drawn_.settings, drawn_.wires, 100, false),
@@ -77,7 +84,8 @@ class trial {
     for (machine_index i = 0; i < drawn_.machines; ++i)
       servers_.emplace_back(site_, i, drawn_.has_arbitrator && i + 1 == drawn_.machines);
     is_starting_.resize(drawn_.machines);
-    if (replays && seed % 3 != 0) draw_replay();
+    if (kind == trial_kind::durable) draw_keepers();
+    if (kind == trial_kind::usual && seed % 3 != 0) draw_replay();
   }
 
   world& time() { return group_.time(); }
@@ -115,6 +123,25 @@ class trial {
     for (machine_index i = 0; i < drawn_.machines; ++i) group_.at(i).perfect_history_file();
   }
 
+  // Nothing may be lost, whatever the servers sync. The history files are large, and lose what is not synced.
+  void draw_keepers() {
+    draw_replay();
+    site_.has_keepers = site_.has_perfect_files = true;
+    site_.percent_replays = 100;
+    site_.is_durable = chance_.percent(20);
+    drawn_.blows.push_back(blow::cut_power);
+    drawn_.percent_ddl = pick<std::uint64_t>(chance_, {0, 3, 20, 50});
+    percent_blackouts_ = pick<std::uint64_t>(chance_, {0, 10, 40});
+    group_.set_disks({1us + chance_.below(pick<duration>(chance_, {1ms, 5ms, 30ms})), 0});
+    for (machine_index i = 0; i < drawn_.machines; ++i) {
+      machine& home = group_.at(i);
+      home.perfect_history_file();
+      replica::group_policy policy = home.protected_by().known();
+      policy.text += durable_line;
+      home.configure(policy);
+    }
+  }
+
   template <typename Condition>
   void demand(Condition is_so) {
     for (const time_point until = time().now() + healing_max; !is_so();
@@ -136,6 +163,7 @@ class trial {
       if (members.size() != servers_.size() || std::ranges::any_of(members, &replica::member::catching_up))
         return false;
       if (!servers_[i].is_arbitrator() && !servers_[i].is_synced()) return false;
+      if (site_.has_keepers && !is_keeper(home)) return false;
     }
     return true;
   }
@@ -153,7 +181,8 @@ class trial {
     for (machine_index i = 0; i < servers_.size(); ++i) {
       if (servers_[i].is_up() || is_starting_[i]) continue;
       is_starting_[i] = true;
-      time().after(chance_.below(drawn_.down_max), [this, i] {
+      const bool is_long = site_.has_keepers && is_stormy_ && chance_.percent(15);
+      time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
         servers_[i].start(false);
       });
@@ -175,9 +204,20 @@ class trial {
     ++reached_.at(static_cast<std::size_t>(what));
     time().mix(static_cast<std::uint64_t>(what) + 32 * where);
     time().say(group_.at(where).name(), moment_names.at(static_cast<std::size_t>(what)));
+    if (site_.has_keepers && is_stormy_ && (what == moment::change_half_done || what == moment::copy_begun))
+      black_out(where);
     const bool is_common = what <= moment::too_old;
     if (!is_stormy_ || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5))) return;
     time().after(chance_.below(pick<duration>(chance_, {10us, 2ms, 50ms})), [this, where] { strike(where); });
+  }
+
+  // Of all, while that server is at it, and perhaps others.
+  void black_out(machine_index where) {
+    servers_[where].stall(chance_.below(duration(100ms)));
+    if (!chance_.percent(percent_blackouts_)) return;
+    time().after(chance_.below(duration(80ms)), [this] {
+      for (machine_index i = 0; i < servers_.size(); ++i) hit(blow::cut_power, i);
+    });
   }
 
   void storm() {
@@ -267,15 +307,16 @@ class trial {
   moment_counts& reached_;
   std::vector<bool> is_starting_;
   std::vector<backup> backups_;  // from before the faults
+  std::uint64_t percent_blackouts_ = 0;
   int cuts_ = 0;
   bool is_stormy_ = false, is_replacing_ = false, is_quiet_ = false;
 };
 
 }  // namespace
 
-trial_result run_trial(std::uint64_t seed, bool replays, const world::listener& trace) {
+trial_result run_trial(std::uint64_t seed, trial_kind kind, const world::listener& trace) {
   trial_result result;
-  trial one(seed, base::random(seed), replays, result.reached);
+  trial one(seed, base::random(seed), kind, result.reached);
   if (trace) one.time().listen(trace);
   try {
     one.play();

@@ -9,12 +9,18 @@
 
 namespace hauberk::simulator::provider {
 
+enum class trial_kind : std::uint8_t {
+  usual,
+  no_replay,  ///< no server recovers from its history file
+  durable,    ///< with `pc.durable=yes`
+};
+
 struct trial_result {
   std::string violation;  ///< empty: all promises were kept
   moment_counts reached{};
   std::uint64_t hash = 0;
 };
 
-[[nodiscard]] trial_result run_trial(std::uint64_t seed, bool replays, const world::listener& trace = {});
+[[nodiscard]] trial_result run_trial(std::uint64_t seed, trial_kind kind, const world::listener& trace = {});
 
 }  // namespace hauberk::simulator::provider
