@@ -27,6 +27,8 @@ step_simulator() {
     tail -n 1 "$log"
     "${program%_sim}_provider_sim" --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
+    "${program%_sim}_provider_sim" --durable --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
+    tail -n 1 "$log"
     from=$((from + 10000))
   done
   rm "$log"

@@ -103,7 +103,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
             "gcache.spool_size or gcache.size larger at all members, or try again at a quieter time; " +
                 made.error().text);
       std::optional<replica::view_ptr> told;
-      taken = take_state(values, words, hooks, {own_id, recovered, true}, std::min(alive_within, patience), told);
+      taken =
+          take_state(values, words, hooks, {own_id, recovered, true}, std::min(alive_within, patience), told);
       const auto waited =
           std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - since);
       if (!taken && (told || taken.error().code != errc::timed_out || waited >= patience))

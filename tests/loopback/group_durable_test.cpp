@@ -185,6 +185,20 @@ TEST_F(GroupDurable, MembersThatLeaveShrinkTheKeepersAndTheLastBeginsAgain) {
   EXPECT_TRUE(has_keepers(2));
 }
 
+TEST_F(GroupDurable, AKeeperThatIsGoneCanBeEvicted) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  ASSERT_TRUE(at("db3")->leave(patience));
+  nodes_.erase("db3");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "db2"}) && at("db2").log().wait_members({"db1", "db2"}));
+  ASSERT_TRUE(has_keepers(3));
+  EXPECT_EQ(at("db2")->evict("db4", "unknown", patience).error().code, errc::bad_option);
+  const auto done = at("db2")->evict("db3", "sold", patience);
+  ASSERT_TRUE(done) << done.error().text;
+  EXPECT_TRUE(has_keepers(2));
+  (void)write("db1", 1);
+}
+
 TEST_F(GroupDurable, ForceGoesOnFromTheEndOfOneFile) {
   form({"db1", "db2"});
   ASSERT_TRUE(has_keepers(2));

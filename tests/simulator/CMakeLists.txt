@@ -46,7 +46,9 @@ if(TARGET hauberk_wsrep)
   hauberk_unite(hauberk_provider_sim)
   add_test(NAME simulator.provider COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
-  set_tests_properties(simulator.provider PROPERTIES LABELS simulator TIMEOUT 1800)
+  add_test(NAME simulator.provider_durable COMMAND sh -c
+    "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
+  set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800)
   file(STRINGS provider/rare_seeds rare_seeds REGEX "^[0-9]+$")
   foreach(seed ${rare_seeds})
     add_test(NAME simulator.provider_${seed} COMMAND hauberk_provider_sim --no-replay --from ${seed} --seeds 1)

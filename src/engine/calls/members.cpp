@@ -1,5 +1,7 @@
 #include "engine/calls/members.hpp"
 
+#include <algorithm>
+
 #include "base/format.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
@@ -22,7 +24,10 @@ result<replica::change> weigh(const replica::view& in, const std::string& name, 
 }
 
 result<replica::change> evict(const replica::view& in, const std::string& name, const std::string& why) {
-  const auto seat = seat_of(in, name);
+  auto seat = seat_of(in, name);
+  // A keeper that is away has no seat. The id of its file makes one that no member has.
+  const auto keeper = std::ranges::find(in.keepers.now, name, &replica::keeper::name);
+  if (!seat && keeper != in.keepers.now.end()) seat = replica::seat_id{keeper->id, 1};
   if (!seat) return seat.error();
   return replica::change(replica::eviction{*seat, name, why.substr(0, base::limits::ban_text_bytes_max)});
 }

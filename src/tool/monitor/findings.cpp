@@ -216,7 +216,7 @@ class examination {
         add(now_.primaries() > 0 ? severity::notice : severity::warning, "keeper_away", keeper.name,
             "The keeper " + keeper.name + " is away",
             "Durable commits need a majority of the keepers, and it still counts as one.",
-            "Start it. If it is gone for good, add another node, which takes its place.");
+            "Start it. If it is gone for good, evict it, or add another node, which takes its place.");
     }
   }
 

@@ -124,7 +124,8 @@ void stream_reader::take(event& one) {
   if (const auto* none = std::get_if<filler>(&one)) return order_.take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) return of_.out.lose(mine->cookie, mine->result);
   if (auto* asked = std::get_if<state_request>(&one)) {
-    if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose()))) copies_.give(std::move(*asked));
+    if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose())))
+      copies_.give(std::move(*asked));
     return;
   }
   if (const auto* last = std::get_if<farewell>(&one)) return end(*last);

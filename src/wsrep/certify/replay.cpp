@@ -13,7 +13,8 @@ namespace {
 /// Does with the index what the `sequencer` has done with it before.
 class index_replay {
  public:
-  index_replay(position_t tables, std::optional<wire::Checkpoint> checkpoint, index_limits limits, bool is_apart)
+  index_replay(position_t tables, std::optional<wire::Checkpoint> checkpoint, index_limits limits,
+               bool is_apart)
       : tables_(tables), is_apart_(is_apart), checkpoint_(std::move(checkpoint)), made_{certifier(limits)} {}
 
   void take(const event& one) {
@@ -110,7 +111,8 @@ std::uint64_t fingerprint_of(std::string_view sender, const wire::Message& said)
 }
 
 result<rebuilt_index> rebuild_index(const history_reader& read, position_t tables,
-                                    std::optional<wire::Checkpoint> checkpoint, index_limits limits, bool is_apart) {
+                                    std::optional<wire::Checkpoint> checkpoint, index_limits limits,
+                                    bool is_apart) {
   if (checkpoint && checkpoint->position() > tables) checkpoint.reset();  // they were restored
   const position_t first = checkpoint ? checkpoint->after() + 1 : 1;
   index_replay replay(tables, std::move(checkpoint), limits, is_apart);

@@ -102,7 +102,8 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
       is_my_turn = false;  // that one goes on, skips, or leaves for a copy
     }
   }
-  if (std::string names = away(next); !names.empty() && !is_forced_) return {way_out::kind::wait_away, std::move(names)};
+  if (std::string names = away(next); !names.empty() && !is_forced_)
+    return {way_out::kind::wait_away, std::move(names)};
   return {is_my_turn ? way_out::kind::skip : way_out::kind::wait};
 }
 

@@ -64,7 +64,8 @@ void sequencer::take(const filler& none) {
   go_on();
 }
 
-bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has, bool has_given_up) {
+bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has,
+                             bool has_given_up) {
   if (is_over_) return false;
   const position_t upto = has ? known_.shares(*has) : 0;
   // One that has lost its data, or their position, may have acknowledged what would be skipped.

@@ -159,7 +159,7 @@ class sequencer {
   view last_view_;                          // that was handed on, or skipped
   bool is_in_last_view_ = false;
   std::optional<position_t> cut_at_;  // see `cut_change`
-  std::uint64_t skipped_for_ = 0;  // the view for which this server has sent one
+  std::uint64_t skipped_for_ = 0;     // the view for which this server has sent one
 
   std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none
   bool is_alone_ = false;   // in that

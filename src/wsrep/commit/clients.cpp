@@ -287,7 +287,8 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
-  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !of_.begin_change(one->at)) {
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed ||
+      !of_.begin_change(one->at)) {
     if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
     std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end

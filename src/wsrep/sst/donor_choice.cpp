@@ -7,7 +7,8 @@ namespace hauberk::wsrep {
 namespace {
 
 // Words of a request's purpose.
-constexpr std::string_view notice_word = "notice", reliable_word = "reliable", segment_word = "segment=", given_up_word = "given-up";
+constexpr std::string_view notice_word = "notice", reliable_word = "reliable",
+                           segment_word = "segment=", given_up_word = "given-up";
 
 /// Without blanks around them. Empty parts stay.
 std::vector<std::string_view> parts_of(std::string_view text, char separator) {
@@ -85,7 +86,9 @@ void add_given_up(std::vector<donor_request>& round) {
   for (donor_request& request : round) request.purpose += " " + std::string(given_up_word);
 }
 
-bool says_given_up(std::string_view purpose) { return std::ranges::count(parts_of(purpose, ' '), given_up_word) != 0; }
+bool says_given_up(std::string_view purpose) {
+  return std::ranges::count(parts_of(purpose, ' '), given_up_word) != 0;
+}
 
 std::optional<std::string> refusal_to_donate(const donor_state& donor, std::string_view purpose) {
   for (const std::string_view word : parts_of(purpose, ' ')) {

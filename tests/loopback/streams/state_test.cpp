@@ -424,9 +424,10 @@ class DurableGroupState : public GroupState {
   /// With that state, or with a copy.
   void enter(const std::string& name, ledger has, const std::string& more = {}) {
     std::filesystem::create_directory(folder_ + "/" + name);
-    const config parsed = config::parse(options(name, "pc.durable=yes; gcache.size=5M; gcache.mem_size=1M; "
-                                                      "pc.wait_prim_timeout=PT120S; node.state_dir=" +
-                                                          folder_ + "/" + name + "; " + more))
+    const config parsed = config::parse(options(name,
+                                                "pc.durable=yes; gcache.size=5M; gcache.mem_size=1M; "
+                                                "pc.wait_prim_timeout=PT120S; node.state_dir=" +
+                                                    folder_ + "/" + name + "; " + more))
                               .value();
     host hooks = words_.hooks(name);
     hooks.take_state = taker(has);
@@ -440,7 +441,8 @@ class DurableGroupState : public GroupState {
   [[nodiscard]] bool has_keepers(double present) {
     return eventually([&] {
       return *(**all_[0]).metric("hauberk_keepers_present") == present &&
-             *(**all_[0]).metric("hauberk_keepers") == 3 && *(**all_[0]).metric("hauberk_durable_changing") == 0;
+             *(**all_[0]).metric("hauberk_keepers") == 3 &&
+             *(**all_[0]).metric("hauberk_durable_changing") == 0;
     });
   }
   ledger crash_last() {

@@ -105,7 +105,8 @@ int main(int count, char** words) {
   for (std::size_t i = 0; i < reached.size(); ++i)
     std::cout << "  " << provider::moment_names.at(i) << ' ' << reached.at(i) << '\n';
   std::cout << how->seeds << " seeds, " << violations << " violations\n";
-  const bool has_missed = !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(reached, how->kind);
+  const bool has_missed =
+      !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(reached, how->kind);
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
   return violations != 0 || has_missed ? 1 : 0;
 }

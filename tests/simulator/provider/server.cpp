@@ -60,7 +60,8 @@ void server::enter(const std::optional<recovered_position>& here, bool founds,
   how.recovered = here.value_or(recovered_position());
   how.needs_copy = true;
   how.copied_in = copied_in;
-  index_at_start_ = here && !is_copy_ && (!state_->is_apart() || state_->cut_in()) ? rebuild(*here) : std::nullopt;
+  index_at_start_ =
+      here && !is_copy_ && (!state_->is_apart() || state_->cut_in()) ? rebuild(*here) : std::nullopt;
   how.replays = index_at_start_ && !state_->is_apart();
   how.application = [this](const replica::event& one) {
     events_.push_back(one);
@@ -82,7 +83,8 @@ std::optional<wsrep::rebuilt_index> server::rebuild(const recovered_position& he
     for (const replica::past* record : records) give_events(*record, std::max(first, begins), take);
     return result<void>();
   };
-  auto made = wsrep::rebuild_index(read, here.position, disk_.now.checkpoint, around_.index, state_->is_apart());
+  auto made =
+      wsrep::rebuild_index(read, here.position, disk_.now.checkpoint, around_.index, state_->is_apart());
   if (!made) {
     time_.say(home_.name(), "does not replay: " + made.error().text);
     return std::nullopt;
@@ -107,13 +109,14 @@ void server::ask_for_copy(time_point until) {
       server& donor = around_.servers[(first + i) % around_.servers.size()];
       if (!donor.stay_ || !reaches(donor.index_) || !donor.home_.core()->current().primary) continue;
       donor.soon({});
-      if (donor.stay_->take_request(home_.name(), here_, state_->has_given_up())) return take_copy(donor.index_);
+      if (donor.stay_->take_request(home_.name(), here_, state_->has_given_up()))
+        return take_copy(donor.index_);
       is_refused = true;
     }
     if (is_refused || (stands_in_ && home_.is_running() && home_.core()->current().is_committing))
       return ask_for_copy(time_.now() + alive_within);
     if (time_.now() < until) return ask_for_copy(until);
-    is_refused_ && around_.has_keepers && !stands_in_ ? stand_in() : enter(here_, false, nullptr);
+    is_refused_&& around_.has_keepers && !stands_in_ ? stand_in() : enter(here_, false, nullptr);
   });
 }
 

@@ -64,7 +64,9 @@ inline constexpr auto moment_names = std::to_array<std::string_view>({"acknowled
                                                                       "restored",
                                                                       "replayed",
                                                                       "replayed_from_checkpoint",
-                                                                      "checkpoint_saved", "started_in_change", "stood_in"});
+                                                                      "checkpoint_saved",
+                                                                      "started_in_change",
+                                                                      "stood_in"});
 using moment_counts = std::array<std::uint64_t, moment_names.size()>;
 
 class server;
@@ -74,7 +76,7 @@ struct site {
   std::deque<server>& servers;
   ledger book{};
   bool is_durable = true;             ///< each commit is synced, as with `innodb_flush_log_at_trx_commit=1`
-  bool has_keepers = false;  ///< `pc.durable=yes`
+  bool has_keepers = false;           ///< `pc.durable=yes`
   duration apply_time{};              ///< of one step of an applier, at most
   std::uint64_t percent_replays = 0;  ///< of all starts; in the others a server has no use for its file
   bool has_perfect_files = false;     ///< history files lose nothing

@@ -31,7 +31,8 @@ class stay final : private wsrep::sequence_taker {
   void write(base::random& chance, bool is_ddl);
   void leave();
   /// Whether it gives that server a copy.
-  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has, bool has_given_up) {
+  [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has,
+                                  bool has_given_up) {
     return order_.take_request(name, has, has_given_up) && applied_ == last_;
   }
 
@@ -74,7 +75,7 @@ class stay final : private wsrep::sequence_taker {
   wsrep::sequencer order_{*this, known_, around_.index, around_.checkpoints};
   std::deque<std::function<void()>> steps_;
   std::map<transaction_id, std::vector<std::size_t>> open_;  // of clients here, with the rows that they lock
-  std::deque<time_point> aftermaths_;  // when each ends
+  std::deque<time_point> aftermaths_;                        // when each ends
   uuid history_;
   position_t last_ = 0, applied_ = 0, last_message_ = 0;
   std::size_t members_ = 0;

@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include <filesystem>
 #include <fstream>
 #include <string>
 #include <vector>
@@ -79,6 +80,29 @@ TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_
   ASSERT_TRUE(state.end_change());
   EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
   EXPECT_FALSE(start(10).is_apart());
+}
+
+TEST_F(FolderState, in_a_durable_group_a_crash_leaves_the_change_and_who_may_have_finished_it) {
+  const std::vector<std::string> members{"seqno: 7 uuid", "b\xc3\xa4r"};
+  folder_state state = run();
+  ASSERT_TRUE(state.set_members(members) && state.begin_change(10));
+  const cut_change cause = start(9).cut_in().value_or(cut_change());
+  EXPECT_EQ(cause.at, 10U);
+  EXPECT_EQ(cause.servers, members);
+  ASSERT_TRUE(state.begin_vote(10));
+  EXPECT_TRUE(start(10).cut_in());
+  std::filesystem::resize_file(file.path(), std::filesystem::file_size(file.path()) - 11);
+  EXPECT_FALSE(start(10).cut_in()) << "a name is missing";
+}
+
+TEST_F(FolderState, a_doubt_with_another_cause_names_no_change) {
+  folder_state state = run();
+  ASSERT_TRUE(state.set_members({"a"}) && state.begin_change(10) && state.end_change() &&
+              state.begin_vote(11));
+  EXPECT_TRUE(start(11).is_apart());
+  EXPECT_FALSE(start(11).cut_in());
+  ASSERT_TRUE(state.end_change() && state.begin_change(12) && state.end_change() && state.set_apart(true));
+  EXPECT_FALSE(start(12).cut_in());
 }
 
 TEST_F(FolderState, a_copy_counts_once_it_is_on_the_disk_and_was_shown_a_view) {

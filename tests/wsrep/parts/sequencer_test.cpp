@@ -50,6 +50,14 @@ class Sequencer : public testing::Test, protected sequence_taker {
     got.said = said;
     order.take({++at_, sender, sender == "me"}, got, std::as_bytes(std::span(payload)));
   }
+  void pay() {
+    ASSERT_NE(order.note(), nullptr);
+    wire::Message said = *order.note();
+    order.note_sent();
+    said.set_seen(10);
+    known_.tell(said);
+    send("me", said);
+  }
   void transaction() {
     wire::Message said;
     said.set_flags(abi::begins | abi::ends);
@@ -121,6 +129,61 @@ TEST_F(Sequencer, a_skip_by_a_server_in_doubt_sets_all_others_apart) {
   order.take(admit("me", {"a", "me"}));
   skip(11, 12, true);
   EXPECT_THAT(taken, ElementsAre("apart"));
+}
+
+/// It was cut in a change of the schema, beside "a". Positions 11 to 13 are transactions.
+class CutSequencer : public Sequencer {
+ protected:
+  [[nodiscard]] bool may_skip() const override { return false; }
+
+  void begin(position_t change, bool is_forced = false, bool has_index = true) {
+    order.start(10, true);
+    rebuilt_index made{certifier(index_limits())};
+    made.index.forget(10);
+    if (has_index) order.resume(std::move(made));
+    order.resume({change, {"a", "me"}}, is_forced);
+    for (int i = 0; i < 3; ++i) transaction();
+    order.take(admit("me", {"me"}));
+    pay();
+  }
+  /// Whether this server goes on after that request.
+  bool is_enough(std::optional<position_t> has, bool has_given_up = false) {
+    const auto where = has ? std::optional(recovered_position{uuid{{1}}, *has}) : std::nullopt;
+    EXPECT_FALSE(order.take_request("a", where, has_given_up));
+    return order.note() != nullptr;
+  }
+};
+
+TEST_F(CutSequencer, applies_what_lies_before_the_change_and_skips_the_rest) {
+  begin(12);
+  EXPECT_EQ(order.note(), nullptr) << "a may have finished it";
+  ASSERT_TRUE(is_enough(9));
+  pay();
+  EXPECT_THAT(taken, ElementsAre("passed 11", "view 16", "not apart"));
+}
+
+TEST_F(CutSequencer, skips_nothing_if_its_tables_have_the_change) {
+  begin(10);
+  ASSERT_TRUE(is_enough(std::nullopt));
+  pay();
+  EXPECT_THAT(taken, ElementsAre("passed 11", "passed 12", "passed 13", "view 14", "view 16", "not apart"));
+}
+
+TEST_F(CutSequencer, waits_for_a_person_if_a_server_has_lost_its_data) {
+  begin(11);
+  EXPECT_FALSE(is_enough(std::nullopt));
+  EXPECT_TRUE(is_enough(std::nullopt, true));
+}
+
+TEST_F(CutSequencer, waits_for_a_person_if_it_cannot_certify_what_lies_before_the_change) {
+  begin(12, false, false);
+  EXPECT_FALSE(is_enough(9));
+}
+
+TEST_F(CutSequencer, waits_for_nobody_if_it_is_forced) {
+  begin(12, true);
+  pay();
+  EXPECT_THAT(taken, ElementsAre("passed 11", "view 16", "not apart"));
 }
 
 }  // namespace
