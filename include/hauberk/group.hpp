@@ -68,7 +68,8 @@ class HAUBERK_API group {
   /// Return true if the program can apply the events behind `recovered` without help from other members. A
   /// group that died then goes on from the end of this file, also with `host::needs_copy`, and so does a new
   /// history that `pc.bootstrap` begins here. `receive` returns the events behind `recovered` as usual. They
-  /// are not always those that `read` gave, since a running group may have gone on without them.
+  /// are not always those that `read` gave, since a running group may have gone on without them. In a
+  /// durable group the file keeps what was read until `saved` says otherwise.
   static result<group> join(const config& options, std::optional<recovered_position> recovered, host hooks,
                             const history_replay& replay);
 

@@ -36,7 +36,7 @@ gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LAB
 
 # The provider's decisions on the same machines. What is listed here has no thread, file or clock.
 if(TARGET hauberk_wsrep)
-  set(decisions certify/certifier certify/key_path certify/refusals certify/replay certify/roll_call
+  set(decisions certify/certifier certify/checkpoints certify/key_path certify/refusals certify/replay certify/roll_call
     certify/sender_numbers certify/sequencer commit/write_set folder/folder_state folder/judged_page)
   list(TRANSFORM decisions REPLACE ".+" ${PROJECT_SOURCE_DIR}/src/wsrep/\\0.cpp)
   file(GLOB provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)

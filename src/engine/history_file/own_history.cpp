@@ -46,6 +46,7 @@ bool offer_replay(history_file& file, const recovered_position& recovered, const
   const std::pair<position_t, position_t> range = file.range_around(recovered);
   if (range.first == 0) return false;
   return replay([&](position_t first, const std::function<void(const replica::past&)>& take) {
+    file.note_saved(std::max(first, range.first) - 1);  // it would read that again after another crash
     return read_own(file, std::max(first, range.first), range.second, take);
   });
 }

@@ -48,6 +48,7 @@ class stream_reader final : private sequence_taker {
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
   [[nodiscard]] bool may_skip() const override;
+  [[nodiscard]] bool keeps_history() const override { return is_durable(*from_); }
 
   void queue_set(const ordered& one, const received_set& got, position_t after);
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;

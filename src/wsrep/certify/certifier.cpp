@@ -40,11 +40,18 @@ void certifier::describe(wire::Checkpoint& into) const {
   into.set_young_paths(young_->paths.size() + missing_paths_);
 }
 
+void certifier::describe_paths(wire::Checkpoint& into) const {
+  for (const auto& [path, touched] : young_->paths) into.add_young_hashes(path);
+}
+
 void certifier::resume(const wire::Checkpoint& from, position_t after) {
   forget(from.old_after());
   young_ = std::make_unique<generation>(from.young_after());
   complete_after_ = after;
-  if (after > from.young_after()) missing_paths_ = from.young_paths();
+  if (after > from.young_after()) {
+    for (const std::uint64_t path : from.young_hashes()) (void)young_->paths[path];
+    missing_paths_ = from.young_paths() - std::min<std::size_t>(from.young_paths(), young_->paths.size());
+  }
   position_t at = from.after();
   for (const std::uint64_t distance : from.refused()) {
     at += distance;

@@ -48,6 +48,8 @@ class certifier {
 
   /// Adds to a checkpoint what the log does not show of the index. It has to be whole.
   void describe(wire::Checkpoint& into) const;
+  /// Then a replay that begins within the young generation still knows where that ends.
+  void describe_paths(wire::Checkpoint& into) const;
   /// Goes back to a checkpoint. `recall` gets all transactions behind `after` up to there. If that is less
   /// than the checkpoint names, the index stops being whole as soon as a verdict may depend on the rest.
   void resume(const wire::Checkpoint& from, position_t after);

@@ -14,7 +14,7 @@ void sequencer::start(position_t upto, bool is_apart) {
 void sequencer::resume(rebuilt_index from) {
   certifier_ = std::move(from.index);
   senders_ = std::move(from.senders);
-  checkpoint_at_ = from.checkpoint_at;
+  checkpoints_.resume(from.checkpoint_at);
   others_.resume(from.admitting_view);
   known_.recall(from.verdicts);
 }
@@ -35,6 +35,7 @@ wire::Stand sequencer::stand() const {
 void sequencer::take(const ordered& one, const received_set& got, std::span<const std::byte> payload) {
   if (is_over_) return;
   newest_ = one.at;
+  if (!first_set_at_ && !got.is_note()) first_set_at_ = one.at;
   if (got.said.answers() != 0) others_.hear(one.at, one.sender, one.is_mine, got.said);
   if (got.said.has_skip()) hear_skip(one, got.said.skip());
   if (!certifier_.is_whole()) heard_.hear(got.said);
@@ -81,6 +82,7 @@ void sequencer::foresee(const view& now, bool is_own) {
   if (!now.primary || now.start <= newest_) return;
   newest_ = now.start;
   known_.follow(now);
+  checkpoints_.begin(now);
 }
 
 // Who has gone beyond its first position was away, and has judged by itself what the others gave up.
@@ -143,7 +145,7 @@ std::optional<position_t> sequencer::skips_from() const {
   const position_t next = last_ + 1;
   if (cut_at_) {
     const position_t from = *cut_at_ < next ? newest_ + 1 : std::min(*cut_at_, newest_ + 1);
-    if (from == next || certifier_.is_whole()) return from;
+    if (certifier_.is_whole() || from <= first_set_at_.value_or(from)) return from;
   }
   return to_.may_skip() ? std::optional(next) : std::nullopt;
 }
@@ -254,23 +256,15 @@ void sequencer::skip(const ordered& one, const received_set& got) {
   if (std::exchange(is_apart_, false)) to_.set_apart(false);
 }
 
-// The bytes count from the next message on: a very large one empties the history file, and is not in it.
 void sequencer::consider_checkpoint(const ordered& one, const received_set& got, std::size_t bytes) {
-  // The note comes between transactions if it can: scripts count fragments by wsrep_last_committed.
-  constexpr std::uint32_t whole = abi::begins | abi::ends;
-  const std::uint64_t bytes_max =
-      interval_.bytes + ((got.said.flags() & whole) == whole ? 0 : interval_.bytes / 2);
-  const bool is_due = one.at >= checkpoint_at_ + interval_.positions || bytes_since_checkpoint_ >= bytes_max;
-  bytes_since_checkpoint_ += bytes;
-  if (!is_due || got.is_note() || !is_sound() || !skips_.empty()) return;
+  if (!checkpoints_.count(one.at, one.sender, got, bytes) || !is_sound() || !skips_.empty()) return;
   wire::Checkpoint& made = checkpoint_.emplace();
   made.set_position(one.at);
   made.set_message(fingerprint_of(senders_.id_of(one.sender), got.said));
   made.set_admitting_view(others_.asked());
   certifier_.describe(made);
   senders_.describe(made);
-  checkpoint_at_ = one.at;
-  bytes_since_checkpoint_ = bytes;
+  checkpoints_.complete(made, certifier_, to_.keeps_history());
   if (!note_) note_.emplace();
 }
 

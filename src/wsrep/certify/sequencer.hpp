@@ -14,6 +14,7 @@
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/certifier.hpp"
+#include "wsrep/certify/checkpoints.hpp"
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/certify/replay.hpp"
 #include "wsrep/certify/roll_call.hpp"
@@ -57,19 +58,15 @@ class sequence_taker {
   virtual void warn(const std::string& what) = 0;
   /// False where a client may have been told OK for a transaction that no server has in its tables.
   [[nodiscard]] virtual bool may_skip() const { return true; }
-};
-
-/// A checkpoint is made after so many positions, or bytes of messages.
-struct checkpoint_interval {
-  position_t positions = 16'384;
-  std::uint64_t bytes = 4U << 20U;  ///< half of the smallest history file
+  /// The history file keeps all that a replay needs.
+  [[nodiscard]] virtual bool keeps_history() const { return false; }
 };
 
 class sequencer {
  public:
   sequencer(sequence_taker& to, refusals_to_tell& known, index_limits limits = {},
             checkpoint_interval interval = {})
-      : to_(to), known_(known), certifier_(limits), interval_(interval) {}
+      : to_(to), known_(known), certifier_(limits), checkpoints_(interval) {}
 
   /// Where the server's data are; 0: the group begins with this server.
   void start(position_t upto, bool is_apart);
@@ -150,16 +147,15 @@ class sequencer {
 
   sender_numbers senders_;
 
-  checkpoint_interval interval_;
+  checkpoints checkpoints_;
   std::optional<wire::Checkpoint> checkpoint_;  // until it is taken
-  position_t checkpoint_at_ = 0;                // of the newest one
-  std::uint64_t bytes_since_checkpoint_ = 0;
 
   std::map<position_t, position_t> skips_;  // from the first up to the second
   view last_view_;                          // that was handed on, or skipped
   bool is_in_last_view_ = false;
-  std::optional<position_t> cut_at_;  // see `cut_change`
-  std::uint64_t skipped_for_ = 0;     // the view for which this server has sent one
+  std::optional<position_t> cut_at_;        // see `cut_change`
+  std::optional<position_t> first_set_at_;  // of the first transaction that was received
+  std::uint64_t skipped_for_ = 0;           // the view for which this server has sent one
 
   std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none
   bool is_alone_ = false;   // in that

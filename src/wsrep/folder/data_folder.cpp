@@ -10,6 +10,8 @@
 #include <thread>
 #include <utility>
 
+#include "wsrep/certify/checkpoints.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -60,7 +62,7 @@ void data_folder::save_soon(wire::Checkpoint checkpoint) {
 void data_folder::save(const wire::Checkpoint& checkpoint) {
   if (!sync_tables()) return;
   if (checkpoints.save(checkpoint)) {
-    replays_after_ = checkpoint.after();
+    replays_after_ = wsrep::replays_after(checkpoint);
     return;
   }
   if (std::exchange(has_warned_, true)) return;

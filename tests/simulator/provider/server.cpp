@@ -76,7 +76,7 @@ std::optional<wsrep::rebuilt_index> server::rebuild(const recovered_position& he
   if (around_.percent_replays == 0 || !chance_.percent(around_.percent_replays)) return std::nullopt;
   const std::vector<const replica::past*> records = home_.history_around(here);
   if (records.empty()) return std::nullopt;
-  position_t begins = disk_.now.checkpoint ? disk_.now.checkpoint->after() + 1 : 1;
+  position_t begins = disk_.now.checkpoint ? wsrep::replays_after(*disk_.now.checkpoint) + 1 : 1;
   if (!around_.has_perfect_files && chance_.percent(50))
     begins = here.position - chance_.below(std::min<position_t>(here.position, 16));
   const history_reader read = [&](position_t first, const std::function<void(const event&)>& take) {

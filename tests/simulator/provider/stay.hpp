@@ -54,6 +54,7 @@ class stay final : private wsrep::sequence_taker {
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override;
   [[nodiscard]] bool may_skip() const override { return !around_.has_keepers; }
+  [[nodiscard]] bool keeps_history() const override { return around_.has_keepers; }
 
   void take_farewell(const replica::farewell_event& last);
   [[nodiscard]] std::string name_of(const uuid& sender) const;

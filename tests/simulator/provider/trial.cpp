@@ -128,6 +128,8 @@ class trial {
     draw_replay();
     site_.has_keepers = site_.has_perfect_files = true;
     site_.percent_replays = 100;
+    site_.index.paths = pick<std::size_t>(chance_, {7, 8, 1000});
+    site_.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
     site_.is_durable = chance_.percent(20);
     drawn_.blows.push_back(blow::cut_power);
     drawn_.percent_ddl = pick<std::uint64_t>(chance_, {0, 3, 20, 50});

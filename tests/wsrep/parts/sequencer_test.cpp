@@ -131,6 +131,47 @@ TEST_F(Sequencer, a_skip_by_a_server_in_doubt_sets_all_others_apart) {
   EXPECT_THAT(taken, ElementsAre("apart"));
 }
 
+class Checkpoints : public testing::Test {
+ protected:
+  Checkpoints() {
+    view now;
+    for (const char* name : {"a", "b"}) now.members.emplace_back().name = name;
+    plan_.begin(now);
+    index_.forget(at_);
+  }
+  /// Transactions of 1 MiB, up to a checkpoint. Then those servers send their notes.
+  wire::Checkpoint next(const std::vector<std::string>& servers, bool is_kept = true) {
+    received_set got;
+    got.said.set_flags(abi::begins | abi::ends);
+    while (!plan_.count(++at_, "a", got, 1U << 20U)) continue;
+    wire::Checkpoint made;
+    made.set_position(at_);
+    index_.describe(made);
+    plan_.complete(made, index_, is_kept);
+    received_set note;
+    note.said.set_seen(at_);
+    for (const std::string& name : servers) EXPECT_FALSE(plan_.count(++at_, name, note, 10));
+    return made;
+  }
+
+ private:
+  position_t at_ = 10;
+  certifier index_;
+  checkpoints plan_{checkpoint_interval()};
+};
+
+TEST_F(Checkpoints, need_little_of_the_history_unless_a_server_lags) {
+  for (int i = 0; i < 5; ++i) EXPECT_EQ(replays_after(next({"a", "b"})), 10U);
+  for (int i = 0; i < 20; ++i) next({"a", "b"});
+  const position_t seen_by_b = next({"a", "b"}).position();
+  for (int i = 0; i < 20; ++i) next({"a"});
+  EXPECT_EQ(replays_after(next({"a", "b"})), seen_by_b);
+  next({"a", "b"});
+  const wire::Checkpoint made = next({"a", "b"});
+  EXPECT_LT(made.position() - replays_after(made), 16U);
+  EXPECT_EQ(replays_after(next({"a", "b"}, false)), 10U);
+}
+
 /// It was cut in a change of the schema, beside "a". Positions 11 to 13 are transactions.
 class CutSequencer : public Sequencer {
  protected:
