@@ -3,9 +3,9 @@ if(NOT TARGET hauberk_wsrep)
   return()
 endif()
 
-set(rooms apply/apply_queue apply/ballot apply/gate apply/reading_duty apply/votes certify/certifier certify/key_path
-  certify/refusals certify/replay certify/roll_call certify/sender_numbers certify/sequencer commit/write_set
-  folder/checkpoint_file folder/folder_state folder/galera_cache folder/judged_page folder/mapped_file
+set(rooms apply/apply_queue apply/ballot apply/gate apply/reading_duty apply/votes certify/certifier certify/checkpoints
+  certify/key_path certify/refusals certify/replay certify/roll_call certify/sender_numbers certify/sequencer
+  commit/write_set folder/checkpoint_file folder/folder_state folder/galera_cache folder/judged_page folder/mapped_file
   folder/position_file gtids/gtid_counter gtids/gtids options/allow_list server_words sst/copy_request
   sst/donor_choice sst/own_port sync/wake_word)
 list(TRANSFORM rooms PREPEND ${PROJECT_SOURCE_DIR}/src/wsrep/)

@@ -6,10 +6,13 @@
 #include <utility>
 #include <vector>
 
+#include "wsrep/commit/prepare_order.hpp"
+
 namespace hauberk::wsrep {
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const bool is_change = (set.flags & abi::isolated) != 0 || set.creates_table;
+  if (must_prepare_in_order() && at.applied.wait(set.at - 1) != gate::end::passed) return at.lose(set.at);
   if (at.has_failed || (is_change && !at.begin_change(set.at))) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);

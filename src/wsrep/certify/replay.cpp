@@ -23,7 +23,7 @@ class index_replay {
     if (!std::exchange(has_begun_, true)) begin(at - 1);
     const bool is_read = got != nullptr && read(got->payload, set_);
     if (at > tables_) {
-      // A server that is apart goes on only if no other has newer data: then nobody has acted on such a skip.
+      // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
       return;
     }

@@ -88,6 +88,11 @@ void sequencer::foresee(const view& now, bool is_own) {
 // Who has gone beyond its first position was away, and has judged by itself what the others gave up.
 void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
   if (others_.asked() != 0 && others_.asked() != said.view()) return;
+  // Nothing behind it was acknowledged, unless a server has newer data than this one.
+  if (cut_at_ && said.alone() && !one.is_mine && others_.asked() != 0) {
+    const position_t from = std::max<position_t>(said.from(), last_ + 1);
+    cut_at_ = *cut_at_ <= last_ ? from : std::min(*cut_at_, from);
+  }
   if (said.alone() ? one.is_mine : !is_apart_ && last_ < said.from()) {
     skips_[said.from()] = one.at;
   } else if (!std::exchange(is_apart_, true)) {

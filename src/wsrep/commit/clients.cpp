@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "wsrep/commit/prepare_order.hpp"
 #include "wsrep/statement.hpp"
 
 namespace hauberk::wsrep {
@@ -108,6 +109,10 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   ++of_.counted.replicated;
   of_.counted.replicated_bytes += one->content.size();
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
+  // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
+  // `enter_commit`.
+  if (!one->creates_table && must_prepare_in_order() && !one->is_aborted && one->end == fate::passed)
+    of_.applied.wait(one->at - 1, &one->is_aborted);
 
   const std::lock_guard hold(one->mutex);
   const bool is_whole = (flags & abi::ends) != 0;
@@ -263,6 +268,7 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
     of_.roll_back(victim, false);
   one->look_again();
   of_.committed.look_again(&one->is_aborted);
+  of_.applied.look_again(&one->is_aborted);
   return abi::ok;
 }
 
