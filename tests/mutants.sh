@@ -113,7 +113,10 @@ unnoticed=()
 for name in "${names[@]}"; do
   if $is_quick && [[ $late == *" $name "* ]]; then continue; fi
   oracle=NOBODY where="$seeds seeds, $timings timings each" cpu=0
-  if [[ $name == provider_* ]]; then  # its seeds are short
+  if [[ $name == provider_durable_* ]]; then
+    look "$provider" --durable --mutant "$name" --from 1 --seeds $((3 * seeds)) ||
+      look env HAUBERK_MUTANT="$name" "$parts" || unnoticed+=("$name")
+  elif [[ $name == provider_* ]]; then  # its seeds are short
     look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
       look env HAUBERK_MUTANT="$name" "$parts" || look_at_rare "$name" ||
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||

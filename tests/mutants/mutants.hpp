@@ -219,6 +219,11 @@
   M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
   M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \
   M(provider_replay_too_short, "judges by an index that lacks what the transaction had not seen")           \
+  M(provider_durable_skips_all, "a server that was cut in DDL skips all that its tables lack")              \
+  M(provider_durable_change_again, "applies the change that it was cut in once more")                       \
+  M(provider_durable_no_members, "does not wait for the servers that grastate.dat names")                   \
+  M(provider_durable_earlier_skip, "applies what follows an earlier skip of a server that was cut in DDL")   \
+  M(provider_durable_no_paths, "a checkpoint for a short history file lists no paths")                      \
   M(provider_replay_few_paths, "begins a generation by the paths that its short file has")                  \
   M(provider_replay_generation, "rebuilds both generations as one")                                         \
   M(provider_replay_no_view, "does not forget at a view while it rebuilds its index")                       \
