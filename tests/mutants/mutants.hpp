@@ -222,7 +222,7 @@
   M(provider_durable_skips_all, "a server that was cut in DDL skips all that its tables lack")              \
   M(provider_durable_change_again, "applies the change that it was cut in once more")                       \
   M(provider_durable_no_members, "does not wait for the servers that grastate.dat names")                   \
-  M(provider_durable_earlier_skip, "applies what follows an earlier skip of a server that was cut in DDL")   \
+  M(provider_durable_earlier_skip, "applies what follows an earlier skip of a server that was cut in DDL")  \
   M(provider_durable_no_paths, "a checkpoint for a short history file lists no paths")                      \
   M(provider_replay_few_paths, "begins a generation by the paths that its short file has")                  \
   M(provider_replay_generation, "rebuilds both generations as one")                                         \

@@ -69,6 +69,10 @@ bool await_keepers(simulation& group, const profile& drawn, operator_in_charge& 
     i = 0;
   }
   if (group.time().now() < end) return true;
+  // The same before a new group has its first keepers (seed 2714).
+  if (const replica::replica* core = drawn.arbitrator ? group.at(*drawn.arbitrator).core() : nullptr;
+      core != nullptr && core->current().is_committing && !core->current_view()->keepers.is_binding())
+    return false;
   std::string all = "a quorum of keepers is back, and does not go on:";
   for (machine_index i = 0; i < group.count(); ++i) {
     machine& each = group.at(i);

@@ -82,16 +82,18 @@ void trimming::trim_window(position_t lacked) {
     if (is_lacked &&
         (my_.views.newest_at > my_.progress.applied() || beside <= 2 * my_.settings.window_bytes))
       break;
-    if ((is_history_kept || !my_.file.id.is_nil()) && waits_for_file()) break;
+    if ((is_history_kept || !my_.file.id.is_nil() || my_.progress.is_durable()) && waits_for_file()) break;
     shares.drop(log_.trim_front());
   }
 }
 
 // The history file takes entries in batches. A large payload must not push those out that wait for the next.
 // Entries also wait while a keeper's file fills a gap, or that of an arbitrator would find the next one.
+// In a durable group they wait for the file's id, too: it becomes a keeper only once it has the newest view.
 bool trimming::waits_for_file() const {
-  const bool is_wanted =
-      my_.file.id.is_nil() ? feed_.taken() == my_.log.start() - 1 : feed_.taken() < my_.log.start();
+  const bool is_wanted = my_.file.id.is_nil() && !my_.progress.is_durable()
+                             ? feed_.taken() == my_.log.start() - 1
+                             : feed_.taken() < my_.log.start();
   return is_wanted && my_.retired_bytes <= my_.settings.window_bytes / 4;
 }
 
