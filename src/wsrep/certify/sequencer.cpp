@@ -68,9 +68,9 @@ void sequencer::take(const filler& none) {
 bool sequencer::take_request(const std::string& name, const std::optional<recovered_position>& has,
                              bool has_given_up) {
   if (is_over_) return false;
-  const position_t upto = has ? known_.shares(*has) : 0;
   // One that has lost its data, or their position, may have acknowledged what would be skipped.
-  if (upto != 0 || has_given_up || cut_at_.value_or(0) <= last_) others_.hear_request(newest_, name, upto);
+  if (has || has_given_up || cut_at_.value_or(0) <= last_)
+    others_.hear_request(newest_, name, has ? known_.shares(*has) : 0);
   go_on();
   return stand() == wire::SOUND;
 }

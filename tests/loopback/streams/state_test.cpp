@@ -462,7 +462,10 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   enter("db3", {});
   ASSERT_TRUE(has_keepers(3));
   const ledger old = crash_last();
-  for (int i = 0; i < 600; ++i) send(std::string(20'000, 'a'));
+  ASSERT_TRUE(eventually([&] {
+    for (int i = 0; i < 20; ++i) send(std::string(20'000, 'a'));
+    return *(**writer_).metric("hauberk_history_file_start") > static_cast<double>(old.at.position + 100);
+  }));
   ASSERT_TRUE(eventually([&] { return writer_->messages == sent_; }));
   (void)crash_last();
   ASSERT_TRUE(eventually([&] { return !(**writer_).current_view()->primary; }));
