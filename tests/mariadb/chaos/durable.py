@@ -2,6 +2,7 @@
 import argparse
 import contextlib
 import functools
+import os
 import pathlib
 import re
 import time
@@ -147,6 +148,7 @@ def binary_logs(site: Site) -> None:
             wait(f"{one.name} has purged its logs", lambda: not one.query(
                 f"PURGE BINARY LOGS TO '{newest}'")
                 and len(one.query("SHOW BINARY LOGS")) == 1, 10)
+        os.sync()  # else MariaDB's recovery may look for a log that is gone
 
 
 def prepared_out_of_order(site: Site) -> None:
