@@ -29,9 +29,11 @@ class Member(NamedTuple):
 
 
 def free_ports(count: int) -> list[int]:
-    with contextlib.ExitStack() as ends:
-        bound = [ends.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [one.getsockname()[1] for one in bound]
+    bound = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
+    ports = [one.getsockname()[1] for one in bound]
+    for one in bound:
+        one.close()
+    return ports
 
 
 @contextlib.contextmanager

@@ -16,7 +16,7 @@ Figures = dict[str, float]
 Runs = dict[str, Callable[[], Figures]]
 Rounds = dict[str, list[Figures]]
 COLUMNS = {"messages_per_second": "messages/s", "mib_per_second": "MiB/s", "cpu_us": "CPU µs",
-           "p50_us": "p50 µs", "p99_us": "p99 µs"}
+           "p50_us": "p50 µs", "p99_us": "p99 µs", "sync_us": "sync µs"}
 
 
 def options() -> argparse.Namespace:
@@ -39,9 +39,13 @@ def group(program: str, seconds: float, *flags: str) -> Figures:
     if done.returncode != 0:
         raise RuntimeError(done.stderr)
     said = json.loads(done.stdout)
-    return {"messages_per_second": said["messages_per_second"], "mib_per_second": said["mib_per_second"],
-            "cpu_us": 1e6 * said["cpu_seconds_per_gib"] / 2**20,
-            "p50_us": said["latency_us"]["p50"], "p99_us": said["latency_us"]["p99"]}
+    figures = {"messages_per_second": said["messages_per_second"], "mib_per_second": said["mib_per_second"],
+               "cpu_us": 1e6 * said["cpu_seconds_per_gib"] / 2**20}
+    if said["parameters"]["in_flight"]:
+        figures |= {"p50_us": said["latency_us"]["p50"], "p99_us": said["latency_us"]["p99"]}
+    if said["parameters"].get("durable"):
+        figures["sync_us"] = statistics.mean(one.get("sync_us", 0) for one in said["per_node"])
+    return figures
 
 
 def median(runs: list[Figures], key: str) -> float:
@@ -90,7 +94,7 @@ def throughput(given: argparse.Namespace) -> Rounds:
 
 def latency(given: argparse.Namespace) -> Rounds:
     ours = functools.partial(group, given.program, given.seconds, "--in-flight=1", "--warm-up=0.5")
-    senders = {"at the leader": [], "at a follower": ["--followers-send"]}
+    senders: dict[str, list[str]] = {"at the leader": [], "at a follower": ["--followers-send"]}
     syncs = {"one bare writer": 1, "three bare writers": 3}
     runs: Runs = {}
     for where, flags in senders.items():
