@@ -131,7 +131,9 @@ recovered_position machine::state() const {
   const witness& who = *process_->who;
   const uuid history = process_->core.current().history;
   const uuid lived = history.is_nil() ? who.recovered.history : history;
-  if (keeper_->has_id() && who.delivered() > who.recovered.position)
+  // The chronicle has no name for what force has given up (seed 100133).
+  if (keeper_->has_id() && who.delivered() > who.recovered.position &&
+      !around_.record.seen().is_void(lived, who.delivered()))
     return around_.record.seen().named(who.delivered());
   return who.delivered() > who.recovered.position ? recovered_position{lived, who.delivered()}
                                                   : who.recovered;

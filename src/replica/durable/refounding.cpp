@@ -125,9 +125,9 @@ bool refounding::lead(const file_assembly& those) {
   };
   if ((is_fresh && std::ranges::none_of(those.all(), is_rival)) || my_.now < asks_at_) return false;
   asks_at_ = my_.now + my_.settings.suspect_timeout;
-  above += era_step;
-  for (const file_assembly::one& c : those.all()) above = std::max(above, c.said->file.promised + 1);
-  storing_.promise(above, my_.self.process);
+  // An era that was promised may have begun, and have views that nobody here has seen.
+  for (const file_assembly::one& c : those.all()) above = std::max(above, c.said->file.promised);
+  storing_.promise(above + era_step, my_.self.process);
   return false;
 }
 

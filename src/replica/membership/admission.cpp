@@ -197,7 +197,9 @@ bool admission::is_banned(candidate& c) {
     const auto* what = std::get_if<eviction>(&one.what);
     return what != nullptr && what->name == c.asked.name;
   });
-  if (is_soon) return true;  // and is told so when it is
+  // It is told so when it is. Without a quorum of keepers it never will be, and may be the one that is
+  // needed.
+  if (is_soon && my_.primary.is_backed) return true;
   const ban* why = my_.views.newest->find_ban(c.asked.name);
   if (why == nullptr) return false;
   c.is_refused = true;
