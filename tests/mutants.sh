@@ -125,6 +125,8 @@ for name in "${names[@]}"; do
     look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||
       look env HAUBERK_MUTANT="$name" "$files" ||
+      look "$sim" --durable --mutant "$name" --from 102500 --seeds 1 ||
+      look "$sim" --durable --mutant "$name" --from 103079 --seeds 1 ||
       look "$sim" --durable --mutant "$name" --from 201 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||

@@ -185,6 +185,23 @@ TEST_F(GroupDurable, MembersThatLeaveShrinkTheKeepersAndTheLastBeginsAgain) {
   EXPECT_TRUE(has_keepers(2));
 }
 
+TEST_F(GroupDurable, AFileThatCatchesUpDoesNotSyncEachRecord) {
+  common_ += "; gcache.mem_size=1M";
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  nodes_.erase("db3");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "db2"}));
+  for (std::size_t i = 1; i <= 300; ++i) {  // a record for each
+    at("db1").send(std::string(10'000, 'x'));
+    ASSERT_TRUE(at("db1").log().wait_messages(i));
+  }
+  const slow_disk slow(file_of("db3"), 200ms);
+  restart("db3");
+  ASSERT_TRUE(at("db3").log().wait_members({"db1", "db2", "db3"}));
+  nodes_.erase("db2");
+  (void)write("db1", 1);  // needs the file of db3, which would take a minute
+}
+
 TEST_F(GroupDurable, AKeeperThatIsGoneCanBeEvicted) {
   form({"db1", "db2", "db3"});
   ASSERT_TRUE(has_keepers(3));

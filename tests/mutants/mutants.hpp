@@ -219,6 +219,8 @@
   M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
   M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \
   M(provider_replay_too_short, "judges by an index that lacks what the transaction had not seen")           \
+  M(durable_small_era_step, "a new era begins just above the highest one that was promised")                \
+  M(durable_evictee_kept_out, "a keeper that is to be evicted stays out, although the quorum needs it")     \
   M(provider_durable_skips_all, "a server that was cut in DDL skips all that its tables lack")              \
   M(provider_durable_change_again, "applies the change that it was cut in once more")                       \
   M(provider_durable_no_members, "does not wait for the servers that grastate.dat names")                   \

@@ -257,12 +257,16 @@ void history_file::hand_over(batch what) {
   waiting_bytes_ += what.bytes;
   const bool reports = is_keeper();
   if (reports) begin_work();
-  thread_->run([this, what = std::move(what), reports]() mutable {
+  const bool may_share_sync = reports && what.is_brought;
+  if (may_share_sync) ++brought_waiting_;
+  thread_->run([this, what = std::move(what), reports, may_share_sync]() mutable {
     const std::uint64_t bytes = what.bytes;
+    const bool is_followed = what.is_followed = may_share_sync && --brought_waiting_ != 0;
     const auto began = net::transport::now();
     write(std::move(what));
     const bool was_behind = is_behind();
     waiting_bytes_ -= bytes;
+    if (is_followed) return strand_.post([this] { work_ = {work_.count - 1, strand_.now, work_.warns_at}; });
     if (reports) return report(0, net::transport::now() - began);
     if (was_behind && !is_behind()) strand_.post([] {});  // it takes more
   });

@@ -138,7 +138,8 @@ class history_file {
     std::uint64_t bytes = 0;
     // For a keeper.
     position_t by_at = 0, stored = 0;
-    bool is_brought = false;  ///< from another file: `by` says too little to cut by it
+    bool is_brought = false;   ///< from another file: `by` says too little to cut by it
+    bool is_followed = false;  ///< by another one that was brought, whose sync and report it shares
   };
 
   static constexpr position_t never_saved = ~position_t{0};
@@ -174,6 +175,7 @@ class history_file {
   std::optional<net::worker> thread_;
   std::atomic<bool> is_open_{false};
   std::atomic<std::uint64_t> waiting_bytes_{0};
+  std::atomic<std::size_t> brought_waiting_{0};  ///< batches of a keeper
   std::atomic<position_t> kept_from_{0};
   std::atomic<position_t> first_{0}, last_written_{0};
   std::atomic<position_t> saved_{never_saved}, delivered_{0};

@@ -99,7 +99,7 @@ result<void> history_file::keep_as_keeper(batch what) {
     tell_gap(one.first());
     if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
   }
-  return keeper_->sync(what.stored);
+  return what.is_followed ? result<void>() : keeper_->sync(what.stored);
 }
 
 void history_file::report(std::uint64_t answers, base::duration took) {

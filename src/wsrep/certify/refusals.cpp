@@ -80,10 +80,11 @@ position_t refusals_to_tell::shares(const recovered_position& point) const {
   return 0;
 }
 
-void refusals_to_tell::answer(std::uint64_t view, wire::Stand stand) {
+void refusals_to_tell::answer(std::uint64_t view, wire::Stand stand, position_t reaches) {
   const std::lock_guard hold(mutex_);
   asked_ = view;
   stand_ = stand;
+  reaches_ = reaches;
   owes_answer_ = true;
 }
 
@@ -93,6 +94,7 @@ void refusals_to_tell::tell(wire::Message& into) const {
   if (owes_answer_) {
     into.set_answers(asked_);
     into.set_stand(stand_);
+    into.set_reaches(reaches_);
   }
   if (before == known_.upto) return;
   into.set_told_after(before);

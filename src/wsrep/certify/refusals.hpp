@@ -34,7 +34,7 @@ class refusals_to_tell {
   [[nodiscard]] position_t shares(const recovered_position& point) const;
 
   /// Somebody came in with that view: the next message tells all that is remembered.
-  void answer(std::uint64_t view, wire::Stand stand);
+  void answer(std::uint64_t view, wire::Stand stand, position_t reaches = 0);
   /// Adds the newest word to a message. `told` says that it is on its way.
   void tell(wire::Message& into) const;
   void told(const wire::Message& sent);
@@ -48,6 +48,7 @@ class refusals_to_tell {
   position_t told_ = 0;
   std::uint64_t asked_ = 0;
   wire::Stand stand_ = wire::UNTOLD;
+  position_t reaches_ = 0;
   bool owes_answer_ = false;
 };
 

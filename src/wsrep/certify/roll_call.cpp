@@ -53,7 +53,8 @@ void roll_call::begin(const view& now, bool is_own) {
 void roll_call::hear(position_t at, std::string_view sender, bool is_mine, const wire::Message& said) {
   if (is_mine) me_ = sender;
   if (const auto one = servers_.find(sender); one != servers_.end())
-    one->second.said = {at, said.answers(), said.seen(), said.stand()};
+    one->second.said = {at,           said.answers(), std::max(said.seen(), said.reaches()),
+                        said.stand(), false,          said.reaches() != 0};
 }
 
 void roll_call::hear_request(position_t at, const std::string& name, position_t has) {
@@ -67,15 +68,16 @@ bool roll_call::has_more(const answer& other, position_t next) {
 
 // By what both have answered, so that they agree.
 bool roll_call::is_before_me(const std::string& name, const answer& other) const {
-  return std::tie(other.has, me_) > std::tie(servers_.at(me_).said.has, name);
+  const answer& mine = servers_.at(me_).said;
+  return std::tie(other.has, other.can_go_on, me_) > std::tie(mine.has, mine.can_go_on, name);
 }
 
 // A server that was a member behind that position may have acknowledged what stands there.
-std::string roll_call::away(position_t next) const {
+std::string roll_call::away(position_t next, position_t lacked) const {
   std::vector<std::string> names;
   for (const auto& [name, one] : servers_) {
     const bool has_nothing =
-        one.said.at >= next && one.said.stand != wire::UNTOLD && !has_more(one.said, next);
+        one.said.at >= next && one.said.stand != wire::UNTOLD && !has_more(one.said, lacked);
     if (!one.is_member && one.named_at >= next && !has_nothing) names.push_back(name);
   }
   return base::join(names, ", ");
@@ -86,23 +88,25 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
     return one.second.is_member && one.second.said.view < asked_;
   };
   if (!is_in_view_ || !servers_.contains(me_) || std::ranges::any_of(servers_, is_silent)) return {};
+  const answer& mine = servers_.at(me_).said;
+  const position_t lacked = is_apart && mine.can_go_on ? std::max(next, mine.has + 1) : next;
   bool is_my_turn = true;
   for (const auto& [name, one] : servers_) {
     const answer& other = one.said;
     // No history leads that one here. Once all have left, the group is re-formed from its data.
-    if (!one.is_member && other.is_request && other.at >= one.named_at && has_more(other, next))
+    if (!one.is_member && other.is_request && other.at >= one.named_at && has_more(other, lacked))
       return {way_out::kind::copy, name};
     if (!one.is_member || name == me_) continue;
     if (is_apart && other.stand == wire::APART) {
       if (is_before_me(name, other)) return {way_out::kind::copy, name};
-    } else if (has_more(other, next)) {
+    } else if (has_more(other, lacked)) {
       return {way_out::kind::copy, name};
     } else if (is_apart || other.stand == wire::UNTOLD ||
                (other.stand == wire::BEHIND && is_before_me(name, other))) {
       is_my_turn = false;  // that one goes on, skips, or leaves for a copy
     }
   }
-  if (std::string names = away(next); !names.empty() && !is_forced_)
+  if (std::string names = away(next, lacked); !names.empty() && !is_forced_)
     return {way_out::kind::wait_away, std::move(names)};
   return {is_my_turn ? way_out::kind::skip : way_out::kind::wait};
 }

@@ -58,6 +58,7 @@ class roll_call {
     position_t has = 0;
     wire::Stand stand = wire::UNTOLD;
     bool is_request = false;
+    bool can_go_on = false;  // although it is apart; `has` is then how far that would take it
   };
   struct known_server {
     position_t named_at = 0;  // by a view, last
@@ -67,7 +68,7 @@ class roll_call {
   };
   [[nodiscard]] static bool has_more(const answer& other, position_t next);
   [[nodiscard]] bool is_before_me(const std::string& name, const answer& other) const;
-  [[nodiscard]] std::string away(position_t next) const;
+  [[nodiscard]] std::string away(position_t next, position_t lacked) const;
 
   std::map<std::string, known_server, std::less<>> servers_;
   std::set<std::string, std::less<>> arbitrators_;

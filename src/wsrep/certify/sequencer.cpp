@@ -93,6 +93,7 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     const position_t from = std::max<position_t>(said.from(), last_ + 1);
     cut_at_ = *cut_at_ <= last_ ? from : std::min(*cut_at_, from);
   }
+  if (!said.alone()) cut_at_.reset();  // it would apply what the others have given up
   if (said.alone() ? one.is_mine : !is_apart_ && last_ < said.from()) {
     skips_[said.from()] = one.at;
   } else if (!std::exchange(is_apart_, true)) {
@@ -111,14 +112,15 @@ void sequencer::go_on() {
 
 void sequencer::answer() {
   answered_ = stand();
-  known_.answer(view_, answered_);
+  known_.answer(view_, answered_, void_from().value_or(1) - 1);
   if (!note_ && (!is_alone_ || answered_ != wire::SOUND)) note_.emplace();
 }
 
 void sequencer::find_way_out() {
   const position_t next = last_ + 1;
   way_out way = others_.decide(next, is_apart_);
-  const std::optional<position_t> from = skips_from();
+  std::optional<position_t> from = void_from();
+  if (way.what == way_out::kind::skip && !from && to_.may_skip()) from = next;
   if (way.what == way_out::kind::skip && !from)
     way = {way_out::kind::wait_away, "a server that can certify it (pc.durable=yes)"};
   if (way.what == way_out::kind::wait) return;
@@ -146,13 +148,11 @@ void sequencer::find_way_out() {
 
 // A server finishes a change of the schema on its disk before it acknowledges anything behind it. So if the
 // newest tables lack its position, all from there on is void. If they have it, nothing is.
-std::optional<position_t> sequencer::skips_from() const {
-  const position_t next = last_ + 1;
-  if (cut_at_) {
-    const position_t from = *cut_at_ < next ? newest_ + 1 : std::min(*cut_at_, newest_ + 1);
-    if (certifier_.is_whole() || from <= first_set_at_.value_or(from)) return from;
-  }
-  return to_.may_skip() ? std::optional(next) : std::nullopt;
+std::optional<position_t> sequencer::void_from() const {
+  if (!cut_at_) return std::nullopt;
+  const position_t from = *cut_at_ <= last_ ? newest_ + 1 : std::min(*cut_at_, newest_ + 1);
+  const bool can_judge = certifier_.is_whole() || from <= first_set_at_.value_or(from);
+  return can_judge ? std::optional(from) : std::nullopt;
 }
 
 // ---- in order ----

@@ -118,7 +118,7 @@ class sequencer {
   void go_on();
   void answer();
   void find_way_out();
-  [[nodiscard]] std::optional<position_t> skips_from() const;
+  [[nodiscard]] std::optional<position_t> void_from() const;
   /// A skip of its own lets a server that is apart go on.
   [[nodiscard]] bool is_stuck() const { return is_apart_ && skips_.empty(); }
 

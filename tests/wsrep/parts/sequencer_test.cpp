@@ -221,6 +221,25 @@ TEST_F(CutSequencer, waits_for_a_person_if_it_cannot_certify_what_lies_before_th
   EXPECT_FALSE(is_enough(9));
 }
 
+TEST_F(CutSequencer, goes_before_newer_data_that_cannot_go_on_if_it_would_keep_all_of_them) {
+  begin(13);
+  order.take(admit("a", {"a", "me"}));
+  pay();
+  wire::Message said;
+  said.set_answers(16);
+  said.set_stand(wire::APART);
+  said.set_seen(12);
+  send("a", said);
+  pay();
+  EXPECT_THAT(taken, ElementsAre("passed 11", "passed 12", "view 19", "not apart"));
+}
+
+TEST_F(CutSequencer, gives_way_to_data_that_have_the_change) {
+  begin(12);
+  EXPECT_FALSE(is_enough(12));
+  EXPECT_THAT(taken, ElementsAre("copy"));
+}
+
 TEST_F(CutSequencer, waits_for_nobody_if_it_is_forced) {
   begin(12, true);
   pay();
