@@ -209,6 +209,11 @@ void machine::leave() {
 
 std::optional<errc> machine::force() {
   const time_point now = local();
+  // In a durable group it would found later, and the judges could not tell that it was forced.
+  const replica::view_ptr known = file_.newest();
+  const bool is_durable = keeper_->has_id() || (known && known->keepers.is_on()) ||
+                          replica::wants_durability(protection_.known().text);
+  if (is_durable && process_->core.current().as == replica::role::joiner) return errc::refused;
   around_.time.say(name_, "is forced by the operator");
   const auto done = process_->core.force_primary(now);
   if (done) {

@@ -141,8 +141,11 @@ void machine::show_moments(const replica::status& now) {
 
 replica::past machine::served(position_t from) const {
   const replica::past& kept = archive_.at(from);
-  const position_t most = process_->core.current().released;
-  return kept.last() > most && keeper_->has_id() ? kept.until(most) : kept;
+  if (!keeper_->has_id()) return kept;
+  // The file may not have been cut for this history yet.
+  const position_t most = std::min(process_->core.current().released,
+                                   keeper_->state().shared_with(*process_->core.current_view()));
+  return kept.last() > most ? kept.until(most) : kept;
 }
 
 }  // namespace hauberk::simulator
