@@ -1,4 +1,4 @@
-"""What the disk gives to processes that do nothing but write and sync."""
+# What the disk gives to processes that do nothing but write and sync.
 import concurrent.futures
 import os
 import statistics

@@ -1,4 +1,4 @@
-"""Three members of etcd with TLS between them. h2load sends them gRPC calls, since it needs little CPU."""
+# Three members of etcd with TLS between them. h2load sends them gRPC calls, since it needs little CPU.
 import contextlib
 import json
 import os

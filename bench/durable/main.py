@@ -1,4 +1,4 @@
-"""Measures a durable group beside what it is compared with. Each round runs all once, in a random order."""
+# Measures a durable group beside what it is compared with. Each round runs all once, in a random order.
 import argparse
 import functools
 import json
@@ -20,7 +20,8 @@ COLUMNS = {"messages_per_second": "messages/s", "mib_per_second": "MiB/s", "cpu_
 
 
 def options() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(prog="bench/durable.sh", description=__doc__)
+    parser = argparse.ArgumentParser(prog="bench/durable.sh",
+                                     description="Measures a durable group beside what it is compared with.")
     parser.add_argument("--folder", default="/var/tmp", help="on the disk to measure")
     parser.add_argument("--only", choices=["throughput", "latency"])
     parser.add_argument("--before", metavar="GROUP_BENCH",

@@ -244,6 +244,7 @@ recovered_position core::drop_unstored() {
       my_.views.committed && has != 0 ? my_.views.committed->history_at(has) : joining_.recovered().history,
       has};
   log_.skip_to(has + 1);
+  serving_.drop_all();
   commits_.enter_history({});
   return named;
 }

@@ -132,8 +132,11 @@ recovered_position machine::state() const {
   const uuid history = process_->core.current().history;
   const uuid lived = history.is_nil() ? who.recovered.history : history;
   // The chronicle has no name for what force has given up (seed 100133).
-  if (keeper_->has_id() && who.delivered() > who.recovered.position &&
-      !around_.record.seen().is_void(lived, who.delivered()))
+  if (const chronicle& seen = around_.record.seen(); keeper_->has_id() && who.view &&
+                                                     seen.forced.contains(who.view->history) &&
+                                                     seen.is_void(who.view->history, who.delivered()))
+    return {who.view->history, who.delivered()};
+  if (keeper_->has_id() && who.delivered() > who.recovered.position)
     return around_.record.seen().named(who.delivered());
   return who.delivered() > who.recovered.position ? recovered_position{lived, who.delivered()}
                                                   : who.recovered;

@@ -78,7 +78,9 @@ std::string file_assembly::missing() const {
       }
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
-        away.back() += " (here, but without a history file that counts)";
+        away.back() +=
+            " (here, but without a history file that counts: if its disk has failed, repair that and restart "
+            "it)";
     }
     if (side->empty() || 2 * here > total) continue;
     const std::string need = fmt::format("{}{} of {}", is_weighted ? "a weight of " : "",
