@@ -79,7 +79,9 @@ TEST_F(Rotate, TheOptionFileNamesOtherFilesAtAHangup) {
   };
   // Each proposes what it has, and the first two learn that the third one lacks it.
   for (const std::size_t i : {1U, 2U, 0U}) ASSERT_TRUE(read_again(i)) << nodes_[i]->err();
-  const said answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
+  said answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
+  if (answer.err.find("policy changed while this link was made") != std::string::npos)  // by those proposals
+    answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
   EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
   for (const auto& one : nodes_)
     EXPECT_TRUE(eventually([&] {
