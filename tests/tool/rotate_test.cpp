@@ -79,16 +79,15 @@ TEST_F(Rotate, TheOptionFileNamesOtherFilesAtAHangup) {
   };
   // Each proposes what it has, and the first two learn that the third one lacks it.
   for (const std::size_t i : {1U, 2U, 0U}) ASSERT_TRUE(read_again(i)) << nodes_[i]->err();
-  said answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
-  if (answer.err.find("policy changed while this link was made") != std::string::npos)  // by those proposals
-    answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
-  EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
   for (const auto& one : nodes_)
     EXPECT_TRUE(eventually([&] {
       const auto steps = events(*one, "policy");
       return std::any_of(steps.begin(), steps.end(),
                          [](const json& each) { return each["step"] == "activated" && each["number"] == 3; });
     })) << one->err();
+  // Only now: a change of the policy ends the link of a visitor.
+  const said answer = rotate(1, {"--options", "socket.ssl=yes", "--ca"});
+  EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
 }
 
 // A new authority's certificates for all, by the runbook of docs/certificates.md and one word to any member a

@@ -410,17 +410,9 @@ TEST_F(GroupState, BothEndsKnowOfEachOtherBeforeTheCopy) {
 // Two of three keepers are back, and one of them needs a copy.
 class DurableGroupState : public GroupState {
  public:
-  ~DurableGroupState() override {
-    all_.clear();
-    std::filesystem::remove_all(folder_);
-  }
+  ~DurableGroupState() override { all_.clear(); }
 
  protected:
-  DurableGroupState() {
-    std::string name = testing::TempDir() + "hauberk-state-XXXXXX";
-    folder_ = mkdtemp(name.data());
-  }
-
   /// With that state, or with a copy.
   void enter(const std::string& name, ledger has, const std::string& more = {}) {
     std::filesystem::create_directory(folder_ + "/" + name);
@@ -452,7 +444,8 @@ class DurableGroupState : public GroupState {
     return had;
   }
 
-  std::string folder_;
+  temp_dir dir_;
+  const std::string folder_ = dir_.path();
 };
 
 TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
