@@ -28,6 +28,7 @@ make_tree() {
   cp tests/mutants/unit_replica.cpp "$tree/tests/unit/replica/mutant.cpp"
   cp tests/mutants/unit_replica.cpp "$tree/tests/unit/history/mutant.cpp"
   cp tests/mutants/unit_replica.cpp "$tree/tests/wsrep/parts/mutant.cpp"
+  cp tests/mutants/unit_replica.cpp "$tree/tests/loopback/streams/mutant.cpp"
   patch --directory "$tree" --strip 1 --fuzz 0 --no-backup-if-mismatch --silent <"$patch" || {
     echo "mutants: the sources have changed where a bug of $patch stands: see the .rej files in $tree, put each where" \
       "it belongs now (or drop it), then tests/mutants.sh --save" >&2
@@ -100,11 +101,11 @@ look() {
   fi
 }
 
-look_at_rare() {  # NAME
+look_at_rare() {  # FILE COMMAND…
   local seed
   while read -r seed; do
-    look "$provider" --mutant "$1" --no-replay --from "$seed" --seeds 1 && return
-  done < <(grep -v '^#' tests/simulator/provider/rare_seeds)
+    look "${@:2}" --from "$seed" --seeds 1 && return
+  done < <(grep -v '^#' "$1")
   return 1
 }
 
@@ -118,15 +119,20 @@ for name in "${names[@]}"; do
       look env HAUBERK_MUTANT="$name" "$parts" || unnoticed+=("$name")
   elif [[ $name == provider_* ]]; then  # its seeds are short
     look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
-      look env HAUBERK_MUTANT="$name" "$parts" || look_at_rare "$name" ||
+      look env HAUBERK_MUTANT="$name" "$parts" ||
+      look_at_rare tests/simulator/provider/rare_seeds "$provider" --mutant "$name" --no-replay ||
       look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||
       look "$provider" --mutant "$name" --no-replay --from 1 --seeds $((11 * seeds)) || unnoticed+=("$name")
+  elif [[ $name == guest_* ]]; then  # the simulator has no guests
+    "$tree"/cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- loopback_streams >"$log"
+    guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')
+    "${guests[@]}" >"$log" || { cat "$log"; exit 1; }
+    look env HAUBERK_MUTANT="$name" "${guests[@]}" || unnoticed+=("$name")
   elif [[ $name == durable_* ]]; then
     look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||
       look env HAUBERK_MUTANT="$name" "$files" ||
-      look "$sim" --durable --mutant "$name" --from 102500 --seeds 1 ||
-      look "$sim" --durable --mutant "$name" --from 103079 --seeds 1 ||
+      look_at_rare tests/simulator/rare_durable_seeds "$sim" --durable --mutant "$name" ||
       look "$sim" --durable --mutant "$name" --from 201 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||

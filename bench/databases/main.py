@@ -57,7 +57,9 @@ def measure(cluster, given, test, threads):
     before, sent = cpu_of(cluster), sent_by(first) if replicates else 0
     said = sysbench(first, given, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
     ended = time.monotonic()
-    for one in cluster.servers[1:]: one.query("SELECT 1", sync=True)
+    for one in cluster.servers[1:]:  # a read with wsrep_sync_wait would switch its batches off for the next round
+        last = int(first.status()["last_committed"])
+        wait("the others apply it all", lambda: int(one.status()["last_committed"]) >= last, every=0.005)
     lag = time.monotonic() - ended
     used = cpu_of(cluster) - before
     count, rate = re.search(r"transactions:\s+(\d+)\s+\(([\d.]+) per sec", said).groups()

@@ -41,7 +41,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       election_(my_, out_, recorder_, pledges_, seed),
       matching_(my_, out_, log_),
       followers_(my_, out_),
-      batching_(my_, followers_),
+      batching_(my_, followers_, storing_),
       spread_(my_, out_, my_.senders, outbox_, batching_),
       ordering_(my_, out_, log_, deaths_, followers_, spread_, batching_),
       commits_(my_, out_, my_.history, log_, recorder_, outbox_),
@@ -241,6 +241,7 @@ void core::flush() {
   carry_out(fetching_.consider());
   serving_.pump();
   commits_.announce_held();
+  announce_stored();
   if (flow_.measure()) heartbeats_.beat_soon();
   fences_.ask_leader();
   heartbeats_.beat_what_is_due();
@@ -286,6 +287,14 @@ void core::commit() {
 
 void core::apply_committed() {
   while (const std::optional<position_t> view_at = commits_.apply_until_view()) put_in_force(*view_at);
+}
+
+void core::announce_stored() {
+  storing_.announce();
+  if (!my_.is_leader() || !my_.progress.is_durable()) return;
+  for (const auto& [process, p] : my_.peers) {
+    if (!batching_.is_news_deferred(p)) storing_.tell_stored(p);
+  }
 }
 
 time_point core::next_deadline() const {

@@ -130,6 +130,7 @@ class core {
   void order_broadcasts();
   void commit();
   void apply_committed();
+  void announce_stored();
 
   // dispatch.cpp
   void take_message(peer& from, const envelope& message, bool is_relayed);

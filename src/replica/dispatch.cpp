@@ -56,6 +56,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const resume& m) { take(from, m, is_relayed); },
                  [&](const order& m) {
                    if (const auto upto = ordering_.handle(from, m)) commits_.note_ordered(from, *upto);
+                   carry_out(seats_.consider_earlier_admission());
                  },
                  [&](const held& m) { take(from, m); },
                  [&](const fetch& m) { serving_.handle(from, m); },
@@ -81,6 +82,8 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const evict_consent& m) { evictions_.handle(from, m); },
                  [&](const policy_proof& m) { rollout_.handle(from, m); },
                  [&](const synced& m) {
+                   if (my_.is_leader() && m.upto > my_.progress.released())
+                     batching_.note_helped(from, m.upto);
                    storing_.handle(from, m);
                    judge_primacy();
                  },
@@ -116,7 +119,7 @@ void core::take(peer& from, const resume& m, bool is_relayed) {
 void core::take(const peer& from, const held& m) {
   const bool is_news = m.upto > my_.progress.commit_known();
   if (!commits_.handle(from, m) || !my_.is_leader()) return;
-  if (m.epoch == my_.epoch() && is_news) batching_.note_helped(from, m.upto);
+  if (m.epoch == my_.epoch() && is_news && !my_.progress.is_durable()) batching_.note_helped(from, m.upto);
   followers_.handle(from, m);
 }
 

@@ -119,6 +119,16 @@ TEST_F(GroupDurable, AFileWhoseSyncFailsStopsCounting) {
   EXPECT_EQ(at("db2").log().messages().size(), 20U);
 }
 
+TEST_F(GroupDurable, AFileThatWasDeletedStopsCounting) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  for (const std::string name : {"db2", "db3"}) std::filesystem::remove(file_of(name));
+  at("db1").send("on one disk only");
+  EXPECT_TRUE(has_said(file_of("db2") + " was deleted"));
+  EXPECT_TRUE(at("db1").log().wait_not_primary());
+  EXPECT_EQ(at("db1").log().messages().size(), 0U);
+}
+
 TEST_F(GroupDurable, TwoOfThreeGoOnAfterACrashOfAllAndTheThirdCatchesUp) {
   common_ += "; gcache.mem_size=1M";
   form({"db1", "db2", "db3"});

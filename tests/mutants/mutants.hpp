@@ -239,6 +239,15 @@
   M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
   /* durable groups */                                                                                      \
+  M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
+  M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
+  M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \
+  M(durable_follows_nobody, "promises to follow where no node can found")                                   \
+  M(durable_seat_comes_back, "keeps a seat that an earlier history had admitted")                           \
+  M(durable_last_stays, "the last member with data waits for a view to leave")                              \
+  M(durable_batch_needed, "a keeper gets batches although the leader's disk hangs")                         \
+  M(durable_serves_dropped, "serves from a log that it has dropped with its seat")                          \
+  M(guest_never_stands_in, "a keeper that needs a copy does not make the quorum")                           \
   M(durable_old_era_counts, "counts what a file has of an earlier history")                                 \
   M(durable_own_disk_enough, "takes what its own disk has for stored")                                      \
   M(durable_delivers_at_once, "delivers what is committed in memory")                                       \

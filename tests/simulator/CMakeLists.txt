@@ -21,9 +21,8 @@ set_tests_properties(simulator.durable PROPERTIES LABELS simulator TIMEOUT 1800)
 add_test(NAME simulator.seed_33000387 COMMAND sh -c "$<TARGET_FILE:hauberk_sim> --seed 33000387 --trace |
   grep -c -e 'back to a branch that was left' -e '^1 seeds, 0 violations' | grep -qx 2")
 set_tests_properties(simulator.seed_33000387 PROPERTIES LABELS simulator)
-# An era below the views of a promised one; a keeper that is needed, and is to be evicted; a seat that ends
-# while another member fetches from its log.
-foreach(seed 102500 103079 114813)
+file(STRINGS rare_durable_seeds rare_seeds REGEX "^[0-9]+$")
+foreach(seed ${rare_seeds})
   add_test(NAME simulator.durable_${seed} COMMAND hauberk_sim --durable --seed ${seed})
   set_tests_properties(simulator.durable_${seed} PROPERTIES LABELS simulator)
 endforeach()

@@ -44,6 +44,7 @@ struct witness {
   std::size_t machine = 0;
   time_point started;
   recovered_position recovered;
+  recovered_position stranded;  ///< what it had when the group went on from less
   bool is_arbitrator = false;
   bool is_rival = false;  ///< started a group of its own beside the one that is judged
   bool is_alive = true, is_paused = false, is_leaving = false, has_parted = false;

@@ -129,15 +129,16 @@ void machine::tune(std::uint32_t chunk_bytes) {
 recovered_position machine::state() const {
   if (!is_running()) return durable_;
   const witness& who = *process_->who;
-  const uuid history = process_->core.current().history;
-  const uuid lived = history.is_nil() ? who.recovered.history : history;
+  // Not the replica's: it may die in the step that founds a history, of which no application has heard.
+  const uuid lived = who.history.is_nil() ? who.recovered.history : who.history;
   // The chronicle has no name for what force has given up (seed 100133).
   if (const chronicle& seen = around_.record.seen(); keeper_->has_id() && who.view &&
                                                      seen.forced.contains(who.view->history) &&
                                                      seen.is_void(who.view->history, who.delivered()))
     return {who.view->history, who.delivered()};
   if (keeper_->has_id() && who.delivered() > who.recovered.position)
-    return around_.record.seen().named(who.delivered());
+    return who.stranded.position == who.delivered() ? who.stranded
+                                                    : around_.record.seen().named(who.delivered());
   return who.delivered() > who.recovered.position ? recovered_position{lived, who.delivered()}
                                                   : who.recovered;
 }

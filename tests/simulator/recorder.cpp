@@ -332,6 +332,12 @@ void recorder::begin(position_t shared, const replica::view& first) {
     made.position = 0;
     made.is_lost = true;
   }
+  for (witness& each : chronicle_.processes) {
+    if (each.is_alive && each.delivered() > shared && each.stranded.position != each.delivered())
+      each.stranded = chronicle_.named(each.delivered());
+  }
+  for (const uuid& given_up : chronicle_.forced)
+    chronicle_.over[given_up] = std::min(chronicle_.over[given_up], shared);
   chronicle_.log.resize(std::min(chronicle_.newest(), shared));
   // The views that made them stand before this, or were lost with all who held them (PROMISES, P2).
   chronicle_.changes.clear();
@@ -367,6 +373,11 @@ void recorder::deliver(witness& who, position_t where, entry what) {
       !is_of_void(*what.view) && (shared <= chronicle_.newest() || who.is_arbitrator)) {
     fork(who, shared, *what.view);
   }
+  // In a durable group it may also begin between two views.
+  if (const auto first = founded_.find(who.history);
+      who.is_arbitrator && first != founded_.end() && !chronicle_.histories.contains(who.history) &&
+      first->second.keepers.is_on() && where > first->second.forks.back().position)
+    fork(who, first->second.forks.back().position, first->second);
   // The founder has a copy of what an earlier one went on without, and all that came since is lost.
   if (is_forked && !chronicle_.histories.contains(what.view->history) && shared > chronicle_.newest() &&
       what.view->forks.back() == who.recovered && chronicle_.is_void(who.recovered.history, shared)) {
@@ -377,7 +388,10 @@ void recorder::deliver(witness& who, position_t where, entry what) {
     while (chronicle_.log.size() < shared) chronicle_.log.emplace_back().what = kind::unseen;
   }
   // Who catches up before it has joined is in the history of its state.
-  const uuid& lives_in = who.history.is_nil() ? who.recovered.history : who.history;
+  const bool was_overruled = who.view && chronicle_.forced.contains(who.view->history);
+  const uuid& had = was_overruled && chronicle_.is_void(who.view->history, where - 1) ? who.view->history
+                                                                                      : who.recovered.history;
+  const uuid& lives_in = who.history.is_nil() ? had : who.history;
   if (chronicle_.is_void(lives_in, where)) {  // as has only become known
     who.next = where + 1;
     return;

@@ -283,6 +283,9 @@ class parser {
     if (to_.is_server && !is_given("evs.keepalive_period") && !is_given("evs.suspect_timeout") &&
         !is_given("evs.inactive_timeout"))
       set_default("evs.inactive_timeout", std::string(options::server_inactive_timeout));
+    // A batch then saves syncs, too, and what waits for one cannot be lost.
+    if (to_.is_server && to_.common().is_durable && !is_given("gcs.batch_delay"))
+      set_default("gcs.batch_delay", "PT0.015S");
     const bool has_followed = follow("evs.suspect_timeout", how.suspect_timeout, 3 * how.keepalive_period,
                                      5 * how.keepalive_period);
     follow("evs.inactive_timeout", how.inactive_timeout, (has_followed ? 3 : 1) * how.suspect_timeout,

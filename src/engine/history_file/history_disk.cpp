@@ -35,6 +35,13 @@ constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
 
+/// Asks for no time stamp: that would make the next write change the inode.
+bool is_deleted(int file) {
+  struct statx about {};
+  return ::statx(file, "", AT_EMPTY_PATH, STATX_NLINK, &about) == 0 && (about.stx_mask & STATX_NLINK) != 0 &&
+         about.stx_nlink == 0;
+}
+
 }  // namespace
 
 result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path, std::uint64_t bytes) {
@@ -282,8 +289,11 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
 
 result<void> history_disk::sync() {
   if (sync_failure_) return *sync_failure_;
-  if (is_to_read_ || ::fdatasync(file_) == 0) return {};
-  const error why = trouble("sync");
+  if (is_to_read_) return {};
+  const bool is_synced = ::fdatasync(file_) == 0;
+  if (is_synced && !is_deleted(file_)) return {};
+  const error why =
+      is_synced ? error(errc::bad_file, "the history file " + path_ + " was deleted") : trouble("sync");
   sync_failure_ = why;
   // The system may keep pages that it could not write, and the next process would take them for synced.
   (void)::posix_fadvise(file_, 0, 0, POSIX_FADV_DONTNEED);

@@ -91,7 +91,10 @@ bool history_file::open_now(replica::view_ptr decided, std::optional<position_t>
   if (settings_.history_file.empty() || (settings_.is_guest && !settings_.stands_in)) return false;
   auto disk = open_history(settings_);
   if (!disk) {
-    settings_.log(base::level::warning, disk.error().text + "; the history is kept only in memory");
+    settings_.log(
+        base::level::warning,
+        disk.error().text + "; the history is kept only in memory" +
+            (settings_.common.is_durable ? ", and this node is no keeper until it is started again" : ""));
     return false;
   }
   disk_ = std::move(*disk);

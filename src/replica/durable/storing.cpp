@@ -37,18 +37,74 @@ void storing::advance() {
   const keeper_set& keepers = my_.views.committed->keepers;
   if (!keepers.is_on() && file_.id.is_nil() && !wants_durability(my_.views.committed->policy.text)) return;
   consider_id();
-  if (keepers.is_on() && my_.views.committed->history == my_.history.id)
-    log_.store_upto(std::min(counted(), my_.progress.applied()));
+  if (!keepers.is_on() || my_.views.committed->history != my_.history.id) return;
+  if (const position_t most = countable(); most > my_.progress.released())
+    log_.store_upto(std::min(counted(), most));
+}
+
+// DURABLE 14.
+position_t storing::countable() const {
+  if (my_.is_leader()) return my_.progress.applied();
+  position_t most = my_.views.newest_at;
+  if (const sender* me = my_.senders.find(my_.self); me != nullptr && my_.log.holds(me->ordered_at)) {
+    const entry& last = my_.log.at(me->ordered_at);  // another one, if mine was cut
+    if (last.what == kind::message && my_.senders[last.sender].seat == my_.self)
+      most = std::max(most, me->ordered_at);
+  }
+  return std::min(most, my_.progress.applied());
+}
+
+// As with `held`, only those that wait for it hear it at once: the leader, which tells the others what is
+// stored, and a sender, which saves one hop.
+void storing::announce() {
+  if (!my_.views.committed || my_.is_joiner()) return;
   // Nobody else may know that kind of frame.
-  if (!keepers.is_on() && !wants_durability(my_.views.committed->policy.text)) return;
+  if (!is_in_durable_view() && !wants_durability(my_.views.committed->policy.text)) return;
   const synced now = mine();
-  if (!std::exchange(is_due_, false) && now.id == told_.id && now.upto == told_.upto) return;
-  told_ = now;
-  out_.send_to_all(now);
+  const bool is_due = std::exchange(is_due_, false) || now.id != told_.id;
+  if (!is_due && now.upto == told_.upto) return;
+  const position_t before = std::exchange(told_, now).upto;
+  if (is_due || before < my_.views.newest_at || my_.leader().is_nil()) return out_.send_to_all(now);
+  if (my_.is_leader()) return;
+  std::vector<uuid> to;
+  for (const auto& [process, p] : my_.peers) {
+    const sender* s = my_.senders.find({process, p.seat});
+    const bool waits =
+        process == my_.leader() || (s != nullptr && s->ordered_at > std::max(before, now.stored));
+    if (waits && my_.is_reachable(p) && p.history == my_.history.id) to.push_back(process);
+  }
+  if (!to.empty()) out_.send_many(std::move(to), now, 0);
+}
+
+bool storing::has_news_for(const peer& p) const {
+  return is_in_durable_view() && stored_told_[p] < my_.progress.released() && my_.is_reachable(p) &&
+         p.history == my_.history.id;
+}
+
+void storing::tell_stored(const peer& p) {
+  if (!has_news_for(p)) return;
+  stored_told_[p] = my_.progress.released();
+  out_.send_to(p.process, mine());
 }
 
 position_t storing::counted() const {
-  return my_.views.committed->keepers.agreed([&](const keeper& one) { return synced_by(one); });
+  const view& now = *my_.views.committed;
+  const position_t agreed = now.keepers.agreed([&](const keeper& one) { return synced_by(one); });
+  if (!are_arbitrators_enough()) return agreed;
+  position_t with_data = 0;
+  for (const member& m : now.members) {
+    if (!m.arbitrator) with_data = std::max(with_data, said_by(m).upto);
+  }
+  return std::min(agreed, with_data);
+}
+
+// An arbitrator's file overwrites what is stored, and it has no state that would keep it (DURABLE 15).
+bool storing::are_arbitrators_enough() const {
+  const view& now = *my_.views.committed;
+  return std::ranges::any_of(now.members, &member::arbitrator) && now.keepers.agreed([&](const keeper& one) {
+    const member* m = now.find_name(one.name);
+    return m != nullptr && m->arbitrator;
+  });
 }
 
 // A file that has promised a later era never counts for this one. A primary group does not need it, and takes
@@ -109,6 +165,8 @@ time_point storing::lease() const {
   const view& now = *my_.views.committed;
   const time_point backed =
       now.keepers.agreed([&](const keeper& one) { return is_mine(one) ? base::never : echo_of(find(one)); });
+  const auto keeps_data = [&](const member& m) { return !m.arbitrator && !said_by(m).id.is_nil(); };
+  if (are_arbitrators_enough() && std::ranges::none_of(now.members, keeps_data)) return {};
   if (const member* me = now.find(my_.self); me != nullptr && me->is_weighted_data()) return backed;
   // An arbitrator cannot take back a member with data that has lost a little. The group has to re-form then.
   std::optional<time_point> with_data;

@@ -21,15 +21,22 @@ class storing {
   /// See `replica::handle_file`.
   void handle_file(file_state now, std::uint64_t answers);
 
-  /// Counts what is stored, tells the others what this file has, and asks for the id that it needs.
+  /// Counts what is stored, and asks for the id that this file needs.
   void advance();
-  /// Also if nothing has changed.
+  /// Tells those that wait for it what this file has.
+  void announce();
+  /// To all, and also if nothing has changed.
   void announce_again() { is_due_ = true; }
+  /// As leader: more is stored than it was told.
+  [[nodiscard]] bool has_news_for(const peer& p) const;
+  void tell_stored(const peer& p);
   /// Has the file promise that era to that process.
   void promise(std::uint64_t era, const uuid& to);
   /// A request is on its way to the disk.
   [[nodiscard]] bool is_busy() const { return answered_ < asked_; }
 
+  /// This file has all that is stored.
+  [[nodiscard]] bool keeps_up() const { return mine().upto >= my_.progress.released(); }
   /// How far a quorum of the committed view's keepers has told this member that it has synced.
   [[nodiscard]] position_t counted() const;
   /// Until when no quorum of keepers can have promised a later era.
@@ -52,6 +59,10 @@ class storing {
     return my_.views.committed && my_.views.committed->keepers.is_on() && !my_.is_joiner();
   }
   [[nodiscard]] synced mine() const;
+  /// Up to here this member may conclude by itself what is stored.
+  [[nodiscard]] position_t countable() const;
+  /// They are a quorum of the keepers by themselves.
+  [[nodiscard]] bool are_arbitrators_enough() const;
   /// The peer that speaks for this keeper; null if there is none.
   [[nodiscard]] const peer* find(const keeper& one) const;
   [[nodiscard]] position_t synced_by(const keeper& one) const;
@@ -66,6 +77,7 @@ class storing {
 
   per_process<word> words_;
   synced told_;
+  per_link<position_t> stored_told_;
   bool is_due_ = false;
   bool has_asked_for_id_ = false;  ///< and got none: the file cannot be used
   std::uint64_t asked_ = 0, answered_ = 0;

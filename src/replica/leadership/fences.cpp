@@ -1,6 +1,6 @@
-// The leader answers with the end of its log when the question came, never with what was committed then. It
-// waits until that position is committed, and until a quorum has echoed, in the leader's epoch, a beat that
-// was sent after the question. With a lease it need not wait for the echoes.
+// The leader answers with all that anybody may have had when the question came, never with what was committed
+// then. It waits until that position is committed, and until a quorum has echoed, in the leader's epoch, a
+// beat that was sent after the question. With a lease it need not wait for the echoes.
 #include "replica/leadership/fences.hpp"
 
 #include <algorithm>
@@ -51,7 +51,7 @@ void fences::open_round(const uuid& requester, std::uint64_t id) {
   fence_round round;
   round.requester = requester;
   round.id = id;
-  round.at = my_.log.end();
+  round.at = pledges_.fence_position();
   round.beat = heartbeats_.newest() + 1;
   const fence_lease now = pledges_.lease();
   round.is_sure = my_.now < now.until;

@@ -59,11 +59,22 @@ fence_lease pledges::lease() const {
       if (pledged_[p] >= ask->number) who.push_back({process, p.seat});
     }
     if (!my_.wins(who, my_.epoch_dead)) continue;
-    const bool is_all_committed = my_.log.end() <= my_.progress.released();
+    const position_t at = fence_position();
     return {std::min(ask->at + span, my_.primary.backed_until), ask->at + span / 2,
-            is_all_committed ? my_.log.end() : 0};
+            at <= my_.progress.released() ? at : 0};
   }
   return {};
+}
+
+// In a durable group nobody gets the leader's newest messages before it has released them (DURABLE 14).
+position_t pledges::fence_position() const {
+  position_t most = my_.progress.released();
+  if (!my_.progress.is_durable() || my_.views.newest_at > most || my_.log.epoch_at(most) != my_.epoch())
+    return my_.log.end();
+  for (const sender& s : my_.senders) {
+    if (s.seat != my_.self) most = std::max(most, s.ordered_at);
+  }
+  return std::min(most, my_.log.end());
 }
 
 bool pledges::ask() {

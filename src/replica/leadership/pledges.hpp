@@ -26,6 +26,8 @@ class pledges {
 
   // As leader.
   [[nodiscard]] fence_lease lease() const;
+  /// No application has anything behind this position, as long as nobody else leads.
+  [[nodiscard]] position_t fence_position() const;
   /// Asks for a new pledge, unless it has just done so. True if a beat has to carry that.
   [[nodiscard]] bool ask();
   /// Number of the pledge that a beat asks for; 0 = none.

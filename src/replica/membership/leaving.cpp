@@ -121,7 +121,8 @@ bool leaving::is_released() const {
 }
 
 // The others would be observers or arbitrators only, and they have no quorum without me. Then I need no view
-// to leave, like the last member of all (PROTOCOL 10).
+// to leave, like the last member of all (PROTOCOL 10). In a durable group their quorum is of no use to them
+// (DURABLE 4).
 bool leaving::is_last_with_data() const {
   std::vector<seat_id> others;
   for (const member& m : my_.views.newest->members) {
@@ -129,7 +130,7 @@ bool leaving::is_last_with_data() const {
     if (!m.arbitrator && m.weight_wanted > 0) return false;
     others.push_back(m.seat);
   }
-  return !is_quorum(*my_.views.newest, others, {});
+  return my_.views.newest->keepers.is_binding() || !is_quorum(*my_.views.newest, others, {});
 }
 
 }  // namespace hauberk::replica

@@ -105,6 +105,13 @@ void requests::note_change(const uuid& requester, const change_request& m) {
   if (known == answered_.end()) {
     const member* by = my_.views.newest->find_process(requester);
     queue.push_back({requester, m.id, m.what, by != nullptr ? by->name : std::string(), errc::ok, {}});
+    // A leader goes last. Otherwise two that are to be evicted would hand over to each other for ever.
+    const auto spares_me = [&](const wanted_change& one) {
+      const auto* what = std::get_if<eviction>(&one.what);
+      return what == nullptr || what->seat != my_.self;
+    };
+    if (std::holds_alternative<eviction>(m.what))
+      std::stable_partition(queue.begin(), queue.end(), spares_me);
   } else {
     answer(*known);
   }

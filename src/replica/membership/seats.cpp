@@ -53,6 +53,18 @@ next_step seats::notice(const peer& other) const {
   return step::end_seat{};
 }
 
+// The group may have admitted this seat and died before this node heard of it. The founder need not know of
+// that view, and admits the seat again.
+next_step seats::consider_earlier_admission() const {
+  const auto had_it = [&](const auto& one) {
+    const view& v = *one.second;
+    return v.history != my_.history.id &&
+           (v.find(my_.self) != nullptr || v.find_removal(my_.self) != nullptr);
+  };
+  if (my_.seat.is_admitted || !my_.is_follower() || std::ranges::none_of(my_.log.views(), had_it)) return {};
+  return step::end_seat{0, true};
+}
+
 bool seats::note_committed(const view& v) {
   if (v.find(my_.self) != nullptr) {
     seat_.is_admitted = true;

@@ -21,6 +21,8 @@ class seats {
   [[nodiscard]] next_step consider_starting_over();
   /// A database asks to join: an arbitrator may be left without members that have data.
   [[nodiscard]] next_step consider_ending_group();
+  /// Before new entries are held: a seat that an earlier history had is over.
+  [[nodiscard]] next_step consider_earlier_admission() const;
 
   void end() { seat_ = {}; }
   /// A seat never comes back, so every attempt to join after a removal has a new one.

@@ -25,14 +25,15 @@ void batching::release() {
   if (due_ == base::never) return;
   due_ = base::never;
   is_deferred_ = false;
-  for (const auto& [process, p] : my_.peers) listeners_[p].is_deferred = false;
+  for (const auto& [process, p] : my_.peers)
+    listeners_[p].is_deferred = listeners_[p].is_news_deferred = false;
 }
 
 void batching::choose(bool is_interrupted) {
   const bool is_on = is_busy() && is_steady() && !is_interrupted;
   if (is_on && my_.is_leader()) choose_followers();
   is_deferred_ = is_on && my_.is_follower() && may_delivery_wait();
-  if (!is_deferred_) delivered_upto_ = my_.progress.applied();
+  if (!is_deferred_) delivered_upto_ = my_.progress.released();
 }
 
 // With fewer messages a batch would mostly be one, and only wait for its timer.
@@ -47,8 +48,8 @@ bool batching::is_busy() {
 
 bool batching::is_steady() const {
   if (!my_.primary.is_held || my_.is_leaving || !my_.views.newest) return false;
-  if (my_.progress.is_durable()) return false;  // the syncs make the batches
-  if (my_.views.newest_at > my_.progress.applied() || my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
+  if (my_.views.newest_at > my_.progress.released() ||
+      my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
     return false;
   return my_.is_follower() || my_.is_leader();
 }
@@ -60,6 +61,7 @@ void batching::choose_followers() {
     listener* is;
     const member* as;
     position_t next;
+    bool has_news;
   };
   std::array<follower, base::limits::members_max> all;
   std::size_t count = 0;
@@ -69,24 +71,36 @@ void batching::choose_followers() {
     const peer* p = my_.find_peer(m.seat.process);
     if (p != nullptr && p->seat == m.seat.number && followers_.next_order(*p) != 0 && p->is_up &&
         p->via.is_nil())
-      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p)};
+      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p), storing_.has_news_for(*p)};
   }
   const std::span followers = std::span(all).first(count);
   std::ranges::sort(followers, [](const follower& a, const follower& b) {
     return a.is->helped_upto != b.is->helped_upto ? a.is->helped_upto > b.is->helped_upto : a.as < b.as;
   });
-  for (const auto& [p, as, next] : followers) {
-    const bool is_needed = as->weight != 0 && !quick.is_quorum();
+  const keeper_set& keepers = my_.views.newest->keepers;
+  std::size_t chosen = 0;
+  const auto is_quick = [&](const keeper& one) {
+    if (one.name == my_.identity.name) return storing_.keeps_up();
+    return std::ranges::any_of(followers.first(chosen),
+                               [&](const follower& f) { return f.as->name == one.name; });
+  };
+  for (const auto& [p, as, next, has_news] : followers) {
+    const bool is_needed =
+        (as->weight != 0 && !quick.is_quorum()) || (keepers.names(as->name) && !keepers.agreed(is_quick));
     quick.count(*as);
-    if (next > my_.log.end()) continue;
-    p->is_deferred = defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
+    ++chosen;
+    if (next <= my_.log.end())
+      p->is_news_deferred = p->is_deferred =
+          defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
+    else if (has_news)
+      p->is_news_deferred = defer(true, p->batch_at, p->active_at);
   }
 }
 
 // What waits here must not look like a slow application.
 bool batching::may_delivery_wait() {
   const position_t first = std::max(delivered_upto_, my_.progress.delivered()) + 1,
-                   last = my_.progress.applied();
+                   last = my_.progress.released();
   const bool is_limit_far = my_.settings.backlog_bytes_max >= 4 * batch_bytes_max &&
                             (my_.settings.backlog_entries_max == 0 ||
                              my_.settings.backlog_entries_max > 4 * (last - my_.progress.delivered()));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "replica/durable/storing.hpp"
 #include "replica/leadership/followers.hpp"
 #include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
@@ -13,7 +14,8 @@ namespace hauberk::replica {
 
 class batching {
  public:
-  batching(const member_state& my, const followers& followers) : my_(my), followers_(followers) {}
+  batching(const member_state& my, const followers& followers, const storing& storing)
+      : my_(my), followers_(followers), storing_(storing) {}
 
   /// Nothing waits, until `choose` says so again.
   void release();
@@ -24,11 +26,14 @@ class batching {
   void note_active() { active_at_ = my_.now; }
   /// The same for that member.
   void note_active(const peer& p) { listeners_[p].active_at = my_.now; }
-  /// As leader: it has held `upto` before that was committed.
+  /// As leader: it has held `upto` before that was committed; in a durable group, synced it before it was
+  /// stored.
   void note_helped(const peer& p, position_t upto) { listeners_[p].helped_upto = upto; }
 
   /// As leader: it is sent nothing now.
   [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
+  /// As leader: it hears what is stored together with its next entries.
+  [[nodiscard]] bool is_news_deferred(const peer& p) const { return listeners_[p].is_news_deferred; }
   /// Up to here the application may have what is committed.
   [[nodiscard]] position_t deliverable() const {
     return is_deferred_ ? std::min(delivered_upto_, my_.progress.released()) : my_.progress.released();
@@ -37,7 +42,7 @@ class batching {
 
  private:
   struct listener {
-    bool is_deferred = false;
+    bool is_deferred = false, is_news_deferred = false;
     time_point batch_at{};   ///< when it was last sent some
     time_point active_at{};  ///< when it last broadcast or fenced
     position_t helped_upto = 0;
@@ -53,6 +58,7 @@ class batching {
 
   const member_state& my_;
   const followers& followers_;
+  const storing& storing_;
 
   per_link<listener> listeners_;
   time_point due_ = base::never;

@@ -126,6 +126,7 @@ time_point commits::hold_gate(position_t at) const {
   time_point gate{};
   if (my_.log.at(at).what != kind::view) return gate;
   const view& next = *my_.log.view_at(at);
+  if (next.history != my_.history.id) return gate;  // decided long ago, and that seat may be heard again
   for (const member& m : next.lost) {
     const bool is_dead = std::find(next.dead.begin(), next.dead.end(), m.seat) != next.dead.end();
     if (!is_dead) gate = std::max(gate, my_.removal_gate(m.seat));

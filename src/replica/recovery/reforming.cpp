@@ -58,12 +58,14 @@ reforming::decision reforming::act_on(const reform_plan& plan) {
   if (is_alone && is_one_new && my_.now < joining_.began_at() + 3 * my_.settings.suspect_timeout) return {};
   const duration patience =
       my_.settings.inactive_timeout + (is_one_new ? 2 * my_.settings.suspect_timeout : duration{});
-  if (recovered < had && plan.donor.is_nil() && my_.now < joining_.began_at() + patience) {
+  if (recovered < had && plan.donor.is_nil() &&
+      my_.now < std::max(joining_.began_at(), donor_seen_at_) + patience) {
     out_.say_once("has state up to position " + std::to_string(recovered) + ", and its group had " +
                   std::to_string(had) + ": waits for one that has more");
     return {};
   }
   if (!plan.donor.is_nil()) {
+    donor_seen_at_ = my_.now;
     // It may claim less once it has heard of the newest view.
     if (my_.now < joining_.began_at() + 2 * my_.settings.suspect_timeout) return {};
     const std::string& donor = my_.peers.at(plan.donor).name;
@@ -142,7 +144,8 @@ std::optional<reform_plan> reforming::make_plan() {
     return std::nullopt;
   }
   bring_own();
-  if (!is_mine) return std::nullopt;
+  // None of them can found if each has a state from a group that went on elsewhere.
+  if (!is_mine || those.founder().is_nil()) return std::nullopt;
   for (const auto& a : present) {
     const auto before = followed_.find(std::string(a.name));
     // It may have founded, and live: then this is another machine. Not if it has a file that would say so.

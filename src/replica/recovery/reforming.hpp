@@ -68,6 +68,7 @@ class reforming {
   const claims& claims_;
 
   per_link<promises> promises_;
+  time_point donor_seen_at_{};  ///< a node with more state: its link may have broken just now
   bool has_promised_ = false;
   std::map<std::string, uuid> followed_;  ///< founders that I promised to follow since I was in a group
 };

@@ -13,6 +13,12 @@ cast three_to_six(base::random& chance) { return ordinary(3 + chance.below(4)); 
 
 cast three_or_five(base::random& chance) { return ordinary(chance.percent(50) ? 3 : 5); }
 
+cast in_batches(base::random& /*chance*/) {
+  cast who = ordinary(3);
+  who.settings.batch_delay = 50ms;
+  return who;
+}
+
 /// Frames arrive one after the other, not in one go.
 template <std::size_t machines>
 cast thin_wires(base::random& chance) {
@@ -163,6 +169,13 @@ constexpr scenario all[] = {
     {"removed_before_it_is_stored", removed_before_it_is_stored, plain<3>},
     {"leader_waits_for_the_disks", leader_waits_for_the_disks, plain<3>},
     {"policy_is_on_too_few_disks", policy_is_on_too_few_disks, plain<5>},
+    {"arbitrator_alone_stores_nothing", arbitrator_alone_stores_nothing, plain<2>},
+    {"last_with_data_leaves_a_heavy_arbitrator", last_with_data_leaves_a_heavy_arbitrator, plain<2>},
+    {"admitted_just_before_the_power_cut", admitted_just_before_the_power_cut, plain<2>},
+    {"fence_passes_the_leaders_unstored_messages", fence_passes_the_leaders_unstored_messages, three_or_five},
+    {"spare_keeper_gets_batches", spare_keeper_gets_batches, in_batches},
+    {"needed_keeper_is_to_be_evicted", needed_keeper_is_to_be_evicted, plain<2>},
+    {"all_evict_themselves", all_evict_themselves, plain<3>},
     {"few_files_are_lost", few_files_are_lost, three_or_five},
     {"most_files_are_lost", most_files_are_lost, plain<3>},
     {"founder_has_less_than_one_outside", founder_has_less_than_one_outside, plain<2>},

@@ -30,6 +30,18 @@ machine_list form_durable(stage& s) {
   return shuffled(s);
 }
 
+/// That is machine 1.
+void form_with_heavy_arbitrator(stage& s) {
+  configure_durable(s);
+  s.form(1);
+  start_mode heavy;
+  heavy.is_arbitrator = true;
+  heavy.weight = 3;
+  s.at(1).start(heavy);
+  s.expect(
+      [&] { return s.at(0).core()->keeper_statuses().size() == 2 && !s.status(0).are_keepers_changing; });
+}
+
 void cut_power(stage& s, const machine_list& all) {
   for (const machine_index i : all) s.crash(i, true);
 }
@@ -190,14 +202,7 @@ void new_keeper_has_nothing_yet(stage& s) {
 // The arbitrator is a quorum of members and of keepers by itself. The only member with data comes back with
 // less than the arbitrator's log has.
 void arbitrator_outweighs_the_data(stage& s) {
-  configure_durable(s);
-  s.form(1);
-  start_mode heavy;
-  heavy.is_arbitrator = true;
-  heavy.weight = 3;
-  s.at(1).start(heavy);
-  s.expect(
-      [&] { return s.at(0).core()->keeper_statuses().size() == 2 && !s.status(0).are_keepers_changing; });
+  form_with_heavy_arbitrator(s);
   const recovered_position saved = s.at(0).state();
   write(s, 0, 5);
   s.wait(s.suspect());
@@ -263,6 +268,118 @@ void policy_is_on_too_few_disks(stage& s) {
   const machine_list back{all[2], all[3], all[4]};
   bring_back(s, back);
   s.wait(s.suspect() * 5);  // they cannot link if the third has put it in force
+}
+
+// Its file would soon overwrite what no other disk has.
+void arbitrator_alone_stores_nothing(stage& s) {
+  form_with_heavy_arbitrator(s);
+  s.at(0).stall_history(s.suspect());
+  s.broadcast_some(0, 3);
+  s.arrive();
+  s.wait(s.suspect() / 2);
+  s.demand([&] { return s.at(0).who()->open == 3; }, "a commit waits for a disk with data", 0s);
+  s.settle();
+}
+
+// No view can let it go, since arbitrators never go on alone.
+void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
+  form_with_heavy_arbitrator(s);
+  write(s, 0, 3);
+  s.at(0).leave();
+  s.arrive();
+  s.demand([&] { return !s.at(0).is_running(); }, "it leaves", s.suspect() * 3);
+  bring_back(s, {0});
+  s.settle();
+}
+
+// A's file has the view that admits B, and B never hears of it. B then asks A's next history with that seat.
+void admitted_just_before_the_power_cut(stage& s) {
+  configure_durable(s);
+  s.form(1);
+  s.start(1);
+  s.expect([&] { return s.weight_in_log(1, 0) == 0; });
+  s.hold({0}, {1});
+  s.wait(50ms);
+  s.expect([&] { return s.status(1).as == replica::role::joiner; }, 0s);
+  const uuid old = s.status(0).history;
+  cut_power(s, {0});
+  s.group().wires().reset(0, 1);
+  s.group().heal();
+  s.arrive();
+  s.restart(0, {});
+  const seat_id seat = s.status(1).self;
+  s.demand([&] { return s.at(1).who()->view != nullptr; }, "B joins");
+  s.demand([&] { return s.at(1).who()->view->history != old && s.status(1).self != seat; },
+           "a seat never comes back", 0s);
+  s.settle();
+}
+
+// The leader does not hear what the others have synced, and they hear it of each other. A fence need not wait
+// for its message. It has to for that of a follower, which counts by itself.
+void fence_passes_the_leaders_unstored_messages(stage& s) {
+  machine_list others = form_durable(s);
+  const machine_index leader = s.leader();
+  std::erase(others, leader);
+  s.wait_below(s.suspect());
+  const machine_index sender = s.chance().percent(50) ? leader : others[0];
+  const position_t at = s.status(leader).log_end + 1;
+  for (machine_index i = 0; i < s.count(); ++i) s.at(i).stall_history(15ms);
+  s.at(leader).fence();  // for a lease
+  s.broadcast_some(sender, 1);
+  s.expect([&] { return s.status(leader).committed == at && s.at(leader).who()->fences.empty(); }, 12ms);
+  s.hold(others, {leader});
+  s.wait(22ms);
+  s.arrive();
+  s.at(leader).fence();
+  s.demand([&] { return s.at(leader).who()->fences.empty() == (sender == leader); },
+           "a fence waits only for what another member may have", 0s);
+  s.settle();
+}
+
+// Under load one follower of two syncs only once for many commits. It steps in when any other disk hangs.
+void spare_keeper_gets_batches(stage& s) {
+  const machine_list all = form_durable(s);
+  const machine_index leader = s.leader();
+  const auto time_of = [&](std::size_t commits) {
+    const time_point began = s.group().time().now();
+    while (commits-- != 0) write(s, leader, 1);
+    return s.group().time().now() - began;
+  };
+  for (duration passed{}; passed < 1500ms;) passed += time_of(1);
+  std::size_t syncs = 0;
+  s.group().watch([&](machine_index /*at*/, moment what) { syncs += what == moment::sync ? 1U : 0U; });
+  (void)time_of(100);
+  s.group().watch({});
+  s.arrive();
+  s.demand([&] { return syncs < 280; }, "not all three sync each commit", 0s);
+  s.at(all[0]).stall_history(3s);
+  const duration took = time_of(100);
+  s.demand([&] { return took < s.group().settings().batch_delay * 20; }, "commits do not wait for batches",
+           0s);
+  s.settle();
+}
+
+// B is restarted before the keepers have changed for its eviction. They cannot change without it.
+void needed_keeper_is_to_be_evicted(stage& s) {
+  (void)form_durable(s);
+  s.at(1).hang_history();
+  s.at(0).ask(replica::eviction{s.status(1).self, s.at(1).name(), "it is in the way"});
+  s.wait(50ms);
+  s.crash(1);
+  s.wait(s.suspect());
+  s.arrive();
+  bring_back(s, {1});
+  demand_primary(s, {0});
+}
+
+// Each new leader hears its own request first.
+void all_evict_themselves(stage& s) {
+  const machine_list all = form_durable(s);
+  for (const machine_index i : all)
+    s.at(i).ask(replica::eviction{s.status(i).self, s.at(i).name(), "it is in the way"});
+  s.arrive();
+  const auto runs = [&](machine_index i) { return s.at(i).is_running(); };
+  s.demand([&] { return std::ranges::count_if(all, runs) == 1; }, "all but the last are evicted");
 }
 
 }  // namespace hauberk::simulator::directed

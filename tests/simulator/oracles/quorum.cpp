@@ -16,15 +16,21 @@ class quorum final : public oracle {
 
   void handle_step(const witness& /*who*/, const replica::status& now) override { note(now); }
 
-  void handle_fork(position_t /*shared*/) override { in_force_.reset(); }
+  void handle_fork(position_t /*shared*/) override {
+    in_force_.reset();
+    founded_upon_ = 0;
+  }
 
   void handle_crash(const witness& /*who*/, const replica::status& last) override { note(last); }
 
   void handle_delivered(const witness& who, position_t where, const entry& what, const entry& /*known*/,
                         bool is_first) override {
+    if (where > newest_ + 1) in_force_.reset();  // an arbitrator has passed over what may be a view
+    newest_ = seen_.newest();
     // What the founder of a new history holds is committed by that alone, and so is its first view.
     if (!is_first || who.history != seen_.history) return;
     if (what.view && what.view->history != seen_.history) return;
+    if (who.status.as == replica::role::joiner && where <= founded_upon_) return;  // from that founder's file
     // An arbitrator may be the first to deliver, and others later what stands before that.
     const bool is_late = in_force_ && in_force_->history == seen_.history && where < in_force_at_;
     if (in_force_ && !is_late) judge(*in_force_, who, where);
@@ -38,6 +44,8 @@ class quorum final : public oracle {
  private:
   // A seat of a durable group drops what is not stored when it ends.
   void note(const replica::status& now) {
+    if (now.as == replica::role::leader && !seen_.histories.contains(now.history))
+      founded_upon_ = std::max(founded_upon_, now.committed);
     position_t& held = held_[now.self];
     held = now.as == replica::role::gone && now.history.is_nil() ? std::max(held, now.held) : now.held;
   }
@@ -64,7 +72,8 @@ class quorum final : public oracle {
 
   std::map<seat_id, position_t> held_;
   replica::view_ptr in_force_;
-  position_t in_force_at_ = 0;
+  position_t in_force_at_ = 0, newest_ = 0;
+  position_t founded_upon_ = 0;  ///< committed by the founder of a history that no application has seen yet
 };
 
 }  // namespace

@@ -44,6 +44,16 @@ std::string refusal(const std::string& text) {
   return made.error().text;
 }
 
+TEST(Config, ADurableServerHasLongerBatches) {
+  const auto delay = [](const std::string& more) {
+    return parsed(plain + ("node.state_dir=/d;" + more)).get("gcs.batch_delay").value();
+  };
+  EXPECT_EQ(delay("node.profile=mariadb"), "PT0.005S");
+  EXPECT_EQ(delay("node.profile=mariadb; pc.durable=yes"), "PT0.015S");
+  EXPECT_EQ(delay("node.profile=mariadb; gcs.batch_delay=PT0.002S; pc.durable=yes"), "PT0.002S");
+  EXPECT_EQ(delay("pc.durable=yes"), "PT0S");
+}
+
 TEST(Config, Defaults) {
   const config options = parsed(plain);
   const auto& in = options.inside();

@@ -174,6 +174,17 @@ TEST_F(FolderState, names_servers_only_while_the_tables_may_have_their_parts) {
 }
 
 // As the first release wrote them. Its tables took no note of refused transactions, so they may have less.
+TEST_F(FolderState, the_file_of_a_durable_server_that_was_cut_in_a_change_opens) {
+  std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
+                             << "\nseqno:   -1\nsafe_to_bootstrap: 0\n# written by Hauberk\n"
+                                "# in doubt: these data are replaced by a copy, unless they are the newest\n"
+                                "# in the change at: 21\n# members: 646231 646232.\n";
+  const saved_position kept = file.load().value_or(saved_position());
+  EXPECT_TRUE(kept.is_in_doubt);
+  EXPECT_EQ(kept.change, 21U);
+  EXPECT_THAT(kept.members, testing::ElementsAre("db1", "db2"));
+}
+
 TEST_F(FolderState, files_of_the_first_release_open) {
   const auto put = [&](const std::string& seqno) {
     std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)

@@ -120,6 +120,17 @@ TEST_F(Replay, forgets_at_a_skip_unless_that_was_void) {
   EXPECT_EQ(rebuild(13, checkpoint())->index.known_after(), 13U);
 }
 
+TEST(CheckpointFile, of_version_1_with_paths_opens) {
+  const test::temp_dir folder;
+  const checkpoint_file file(folder.path());
+  std::ofstream(file.path())
+      << "hauberk checkpoint 1 2b84d629504912dd\n\x08\x0b\x50\x0a\x5a\x08\x01\x02\x03\x04\x05\x06\x07\x08";
+  const wire::Checkpoint kept = file.load().value_or(wire::Checkpoint());
+  EXPECT_EQ(kept.needed_after(), 10U);
+  ASSERT_EQ(kept.young_hashes_size(), 1);
+  EXPECT_EQ(kept.young_hashes(0), 0x0807060504030201U);
+}
+
 TEST(CheckpointFile, of_version_1_opens_and_a_damaged_one_does_not) {
   const test::temp_dir folder;
   const checkpoint_file file(folder.path());
