@@ -37,7 +37,7 @@ std::string describe(const replica::view_event& event, const std::function<bool(
   for (const replica::member& one : what.evicted) {
     const replica::ban* why = what.find_ban(one.name);
     text += "; evicted: " + one.name + " (" +
-            (why == nullptr ? "" : "by " + why->by + (why->text.empty() ? "" : ": ") + why->text + "; ") +
+            (why == nullptr ? "" : "by " + why->by + ": " + why->text + "; ") +
             "it may come back once that name is allowed again)";
   }
   return text;

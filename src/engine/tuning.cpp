@@ -102,6 +102,10 @@ void core::use(const settings& wanted) {
   tuned_.payload_bytes_max = settings_.replication.payload_bytes_max;
   tuned_.recovers = settings_.replication.recovers;
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
+  if (wanted.ignores_split_brain && !ignores_split_brain_ &&
+      strand_.replica->current().durable != replica::durability::off)
+    settings_.log(base::level::warning,
+                  "pc.ignore_sb=yes has no effect with pc.durable=yes, and a start with both is refused");
   ignores_split_brain_ = wanted.ignores_split_brain;
   use_timing();
   strand_.mesh->tune(strand_.now, wanted.meshing);

@@ -129,6 +129,18 @@ TEST_F(GroupDurable, AFileThatWasDeletedStopsCounting) {
   EXPECT_EQ(at("db1").log().messages().size(), 0U);
 }
 
+TEST_F(GroupDurable, AMemberWhoseFileHasFailedIsShownAlsoOnceItIsNoKeeper) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  const failing_disk failing(file_of("db3"));
+  (void)write("db1", 1);
+  ASSERT_TRUE(eventually([&] { return metric("db1", "hauberk_keepers_present") == 2; }));
+  ASSERT_TRUE(at("db2")->leave());
+  (void)write("db1", 1);  // as the only keeper
+  EXPECT_EQ(metric("db1", "hauberk_keepers"), 2U);
+  EXPECT_EQ(metric("db1", "hauberk_keepers_present"), 1U);
+}
+
 TEST_F(GroupDurable, TwoOfThreeGoOnAfterACrashOfAllAndTheThirdCatchesUp) {
   common_ += "; gcache.mem_size=1M";
   form({"db1", "db2", "db3"});

@@ -136,7 +136,10 @@ recovered_position machine::state() const {
                                                      seen.forced.contains(who.view->history) &&
                                                      seen.is_void(who.view->history, who.delivered()))
     return {who.view->history, who.delivered()};
-  if (keeper_->has_id() && who.delivered() > who.recovered.position)
+  // A joiner may follow a durable history that comes to nothing, also before its file has an id.
+  const bool is_unseen =
+      replica::wants_durability(protection_.known().text) && !around_.record.seen().histories.contains(lived);
+  if ((keeper_->has_id() || is_unseen) && who.delivered() > who.recovered.position)
     return who.stranded.position == who.delivered() ? who.stranded
                                                     : around_.record.seen().named(who.delivered());
   return who.delivered() > who.recovered.position ? recovered_position{lived, who.delivered()}

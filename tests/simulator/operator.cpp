@@ -74,7 +74,9 @@ recovered_position operator_in_charge::choose_recovered(machine_index which, bas
   machine& home = group_.at(which);
   if (drawn_.arbitrator == which) return {};  // it has no application that keeps anything
   const auto& last = home.farewell();
-  if (!home.kept_history().id.is_nil() || (drawn_.is_durable && !drawn_.is_switched))
+  // Only a group without keepers sends its founder for a copy.
+  const bool is_founder = last && last->text.starts_with("the group is to go on from the state");
+  if (!is_founder && (!home.kept_history().id.is_nil() || (drawn_.is_durable && !drawn_.is_switched)))
     return choose_saved(which, chance);
   if (last && last->reason == errc::state_transfer_needed) {  // the state comes from a member, outside of us
     recovered_position best;

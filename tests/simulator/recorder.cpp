@@ -320,6 +320,8 @@ void recorder::fork(const witness& by, position_t shared, const replica::view& f
   const bool is_behind = shared < chronicle_.newest();
   for (const recovered_position& old : first.forks) {
     if (is_behind || chronicle_.over.contains(old.history)) chronicle_.over[old.history] = old.position;
+    if (by.is_arbitrator && first.keepers.is_on())
+      chronicle_.histories.insert(old.history);  // it may have passed over some
   }
   begin(shared, first);
 }
@@ -377,7 +379,7 @@ void recorder::deliver(witness& who, position_t where, entry what) {
   if (const auto first = founded_.find(who.history);
       who.is_arbitrator && first != founded_.end() && !chronicle_.histories.contains(who.history) &&
       first->second.keepers.is_on() && where > first->second.forks.back().position)
-    fork(who, first->second.forks.back().position, first->second);
+    fork(who, first->second.shares({chronicle_.history, where}), first->second);
   // The founder has a copy of what an earlier one went on without, and all that came since is lost.
   if (is_forked && !chronicle_.histories.contains(what.view->history) && shared > chronicle_.newest() &&
       what.view->forks.back() == who.recovered && chronicle_.is_void(who.recovered.history, shared)) {

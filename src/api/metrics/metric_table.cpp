@@ -253,7 +253,8 @@ constexpr auto durability_metrics = std::to_array<metric_row>({
     {.name = "hauberk_keepers",
      .type = metric_type::gauge,
      .source = [](const snapshot& from) -> std::uint64_t { return from.keepers.size(); },
-     .help = "The number of nodes whose history files count."},
+     .help = "The number of nodes whose history files count, or should: the keepers, and all members with a "
+             "vote."},
     {.name = "hauberk_keepers_present",
      .type = metric_type::gauge,
      .source = [](const snapshot& from) -> std::uint64_t {

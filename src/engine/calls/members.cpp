@@ -29,7 +29,8 @@ result<replica::change> evict(const replica::view& in, const std::string& name, 
   const auto keeper = std::ranges::find(in.keepers.now, name, &replica::keeper::name);
   if (!seat && keeper != in.keepers.now.end()) seat = replica::seat_id{keeper->id, 1};
   if (!seat) return seat.error();
-  return replica::change(replica::eviction{*seat, name, why.substr(0, base::limits::ban_text_bytes_max)});
+  return replica::change(replica::eviction{
+      *seat, name, why.empty() ? "no reason was given" : why.substr(0, base::limits::ban_text_bytes_max)});
 }
 
 bool is_about_member(const wish& wanted) { return !wanted.empty() && wanted.front().first == "member"; }

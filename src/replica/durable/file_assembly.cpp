@@ -35,10 +35,24 @@ file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
 }
 
 // A node that is no keeper may be alone in knowing that durability has begun, while the members have
-// re-formed the group without it.
+// re-formed the group without it. They cannot have if it has weight: they wait for its promise then.
 void file_assembly::note(const one& by, const view* seen) {
   if (seen == nullptr || (newest_ != nullptr && newest_->number >= seen->number)) return;
-  if (!seen->keepers.is_binding() || seen->keepers.names(by.name) || &by == all_.data()) newest_ = seen;
+  if (!seen->keepers.is_binding() || seen->keepers.names(by.name) || &by == all_.data() ||
+      has_weight(by, *seen))
+    newest_ = seen;
+}
+
+// A mark has no members, but the state files of a quorum have that view.
+bool file_assembly::has_weight(const one& who, const view& in) const {
+  const auto says_so = [&](const view_ptr& v) {
+    const member* m = v && v->number == in.number && v->history == in.history && v->keepers == in.keepers
+                          ? v->find_name(std::string(who.name))
+                          : nullptr;
+    return m != nullptr && m->weight > 0;
+  };
+  return std::ranges::any_of(
+      all_, [&](const one& c) { return says_so(c.said->known.decided) || says_so(c.said->known.pending); });
 }
 
 const file_assembly::one* file_assembly::find(const keeper& wanted) const {
@@ -80,7 +94,7 @@ std::string file_assembly::missing() const {
       if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
         away.back() +=
             " (here, but without a history file that counts: if its disk has failed, repair that and restart "
-            "it)";
+            "it; if that file is lost, this keeper is gone for good)";
     }
     if (side->empty() || 2 * here > total) continue;
     const std::string need = fmt::format("{}{} of {}", is_weighted ? "a weight of " : "",

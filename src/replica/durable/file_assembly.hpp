@@ -42,6 +42,7 @@ class file_assembly {
 
  private:
   void note(const one& by, const view* seen);
+  [[nodiscard]] bool has_weight(const one& who, const view& in) const;
   [[nodiscard]] const one* find(const keeper& wanted) const;
 
   std::vector<one> all_;

@@ -51,7 +51,7 @@ refounding::decision refounding::consider() {
   const file_assembly::one* founder = those.founder();
   if (founder == nullptr)
     say_waiting("no node in reach has data from which the history files go on, up to position " +
-                std::to_string(those.best()->said->file.end.position));
+                std::to_string(those.best()->said->file.end.position) + ", so start the other nodes");
   if (founder != nullptr && founder->process == my_.self.process)
     return {.is_durable = true, .founds = lead(those)};
   follow(those);

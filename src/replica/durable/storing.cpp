@@ -200,9 +200,12 @@ std::vector<keeper_status> storing::statuses() const {
     for (const keeper& one : *side) {
       if (std::ranges::find(made, one.name, &keeper_status::name) != made.end()) continue;
       const member* m = my_.views.committed->find_name(one.name);
-      const bool is_here = m != nullptr && !my_.is_suspected(m->seat) && !said_by(*m).id.is_nil();
+      const bool is_here = m != nullptr && !my_.is_suspected(m->seat) && said_by(*m).id == one.id;
       made.push_back({one.name, is_here, is_here ? said_by(*m).upto : 0});
     }
+  }
+  for (const member& m : my_.views.committed->members) {
+    if (m.weight > 0 && !keepers.names(m.name)) made.push_back({m.name, false, 0});
   }
   return made;
 }

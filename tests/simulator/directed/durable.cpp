@@ -23,7 +23,8 @@ machine_list form_durable(stage& s) {
   configure_durable(s);
   s.form(s.count());
   s.expect([&] {
-    return s.at(0).core()->keeper_statuses().size() == s.count() && !s.status(0).are_keepers_changing;
+    return s.at(0).core()->current_view()->keepers.now.size() == s.count() &&
+           !s.status(0).are_keepers_changing;
   });
   s.broadcast_some(0, 5);
   s.settle();
@@ -38,8 +39,9 @@ void form_with_heavy_arbitrator(stage& s) {
   heavy.is_arbitrator = true;
   heavy.weight = 3;
   s.at(1).start(heavy);
-  s.expect(
-      [&] { return s.at(0).core()->keeper_statuses().size() == 2 && !s.status(0).are_keepers_changing; });
+  s.expect([&] {
+    return s.at(0).core()->current_view()->keepers.now.size() == 2 && !s.status(0).are_keepers_changing;
+  });
 }
 
 void cut_power(stage& s, const machine_list& all) {
