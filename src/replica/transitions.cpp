@@ -184,6 +184,7 @@ void core::put_in_force(position_t at) {
   log_.forget_senders();
   deaths_.note_committed(*v);
   founding_.note_committed(*v);
+  keeper_changes_.note_committed(v->keepers);
   if (seats_.note_committed(*v)) judge_primacy();
 }
 

@@ -248,6 +248,7 @@
   M(durable_batch_needed, "a keeper gets batches although the leader's disk hangs")                         \
   M(durable_serves_dropped, "serves from a log that it has dropped with its seat")                          \
   M(guest_never_stands_in, "a keeper that needs a copy does not make the quorum")                           \
+  M(durable_dropped_for_good, "a keeper that was dropped while it was away stays dropped")                  \
   M(durable_old_era_counts, "counts what a file has of an earlier history")                                 \
   M(durable_own_disk_enough, "takes what its own disk has for stored")                                      \
   M(durable_delivers_at_once, "delivers what is committed in memory")                                       \

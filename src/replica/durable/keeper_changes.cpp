@@ -83,6 +83,11 @@ bool keeper_changes::is_banned(const std::string& name) const {
   return (next != nullptr && next->name == name) || my_.views.newest->find_ban(name) != nullptr;
 }
 
+bool keeper_changes::is_dismissed(const keeper& one) const {
+  const member* m = my_.views.newest->find_name(one.name);
+  return (m != nullptr && m->weight_wanted == 0) || is_banned(one.name);
+}
+
 // A member that does not keep up stays the keeper that it is, and becomes none. Nor does a file that
 // cannot claim yet: after a power cut the new keepers might have no quorum without it.
 std::vector<keeper> keeper_changes::present() const {
@@ -107,11 +112,8 @@ std::vector<keeper> keeper_changes::wanted() const {
   const std::vector<keeper> here = present();
   if (here.empty()) return newest.keepers.now;
   std::vector<keeper> all = newest.keepers.now;
-  const auto is_dismissed = [&](const keeper& one) {
-    const member* m = newest.find_name(one.name);
-    return (m != nullptr && m->weight_wanted == 0) || is_banned(one.name);
-  };
-  bool is_asked_for = std::erase_if(all, is_dismissed) != 0;
+  bool is_asked_for = std::erase_if(all, [&](const keeper& one) { return is_dismissed(one); }) != 0;
+  const std::size_t before = all.size();
   for (const keeper& one : here) {
     const auto known = std::ranges::find(all, one.name, &keeper::name);
     is_asked_for = is_asked_for || known == all.end() || known->weight != one.weight;
@@ -121,7 +123,29 @@ std::vector<keeper> keeper_changes::wanted() const {
   if (!is_asked_for && std::ranges::none_of(newest.members, is_leaver)) return all;
   std::vector<keeper> absent = all;
   std::erase_if(absent, [&](const keeper& one) { return has_name(here, one.name); });
-  return without_absent(std::move(all), absent);
+  const bool has_grown = all.size() > before;
+  all = without_absent(std::move(all), absent);
+  return has_grown ? with_dropped(std::move(all)) : all;
+}
+
+// Two keepers need both. With an absent third, any two will do.
+std::vector<keeper> keeper_changes::with_dropped(std::vector<keeper> all) const {
+  const std::uint32_t quorum = quorum_of(all);
+  for (const keeper& one : dropped_) {
+    if (has_name(all, one.name) || is_dismissed(one)) continue;
+    all.insert(all.begin(), one);
+    if (quorum_of(all) > quorum || all.size() > base::limits::members_max) all.erase(all.begin());
+  }
+  return all;
+}
+
+void keeper_changes::note_committed(const keeper_set& keepers) {
+  for (const keeper& one : keepers.now) {
+    std::erase_if(dropped_, [&](const keeper& old) { return old.name == one.name; });
+    if (keepers.is_changing && !has_name(keepers.next, one.name)) dropped_.insert(dropped_.begin(), one);
+  }
+  std::erase_if(dropped_, [&](const keeper& one) { return !keepers.is_binding() || is_dismissed(one); });
+  if (dropped_.size() > base::limits::members_max) dropped_.resize(base::limits::members_max);
 }
 
 bool keeper_changes::holds_leavers() const {

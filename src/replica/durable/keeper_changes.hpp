@@ -22,6 +22,8 @@ class keeper_changes {
 
   /// The keepers of the next view; nothing if they stay as they are. The newest view is committed.
   [[nodiscard]] std::optional<keeper_set> next_step() const;
+  /// At every member, since it may lead later.
+  void note_committed(const keeper_set& keepers);
   /// Nobody may leave yet: the keepers have to change first, and that may need its file.
   [[nodiscard]] bool holds_leavers() const;
   /// The next eviction has to wait until no file in a quorum names its member as a keeper: that could not
@@ -32,6 +34,8 @@ class keeper_changes {
 
  private:
   [[nodiscard]] bool is_banned(const std::string& name) const;
+  [[nodiscard]] bool is_dismissed(const keeper& one) const;
+  [[nodiscard]] std::vector<keeper> with_dropped(std::vector<keeper> all) const;
   [[nodiscard]] std::vector<keeper> present() const;
   [[nodiscard]] std::vector<keeper> wanted() const;
   [[nodiscard]] std::optional<keeper_set> begin() const;
@@ -41,6 +45,8 @@ class keeper_changes {
   const storing& storing_;
   const leaving& leaving_;
   const requests& requests_;
+
+  std::vector<keeper> dropped_;  ///< because they were absent; the newest first
 };
 
 }  // namespace hauberk::replica

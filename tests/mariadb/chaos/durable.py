@@ -247,6 +247,9 @@ def copied_keeper(miss: Callable[[Site], None], first_stays: bool,
     demand("n3 has needed a copy",
            miss is miss_ddl or site.full_copies() > copies)
     with step("n1 loses power, and n2 and n3 go on"):
+        wait("n3 is a keeper", lambda: {
+            "hauberk_keepers_present": "2", "hauberk_durable": "ON"
+        }.items() <= third.status().items())
         crash(site, [first])
         writers = go_on(site, [second], writers)
     with step("n1 catches up"):

@@ -176,6 +176,7 @@ constexpr scenario all[] = {
     {"spare_keeper_gets_batches", spare_keeper_gets_batches, in_batches},
     {"needed_keeper_is_to_be_evicted", needed_keeper_is_to_be_evicted, plain<2>},
     {"all_evict_themselves", all_evict_themselves, plain<3>},
+    {"dropped_keeper_counts_again", dropped_keeper_counts_again, plain<3>},
     {"few_files_are_lost", few_files_are_lost, three_or_five},
     {"most_files_are_lost", most_files_are_lost, plain<3>},
     {"founder_has_less_than_one_outside", founder_has_less_than_one_outside, plain<2>},

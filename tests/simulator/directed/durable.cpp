@@ -298,7 +298,8 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
 void admitted_just_before_the_power_cut(stage& s) {
   configure_durable(s);
   s.form(1);
-  s.start(1);
+  const recovered_position saved = s.at(0).state();
+  s.restart(1, saved);
   s.expect([&] { return s.weight_in_log(1, 0) == 0; });
   s.hold({0}, {1});
   s.wait(50ms);
@@ -308,7 +309,7 @@ void admitted_just_before_the_power_cut(stage& s) {
   s.group().wires().reset(0, 1);
   s.group().heal();
   s.arrive();
-  s.restart(0, {});
+  s.restart(0, saved);
   const seat_id seat = s.status(1).self;
   s.demand([&] { return s.at(1).who()->view != nullptr; }, "B joins");
   s.demand([&] { return s.at(1).who()->view->history != old && s.status(1).self != seat; },
@@ -382,6 +383,23 @@ void all_evict_themselves(stage& s) {
   s.arrive();
   const auto runs = [&](machine_index i) { return s.at(i).is_running(); };
   s.demand([&] { return std::ranges::count_if(all, runs) == 1; }, "all but the last are evicted");
+}
+
+// B has crashed, and C leaves and returns, as for a copy. A is the only keeper meanwhile. Then it is lost.
+void dropped_keeper_counts_again(stage& s) {
+  const machine_list all = form_durable(s);
+  remove_by_crash(s, all[1], all[0]);
+  s.at(all[2]).leave();
+  s.expect([&] { return !s.at(all[2]).is_running(); });
+  write(s, all[0], 5);
+  bring_back(s, {all[2]});
+  demand_primary(s, {all[2]});
+  s.wait(s.suspect() * 2);
+  cut_power(s, {all[0]});
+  s.arrive();
+  bring_back(s, {all[1]});
+  demand_primary(s, {all[1], all[2]});
+  s.settle();
 }
 
 }  // namespace hauberk::simulator::directed

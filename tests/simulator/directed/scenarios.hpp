@@ -57,6 +57,7 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s);
 void admitted_just_before_the_power_cut(stage& s);
 void fence_passes_the_leaders_unstored_messages(stage& s);
 void spare_keeper_gets_batches(stage& s);
+void dropped_keeper_counts_again(stage& s);
 void all_evict_themselves(stage& s);
 void needed_keeper_is_to_be_evicted(stage& s);
 

@@ -267,6 +267,30 @@ TEST_F(one_keeper, founds_once_a_quorum_has_promised) {
   EXPECT_TRUE(founds());
 }
 
+TEST_F(one_keeper, leaves_room_for_the_views_of_an_era_that_was_promised) {
+  restart();
+  file_state file = file_of('b', 10);
+  file.promised = 1'000'000;
+  hear('b', file);
+  EXPECT_FALSE(founds());
+  EXPECT_GT(asked<label_file>().value_or(label_file{}).era, file.promised + 10'000);
+}
+
+TEST_F(one_keeper, as_follower_releases_the_entries_of_others_only_when_it_is_told) {
+  begin("abc", 'b');
+  log_.store_upto(2);
+  commit(durable_view());
+  log_.append_noop(my_.epoch(), {});
+  log_.apply_past();
+  storing_.handle_file(file_of('a', 3), 0);
+  storing_.handle(peer_of('c'), synced{process_of('c'), 3, 2});
+  storing_.advance();
+  ASSERT_EQ(storing_.counted(), 3U);
+  EXPECT_EQ(my_.progress.released(), 2U);
+  storing_.handle(peer_of('b'), synced{process_of('b'), 0, 3});
+  EXPECT_EQ(my_.progress.released(), 3U);
+}
+
 TEST_F(one_keeper, copies_a_higher_file_before_it_asks_for_promises) {
   restart();
   hear('b', file_of('b', 12));
