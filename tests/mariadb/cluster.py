@@ -169,6 +169,8 @@ def contents_of(server):
             " AND table_type = 'BASE TABLE' ORDER BY 1, 2")]
         result = {name: (without_counter(client.query(f"SHOW CREATE TABLE {name}")[0][1]),
                          client.query(f"CHECKSUM TABLE {name}")[0][1]) for name in tables}
+        for name, (definition, _) in result.items():  # CHECKSUM TABLE varies for the same rows with a generated column
+            if "GENERATED ALWAYS" in definition: result[name] = definition, sorted(client.query(f"SELECT * FROM {name}"), key=repr)
         result["routines"] = client.query(f"SELECT db, name, type, body FROM mysql.proc WHERE db NOT IN {SYSTEM} ORDER BY 1, 2")
         result["accounts"] = client.query("SELECT Host, User, Priv FROM mysql.global_priv ORDER BY 1, 2")
     return result
