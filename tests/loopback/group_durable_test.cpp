@@ -220,6 +220,7 @@ TEST_F(GroupDurable, AFileThatCatchesUpDoesNotSyncEachRecord) {
   const slow_disk slow(file_of("db3"), 200ms);
   restart("db3");
   ASSERT_TRUE(at("db3").log().wait_members({"db1", "db2", "db3"}));
+  ASSERT_TRUE(at("db3").log().wait_settled());  // it has its vote
   nodes_.erase("db2");
   (void)write("db1", 1);  // needs the file of db3, which would take a minute
 }
