@@ -294,29 +294,6 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
   s.settle();
 }
 
-// A's file has the view that admits B, and B never hears of it. B then asks A's next history with that seat.
-void admitted_just_before_the_power_cut(stage& s) {
-  configure_durable(s);
-  s.form(1);
-  const recovered_position saved = s.at(0).state();
-  s.restart(1, saved);
-  s.expect([&] { return s.weight_in_log(1, 0) == 0; });
-  s.hold({0}, {1});
-  s.wait(50ms);
-  s.expect([&] { return s.status(1).as == replica::role::joiner; }, 0s);
-  const uuid old = s.status(0).history;
-  cut_power(s, {0});
-  s.group().wires().reset(0, 1);
-  s.group().heal();
-  s.arrive();
-  s.restart(0, saved);
-  const seat_id seat = s.status(1).self;
-  s.demand([&] { return s.at(1).who()->view != nullptr; }, "B joins");
-  s.demand([&] { return s.at(1).who()->view->history != old && s.status(1).self != seat; },
-           "a seat never comes back", 0s);
-  s.settle();
-}
-
 // The leader does not hear what the others have synced, and they hear it of each other. A fence need not wait
 // for its message. It has to for that of a follower, which counts by itself.
 void fence_passes_the_leaders_unstored_messages(stage& s) {

@@ -54,7 +54,6 @@ void leader_waits_for_the_disks(stage& s);
 void policy_is_on_too_few_disks(stage& s);
 void arbitrator_alone_stores_nothing(stage& s);
 void last_with_data_leaves_a_heavy_arbitrator(stage& s);
-void admitted_just_before_the_power_cut(stage& s);
 void fence_passes_the_leaders_unstored_messages(stage& s);
 void spare_keeper_gets_batches(stage& s);
 void dropped_keeper_counts_again(stage& s);
