@@ -144,9 +144,9 @@ void core::tune(const settings& how) {
   judge_primacy();
 }
 
-void core::handle_link_up(uuid process, std::string name) {
+void core::handle_link_up(uuid process, std::string name, std::optional<std::uint8_t> segment) {
   handle_link_down(process);
-  peer& p = my_.peers.link_up(process, std::move(name), my_.now);
+  peer& p = my_.peers.link_up(process, std::move(name), my_.now, segment);
   heartbeats_.note_link_up(p);
   relaying_.note_link_up(p);
   relaying_.note_links_changed();

@@ -25,6 +25,7 @@ struct data {
   std::uint64_t total = 0;
   std::uint64_t offset = 0;
   std::vector<base::buffer> payloads;
+  seat_id origin{};  ///< not nil: they are this seat's, and the sender is their forwarder
 
   bool operator==(const data&) const = default;
 };
@@ -74,6 +75,15 @@ struct held {
   bool operator==(const held&) const = default;
 };
 
+/// How the sender of a beat wants to get the payloads of other segments (segments.md).
+struct subscription {
+  uuid forwarder;           ///< brings me your payloads, so do not send them; nil = send them
+  std::vector<uuid> wants;  ///< pass the payloads of these processes on to me
+  bool is_resting = false;  ///< choose another forwarder than me, if there is one
+
+  bool operator==(const subscription&) const = default;
+};
+
 /// Heartbeat, numbered and echoed: a link is up while my beats come back.
 struct beat {
   std::uint64_t number = 0;  ///< of this beat, per sender and receiver
@@ -88,6 +98,7 @@ struct beat {
   std::uint64_t asks_pledge = 0;  ///< of a leader: elect nobody else for a while; 0 = it does not ask
   std::uint64_t pledged = 0;      ///< to the receiver: the newest of these that the sender has granted
   bool is_disk_slow = false;      ///< of the sender: nothing that moves weight may rest on its word now
+  subscription subscribes{};
 
   bool operator==(const beat&) const = default;
 };

@@ -61,6 +61,7 @@ struct settings {
   std::uint64_t backlog_entries_max = 0;         ///< the same in entries; 0 = any
   bool recovers = true;                          ///< takes part in re-forming a group that died (pc.recovery)
   base::duration policy_timeout = std::chrono::seconds(10);  ///< for all to prove one that is prepared
+  std::uint8_t segment = 0;                                  ///< payloads cross to each other segment once
 
   /// No lease lasts longer than this.
   [[nodiscard]] base::duration lease_max() const { return std::max(suspect_timeout, suspect_longest); }
@@ -255,8 +256,9 @@ struct status {
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application
   bool is_batching = false;         ///< messages gather for a follower, or for the own application
   std::uint64_t elections = 0, refused_messages = 0, fetches = 0;
-  std::uint64_t pool_bytes = 0;     ///< of `window_bytes`, what is not in the log
-  std::size_t mesh_incomplete = 0;  ///< at the leader: joiners that a missing link keeps out
+  std::uint64_t forwarded_bytes = 0;  ///< of payloads, counted for each receiver
+  std::uint64_t pool_bytes = 0;       ///< of `window_bytes`, what is not in the log
+  std::size_t mesh_incomplete = 0;    ///< at the leader: joiners that a missing link keeps out
   std::size_t peers = 0, senders = 0, holdings = 0, joiners = 0, events = 0;  ///< how many are remembered
 };
 
@@ -267,6 +269,7 @@ struct member_status {
   bool is_suspected = false;        ///< it does not answer
   bool is_behind = false;           ///< its application is, by the group's limit
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by its application
+  uuid forwarder{};                 ///< passes its payloads on to this member; nil = they come directly
 };
 
 /// The same for a keeper.
@@ -330,8 +333,10 @@ class replica {
 
   // Inputs.
 
-  /// A greeted, authorised link to `process` is up (exactly one at a time per process).
-  void handle_link_up(time_point now, uuid process, std::string name);
+  /// A greeted, authorised link to `process` is up (exactly one at a time per process). Without a
+  /// `segment` it has an older version, which neither forwards nor is forwarded.
+  void handle_link_up(time_point now, uuid process, std::string name,
+                      std::optional<std::uint8_t> segment = std::nullopt);
   void handle_link_down(time_point now, uuid process);
   /// The kernel at the member's address refused a dial, or the address answers as another process
   /// (PROTOCOL 16). Counts as silence until a link is up again.

@@ -154,7 +154,11 @@ replica::beat take(taker& with, const Beat& from) {
           from.is_behind(),
           from.asks_pledge(),
           from.pledged(),
-          from.is_disk_slow()};
+          from.is_disk_slow(),
+          {with.id(from.forwarder()),
+           with.list("the number of senders to forward", from.wants(), limits::members_max,
+                     [&](const std::string& one) { return with.id(one); }),
+           from.is_resting()}};
 }
 
 replica::fetch take(taker&, const Fetch& from) {
@@ -323,6 +327,7 @@ std::optional<replica::body> take_body(taker& with, const Frame& head, const bas
   switch (found.kind) {
     case Frame::kDataFieldNumber: {
       replica::data made;
+      if (head.data().has_origin()) made.origin = with.seat(head.data().origin());
       take_run(with, made, head.data(), take_payloads(with, head, frame, found));
       return made;
     }

@@ -34,6 +34,7 @@ void put(Frame& frame, const replica::data& what) {
   into.set_first(what.first);
   into.set_total(what.total);
   into.set_offset(what.offset);
+  if (!what.origin.is_nil()) put(into.mutable_origin(), what.origin);
   put_sizes(frame, what.payloads);
 }
 
@@ -114,6 +115,9 @@ void put(Frame& frame, const replica::beat& what) {
   into.set_is_disk_slow(what.is_disk_slow);
   into.set_asks_pledge(what.asks_pledge);
   into.set_pledged(what.pledged);
+  put(into.mutable_forwarder(), what.subscribes.forwarder);
+  for (const uuid& one : what.subscribes.wants) put(into.add_wants(), one);
+  into.set_is_resting(what.subscribes.is_resting);
 }
 
 void put(Frame& frame, const replica::fetch& what) {

@@ -168,6 +168,8 @@ struct member_state : role_state, log_state {
   [[nodiscard]] duration stale_after() const;
   [[nodiscard]] bool is_direct(const peer& p) const { return p.is_up && now - p.direct_at < stale_after(); }
   [[nodiscard]] bool is_reachable(const peer& p) const { return p.is_up || !p.via.is_nil(); }
+  /// In another segment.
+  [[nodiscard]] bool is_far(const peer& p) const { return p.segment && p.segment != settings.segment; }
   [[nodiscard]] std::vector<uuid> relayable() const;
 
   // ---- the log and what others hold of it ----

@@ -195,6 +195,7 @@ class message_maker {
     switch (kind) {
       case 0: {
         replica::data made;
+        if (const auto origin = seat(); flag() && !origin.is_nil()) made.origin = origin;
         fill_run(made);
         return made;
       }
@@ -203,10 +204,19 @@ class message_maker {
       case 2:
         return replica::held{number(), number(), number(), number()};
       case 3:
-        return replica::beat{number(), number(), number(),
-                             id(),     number(), list(base::limits::members_max, [&] { return id(); }),
-                             number(), number(), flag(),
-                             number(), number(), flag()};
+        return replica::beat{number(),
+                             number(),
+                             number(),
+                             id(),
+                             number(),
+                             list(base::limits::members_max, [&] { return id(); }),
+                             number(),
+                             number(),
+                             flag(),
+                             number(),
+                             number(),
+                             flag(),
+                             {id(), list(base::limits::members_max, [&] { return id(); }), flag()}};
       case 4:
         return replica::resume{id(), number(), seat(), number(), number(), number(), flag()};
       case 5:
