@@ -71,8 +71,11 @@ clock=$(mktemp)
 trap 'rm -f "$log" "$clock"' EXIT
 
 late=" $(sed 's/#.*//' tests/mutants/late | tr -s ' \n' ' ') "
-mapfile -t durable < <(sed -n '/^}  ..  *namespace$/,$ s/^void \([a-z_]*\)(stage& s) {$/\1/p' \
-  tests/simulator/directed/durable.cpp)
+scenarios_of() {
+  sed -n '/^}  ..  *namespace$/,$ s/^void \([a-z_]*\)(stage& s) {.*/\1/p' "tests/simulator/directed/$1.cpp"
+}
+mapfile -t durable < <(scenarios_of durable)
+mapfile -t segments < <(scenarios_of segments)
 names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 
@@ -128,6 +131,10 @@ for name in "${names[@]}"; do
     guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')
     "${guests[@]}" >"$log" || { cat "$log"; exit 1; }
     look env HAUBERK_MUTANT="$name" "${guests[@]}" || unnoticed+=("$name")
+  elif [[ $name == segment_* ]]; then
+    look "$sim" --segments --mutant "$name" --from 1 --seeds 30 ||
+      look env HAUBERK_MUTANT="$name" "$unit" ||
+      look "$directed" --mutant "$name" --seeds 5 "${segments[@]}" || unnoticed+=("$name")
   elif [[ $name == durable_* ]]; then
     look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||

@@ -25,6 +25,8 @@ step_simulator() {
     tail -n 1 "$log"
     "$program" --durable --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
+    "$program" --segments --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
+    tail -n 1 "$log"
     "${program%_sim}_provider_sim" --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
     tail -n 1 "$log"
     "${program%_sim}_provider_sim" --durable --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }

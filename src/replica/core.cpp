@@ -34,18 +34,19 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       primacy_(my_, out_, my_.primary, storing_),
       pledges_(my_),
       flow_(my_),
-      heartbeats_(my_, out_, my_.peers, flow_, pledges_),
+      forwarding_(my_, out_),
+      heartbeats_(my_, out_, my_.peers, flow_, pledges_, forwarding_),
       roll_call_(my_, heartbeats_),
       relaying_(my_, out_, my_.peers, outbox_),
       fences_(my_, out_, heartbeats_, pledges_),
       election_(my_, out_, recorder_, pledges_, seed),
       matching_(my_, out_, log_),
       followers_(my_, out_),
-      batching_(my_, followers_, storing_),
-      spread_(my_, out_, my_.senders, outbox_, batching_),
+      batching_(my_, followers_, storing_, forwarding_),
+      spread_(my_, out_, my_.senders, outbox_, batching_, forwarding_),
       ordering_(my_, out_, log_, deaths_, followers_, spread_, batching_),
       commits_(my_, out_, my_.history, log_, recorder_, outbox_),
-      fetching_(my_, out_, log_, my_.senders),
+      fetching_(my_, out_, log_, my_.senders, forwarding_),
       serving_(my_, out_),
       history_feed_(my_),
       trimming_(my_, log_, history_feed_),
@@ -214,6 +215,7 @@ void core::flush() {
   if (my_.now >= heartbeats_.next_turn()) take_turn();
   if (my_.is_gone()) return;
   if (relaying_.are_routes_due()) choose_routes();
+  if (forwarding_.is_choice_due()) choose_forwarders();
   consider_reforming();
   if (my_.is_frozen()) return;
   if (my_.is_leader()) roll_call_.age(membership_.is_draining());
@@ -346,6 +348,7 @@ status core::current() const {
   s.elections = elections_won_;
   s.refused_messages = out_.refused();
   s.fetches = fetching_.asked();
+  s.forwarded_bytes = forwarding_.forwarded_bytes();
   s.peers = my_.peers.size();
   s.senders = my_.senders.count();
   s.holdings = my_.history.holdings.size();
@@ -367,7 +370,8 @@ std::vector<member_status> core::member_statuses() const {
     const auto peer = my_.peers.find(m.seat.process);
     made.push_back({m.seat, said == my_.history.holdings.end() ? 0 : my_.surely_held(said->second),
                     my_.is_suspected(m.seat), flow_.is_behind(m.seat),
-                    peer == my_.peers.end() ? 0 : flow_.backlog(peer->second)});
+                    peer == my_.peers.end() ? 0 : flow_.backlog(peer->second),
+                    peer == my_.peers.end() ? uuid{} : forwarding_.forwarder_of(peer->second)});
   }
   return made;
 }
@@ -384,6 +388,7 @@ void core::check() const {
 // Once in a keepalive period.
 void core::take_turn() {
   heartbeats_.begin_turn();
+  forwarding_.consider_resting();
   choose_routes();
   heartbeats_.beat_all();
   commits_.announce_in_turn();
@@ -404,6 +409,14 @@ void core::choose_routes() {
     heartbeats_.beat_to(*p);
   }
   for (const peer* p : routes.new_way) repeat_to(*p);
+  choose_forwarders();
+}
+
+// A sender hears where to go on before it hears that it shall.
+void core::choose_forwarders() {
+  const forwarding::changes changed = forwarding_.choose();
+  for (const peer* p : changed.direct) spread_.send_resume(*p, asks::payloads);
+  if (changed.is_any) heartbeats_.beat_soon();
 }
 
 // No relayed frame is certain to arrive. So what the other must know is repeated with every beat.

@@ -43,6 +43,7 @@
 #include "replica/ordering/batching.hpp"
 #include "replica/ordering/commits.hpp"
 #include "replica/ordering/fetching.hpp"
+#include "replica/ordering/forwarding.hpp"
 #include "replica/ordering/ordering.hpp"
 #include "replica/ordering/outbox.hpp"
 #include "replica/ordering/serving.hpp"
@@ -125,6 +126,7 @@ class core {
   // core.cpp
   void take_turn();
   void choose_routes();
+  void choose_forwarders();
   void repeat_to(const peer& p);
   void consider_changes();
   void order_broadcasts();
@@ -135,6 +137,7 @@ class core {
   // dispatch.cpp
   void take_message(peer& from, const envelope& message, bool is_relayed);
   void take(peer& from, const beat& m, bool is_relayed);
+  void take(const peer& from, const data& m, bool is_relayed);
   void take(peer& from, const resume& m, bool is_relayed);
   void take(const peer& from, const held& m);
   void take(const peer& from, const vote_request& m);
@@ -190,6 +193,7 @@ class core {
   primacy primacy_;
   pledges pledges_;
   flow flow_;
+  forwarding forwarding_;
   heartbeats heartbeats_;
   roll_call roll_call_;
   relaying relaying_;

@@ -52,7 +52,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
         from.process, "an epoch that no election can have led to; here it is " + std::to_string(my_.epoch()));
   std::visit(by_kind{
                  [&](const beat& m) { take(from, m, is_relayed); },
-                 [&](const data& m) { spread_.handle(from, m, is_relayed); },
+                 [&](const data& m) { take(from, m, is_relayed); },
                  [&](const resume& m) { take(from, m, is_relayed); },
                  [&](const order& m) {
                    if (const auto upto = ordering_.handle(from, m)) commits_.note_ordered(from, *upto);
@@ -96,12 +96,21 @@ void core::take(peer& from, const beat& m, bool is_relayed) {
   if (heard.have_links_changed) relaying_.note_links_changed();
   if (!heard.is_newest) return;
   flow_.handle(from, m);
+  forwarding_.handle(from, m.subscribes);
+  seats_.notice_force(from);
   if (pledges_.handle(from, m)) heartbeats_.echo_soon();
   judge_primacy();
   if (!my_.in_history() || my_.is_joiner()) return;
   if (m.history == my_.history.id) yields_to(from, m.epoch);
   outsiders_.notice(from);
   carry_out(seats_.notice(from));
+}
+
+void core::take(const peer& from, const data& m, bool is_relayed) {
+  if (!m.origin.is_nil()) return spread_.handle_forwarded(from, m);
+  const std::uint64_t refused = out_.refused();
+  spread_.handle(from, m, is_relayed);
+  if (out_.refused() == refused) forwarding_.pass_on(from, m);
 }
 
 void core::take(peer& from, const resume& m, bool is_relayed) {

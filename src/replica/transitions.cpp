@@ -369,8 +369,9 @@ void core::found(view first, epoch_t epoch) {
   log_.append_view(epoch, std::make_shared<const view>(std::move(first)));
   recorder_.hold_view(my_.log.end());
   lead();
-  // Before the claim is taken back, or the others would choose another founder.
-  if (my_.views.newest->keepers.is_on()) heartbeats_.beat_all();
+  // Before the claim is taken back, or the others would choose another founder. And a joiner hears of force
+  // before it is refused.
+  if (my_.views.newest->keepers.is_on() || my_.views.newest->number >= forced_step) heartbeats_.beat_all();
   claims_.note_in_group();
   refounding_.note_in_group();
   claims_.say();

@@ -279,6 +279,21 @@
   M(durable_policy_unrecorded, "counts for a view that its state file lacks")                               \
   M(durable_empty_keeper, "names a file as keeper that cannot claim yet")                                   \
   M(durable_backed_without_data, "an arbitrator stays backed when all members with data are gone")          \
+  M(durable_force_unnoticed, "a member without a quorum does not know that it was overruled")               \
+  /* segments */                                                                                            \
+  M(segment_sent_to_all, "a sender also serves members that have a forwarder")                              \
+  M(segment_not_passed_on, "a forwarder passes nothing on")                                                 \
+  M(segment_wrong_origin, "forwarded payloads count as the forwarder's own")                                \
+  M(segment_no_resume, "a new forwarder does not say what it has")                                          \
+  M(segment_nothing_kept, "a sender keeps nothing for the next forwarder")                                  \
+  M(segment_leader_passed_over, "another member forwards in the leader's segment")                          \
+  M(segment_one_forwards_all, "one member forwards for all senders")                                        \
+  M(segment_frozen_stays, "a frozen forwarder stays chosen")                                                \
+  M(segment_never_rests, "a forwarder that has fallen behind goes on")                                      \
+  M(segment_chain, "a forwarder takes a forwarder itself")                                                  \
+  M(segment_fetches_early, "fetches across the line what is on its way")                                    \
+  M(segment_far_donor, "fetches from another segment what the own one has")                                 \
+  M(segment_arbitrator_awaited, "all wait for an arbitrator behind a thin line")                            \
   /* around the replica */                                                                                  \
   M(restarts_as_itself, "a restarted process has the id of the one before, whose votes count")              \
   M(copy_too_old, "the copy of a state is from before the position that is said with it")

@@ -16,7 +16,9 @@ add_test(NAME simulator.seeds COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600} --jobs 2")
 add_test(NAME simulator.durable COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 2))")
-set_tests_properties(simulator.durable PROPERTIES LABELS simulator TIMEOUT 1800)
+add_test(NAME simulator.segments COMMAND sh -c
+  "exec $<TARGET_FILE:hauberk_sim> --segments --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
+set_tests_properties(simulator.durable simulator.segments PROPERTIES LABELS simulator TIMEOUT 1800)
 # A founder goes on from a copy of a branch that was left. The test fails, too, once the seed no longer gets there.
 add_test(NAME simulator.seed_33000387 COMMAND sh -c "$<TARGET_FILE:hauberk_sim> --seed 33000387 --trace |
   grep -c -e 'back to a branch that was left' -e '^1 seeds, 0 violations' | grep -qx 2")

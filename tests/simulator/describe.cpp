@@ -48,7 +48,8 @@ std::string words(const replica::policy_change& c) {
 struct teller {
   std::string operator()(const replica::data& m) const {
     return "data " + to_string(m.first) + "+" + to_string(m.payloads.size()) +
-           (m.total != 0 ? " chunk at " + to_string(m.offset) + " of " + to_string(m.total) : "");
+           (m.total != 0 ? " chunk at " + to_string(m.offset) + " of " + to_string(m.total) : "") +
+           (m.origin.is_nil() ? "" : " from " + base::to_string(m.origin));
   }
   std::string operator()(const replica::order& m) const {
     std::string text = "order e" + to_string(m.epoch) + " at " + to_string(m.first) + " (made e" +
@@ -65,7 +66,8 @@ struct teller {
   std::string operator()(const replica::beat& m) const {
     return "beat " + to_string(m.number) + " echo " + to_string(m.echo) + " e" + to_string(m.epoch) +
            " view " + to_string(m.view_number) + " links " + to_string(m.links.size()) + " direct " +
-           to_string(m.direct);
+           to_string(m.direct) + (m.subscribes.forwarder.is_nil() ? "" : " has a forwarder") +
+           (m.subscribes.wants.empty() ? "" : " wants " + to_string(m.subscribes.wants.size()));
   }
   std::string operator()(const replica::resume& m) const {
     return "resume e" + to_string(m.epoch) + " of " + base::to_string(m.of) + " have " + to_string(m.have) +

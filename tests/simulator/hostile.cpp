@@ -72,6 +72,7 @@ message_ptr hostile_voice::change_numbers(const replica::envelope& what) {
   if (auto* data = std::get_if<replica::data>(&made.what)) {
     change(data->first);
     if (data->total != 0) change(data->total, data->offset);
+    if (!data->origin.is_nil()) change(data->origin.number);
   } else if (auto* order = std::get_if<replica::order>(&made.what)) {
     change(order->epoch, order->first, order->previous_epoch, order->entry_epoch);
     for (auto& item : order->items) {
@@ -94,6 +95,7 @@ message_ptr hostile_voice::change_numbers(const replica::envelope& what) {
   } else if (auto* beat = std::get_if<replica::beat>(&made.what)) {
     change(beat->number, beat->echo, beat->epoch, beat->view_number);
     if (chance_.percent(20)) beat->links.clear();
+    if (!beat->subscribes.wants.empty()) beat->subscribes.wants = beat->links;
   } else if (auto* resume = std::get_if<replica::resume>(&made.what)) {
     change(resume->epoch, resume->have, resume->of.number);
   } else if (auto* ask = std::get_if<replica::vote_request>(&made.what)) {

@@ -6,6 +6,20 @@
 #include "simulator/codec_check.hpp"
 
 namespace hauberk::simulator {
+namespace {
+
+std::uint64_t payload_bytes_in(const replica::body& what) {
+  std::uint64_t bytes = 0;
+  const auto add = [&]([[maybe_unused]] const auto& m) {
+    if constexpr (requires { m.payloads; }) {
+      for (const base::buffer& one : m.payloads) bytes += one.size();
+    }
+  };
+  std::visit(add, what);
+  return bytes;
+}
+
+}  // namespace
 
 network::network(world& time, machines& ends, sometimes& seen, std::size_t count)
     : time_(time),
@@ -124,6 +138,7 @@ void network::send(machine_index from, const uuid& to, machine_index to_machine,
   channel& out = c.out[end];
   parcel what{message, credit, credit + 64};
   if (credit != 0) {
+    if (is_far(from, to_machine)) crossed_bytes_ += payload_bytes_in(message->what);
     out.bulk.push_back(std::move(what));
   } else {
     // Of the beats and holdings that did not leave yet only the newest is of use, as in the real link.
@@ -157,9 +172,10 @@ void network::pump(connection_index which, std::size_t end) {
                     [this, which, side = static_cast<std::uint32_t>(end)] { give_credit(which, side); });
       }
     }
-    const auto line = std::chrono::nanoseconds(what.bytes * 1000000000U / weather_.bytes_per_second);
-    out.line_free = std::max(out.line_free, time_.now()) + line;
     const direction& way = blocked_[pair(c.machine[end], c.machine[1 - end])];
+    const std::uint64_t rate = way.rate != 0 ? way.rate : weather_.bytes_per_second;
+    const auto line = std::chrono::nanoseconds(what.bytes * 1000000000U / rate);
+    out.line_free = std::max(out.line_free, time_.now()) + line;
     time_point due = out.line_free + way.delay;
     if (weather_.jitter > 0us) due += chance(c.machine[end], c.machine[1 - end]).below(weather_.jitter);
     out.last_due = std::max({out.last_due, due, c.up_at[1 - end]});

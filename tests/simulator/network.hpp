@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,8 @@ using machine_index = std::size_t;
 using connection_index = std::uint32_t;
 /// More machines than any run has: it numbers pairs, whatever the count is.
 inline constexpr machine_index machines_max = 64;
+/// Of each machine; nothing = it runs a version without segments.
+using segment_list = std::vector<std::optional<std::uint8_t>>;
 using message_ptr = std::shared_ptr<const replica::envelope>;
 
 /// What a process finds in its inbox.
@@ -74,6 +77,20 @@ class network {
     blocked_[pair(from, to)].delay = delay;
   }
 
+  /// From now on that way carries so many bytes a second.
+  void set_rate(machine_index from, machine_index to, std::uint64_t rate) {
+    blocked_[pair(from, to)].rate = rate;
+  }
+
+  /// Before any machine starts.
+  void set_segments(segment_list all) { segments_ = std::move(all); }
+  [[nodiscard]] std::optional<std::uint8_t> segment_of(machine_index which) const { return segments_[which]; }
+  [[nodiscard]] bool is_far(machine_index a, machine_index b) const {
+    return segments_[a] && segments_[b] && segments_[a] != segments_[b];
+  }
+  /// Of the payloads that were sent from one segment to another.
+  [[nodiscard]] std::uint64_t crossed_bytes() const { return crossed_bytes_; }
+
   /// Lets both live processes of two machines greet each other, over a link made with `policy`.
   void connect(machine_index a, machine_index b, const std::string& policy) { connect(a, b, policy, false); }
   /// The same beside the connection that they have, which is closed when the new one is up.
@@ -127,6 +144,7 @@ class network {
   };
   struct direction {
     duration delay{};
+    std::uint64_t rate = 0;     // 0 = that of the weather
     bool is_on = false;         // blocked
     std::uint64_t changes = 0;  // tells one stay from the next
   };
@@ -152,6 +170,8 @@ class network {
   sometimes& seen_;
   std::size_t count_;
   weather weather_;
+  segment_list segments_ = segment_list(count_, std::uint8_t{0});
+  std::uint64_t crossed_bytes_ = 0;
   std::deque<connection> connections_;
   static constexpr connection_index none = ~connection_index{0};
   std::vector<connection_index> current_;  // by pair, both ways

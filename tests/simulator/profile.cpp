@@ -233,6 +233,35 @@ void make_dense(profile& drawn, base::random chance) {
   drawn.ambushes.at(static_cast<std::size_t>(moment::copy)) *= 2;
 }
 
+void make_segments(profile& drawn, base::random chance, bool is_short) {
+  const bool has_late_joiners = drawn.founders < drawn.machines;
+  drawn.machines =
+      one_of<std::size_t>(chance, {3, 3, 3, 4, 4, 4, 4, 5, 5, 6}) + (is_short ? 0 : chance.below(3));
+  drawn.founders = has_late_joiners ? 1 + chance.below(drawn.machines - 1) : drawn.machines;
+  if (drawn.arbitrator) drawn.arbitrator = 1 + chance.below(drawn.machines - 1);
+  const std::size_t count = drawn.machines > 3 && chance.percent(30) ? 3 : 2;
+  for (std::size_t i = 0; i < drawn.machines; ++i)
+    drawn.segments.emplace_back(static_cast<std::uint8_t>(i < count ? i : chance.below(count)));
+  if (drawn.is_upgrading && drawn.machines > 3) drawn.segments[chance.below(drawn.machines)].reset();
+  if (!is_short || drawn.is_dense) return;
+  // The faults and the sizes stay as they were drawn.
+  profile dense = drawn;
+  make_dense(dense, chance);
+  drawn.is_dense = true;
+  drawn.settings.suspect_timeout = dense.settings.suspect_timeout;
+  drawn.settings.keepalive_period = dense.settings.keepalive_period;
+  drawn.settings.inactive_timeout = dense.settings.inactive_timeout;
+  drawn.settings.peer_timeout = dense.settings.peer_timeout;
+  drawn.calm = dense.calm;
+  drawn.storm = dense.storm;
+  drawn.with_codec = dense.with_codec;
+  drawn.fault_gap = dense.fault_gap / 2;
+  drawn.batch_max = dense.batch_max;
+  drawn.burst_max = dense.burst_max;
+  drawn.size_large = std::min(drawn.size_large, dense.size_large);
+  if (!drawn.has_one_writer) drawn.broadcast_gap_us = dense.broadcast_gap_us;
+}
+
 const char* name_of(fault what) { return fault_names[static_cast<std::size_t>(what)]; }
 
 std::string describe(const profile& drawn) {
@@ -252,6 +281,8 @@ std::string describe(const profile& drawn) {
     text += ", batches of " + std::to_string(drawn.settings.batch_delay / 1ms) + " ms";
   if (drawn.has_one_writer) text += ", one writer";
   if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
+  if (!drawn.segments.empty()) text += ", segments";
+  for (const auto& one : drawn.segments) text += one ? " " + std::to_string(*one) : " -";
   if (drawn.is_dense) text += ", dense";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);

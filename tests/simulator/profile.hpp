@@ -66,6 +66,7 @@ struct profile {
   std::vector<std::uint8_t> weights;  ///< of the machines
   bool is_upgrading = false;          ///< members speak different versions of the protocol
   std::optional<std::size_t> arbitrator;
+  segment_list segments;     ///< empty = all are in one
   bool with_codec = true;    ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
   bool is_hostile = false;   ///< one machine lies: then only crashes and bounds are judged
   bool is_guarded = true;    ///< a quorum of what counts always survives; else only safety is judged
@@ -97,6 +98,8 @@ enum class theme { none, chunks, slow_joiner };
 void make_durable(profile& drawn, base::random chance);
 /// Makes the run of a durable group small and short, and aims its faults at the moments that matter.
 void make_dense(profile& drawn, base::random chance);
+/// Spreads the machines over two or three segments. `is_short`: as in a dense run.
+void make_segments(profile& drawn, base::random chance, bool is_short);
 [[nodiscard]] const char* name_of(fault what);
 [[nodiscard]] std::string describe(const profile& drawn);
 

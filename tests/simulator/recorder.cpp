@@ -102,7 +102,18 @@ position_t recorder::position_of(const replica::event& what) {
 // In a history that is over, beyond what the newest one shares with it: nothing is promised there any more.
 bool recorder::is_void(const witness& who, const replica::event& what) const {
   const position_t where = position_of(what);
-  return chronicle_.is_void(who.history, where == 0 ? who.next : where) || is_past_end(who, where);
+  return chronicle_.is_void(who.history, where == 0 ? who.next : where) || is_past_end(who, where) ||
+         (std::holds_alternative<replica::message_event>(what) &&
+          chronicle_.forced.contains(history_of(who, where)) &&
+          chronicle_.is_void(history_of(who, where), where));
+}
+
+// Who catches up before it has joined is in the history of its state.
+const uuid& recorder::history_of(const witness& who, position_t where) const {
+  if (!who.history.is_nil()) return who.history;
+  const bool was_overruled = who.view && chronicle_.forced.contains(who.view->history);
+  return was_overruled && chronicle_.is_void(who.view->history, where - 1) ? who.view->history
+                                                                           : who.recovered.history;
 }
 
 bool recorder::is_past_end(const witness& who, position_t where) const {
@@ -389,11 +400,7 @@ void recorder::deliver(witness& who, position_t where, entry what) {
     chronicle_.over[who.recovered.history] = shared;
     while (chronicle_.log.size() < shared) chronicle_.log.emplace_back().what = kind::unseen;
   }
-  // Who catches up before it has joined is in the history of its state.
-  const bool was_overruled = who.view && chronicle_.forced.contains(who.view->history);
-  const uuid& had = was_overruled && chronicle_.is_void(who.view->history, where - 1) ? who.view->history
-                                                                                      : who.recovered.history;
-  const uuid& lives_in = who.history.is_nil() ? had : who.history;
+  const uuid& lives_in = history_of(who, where);
   if (chronicle_.is_void(lives_in, where)) {  // as has only become known
     who.next = where + 1;
     return;

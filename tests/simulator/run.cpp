@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "simulator/crossing.hpp"
 #include "simulator/faults.hpp"
 #include "simulator/guard.hpp"
 #include "simulator/keepers_return.hpp"
@@ -14,9 +15,10 @@
 namespace hauberk::simulator {
 namespace {
 
-constexpr duration round_time = 200ms;      ///< between two looks at who has ended by itself
-constexpr duration look_time = 50ms;        ///< between two looks at what liveness still waits for
-constexpr std::uint64_t long_one_in = 100;  ///< of the seeds of a durable group; the others are dense
+constexpr duration round_time = 200ms;  ///< between two looks at who has ended by itself
+constexpr duration look_time = 50ms;    ///< between two looks at what liveness still waits for
+constexpr std::uint64_t long_one_in =
+    100;  ///< of the seeds of durable groups and of segments; the others are dense
 
 class seed_run {
  public:
@@ -29,6 +31,7 @@ class seed_run {
         load_(group_, drawn_, actions_),
         faults_(group_, drawn_, staff_, actions_) {
     if (how.trace) group_.time().listen(how.trace);
+    if (!drawn.segments.empty()) group_.wires().set_segments(drawn.segments);
     if (how.is_wired) group_.wire_all();
     base::random chance = group_.time().stream(part::disk, machines_max);
     if (chance.percent(60))
@@ -49,6 +52,7 @@ class seed_run {
     if (drawn_.is_guarded || (drawn_.is_durable && await_keepers(group_, drawn_, staff_))) {
       liveness judge(group_, drawn_, staff_, load_);
       while (!judge.check()) group_.time().run_until(group_.time().now() + look_time);
+      if (!drawn_.segments.empty()) judge_crossing(group_, load_);
     } else {
       group_.time().run_until(time_point(drawn_.paced(how_.length)));
     }
@@ -186,8 +190,9 @@ void run(std::uint64_t seed, const run_options& how, run_result& result) {
   base::random chance(seed);
   profile drawn = draw_profile(chance);
   if (how.is_durable) make_durable(drawn, base::random(~seed));
-  if (how.is_durable && !how.is_long && seed % long_one_in != 0)
-    make_dense(drawn, base::random(base::random(~seed).next()));
+  const bool is_short = !how.is_long && seed % long_one_in != 0;
+  if (how.is_durable && is_short) make_dense(drawn, base::random(base::random(~seed).next()));
+  if (how.has_segments) make_segments(drawn, base::random(~base::random(seed).next()), is_short);
   if (how.chosen.machines != 0) {
     drawn.machines = how.chosen.machines;
     drawn.founders = std::min(drawn.founders, drawn.machines);

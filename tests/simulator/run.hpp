@@ -17,7 +17,8 @@ struct run_options {
   selection chosen;
   bool is_wired = false;    ///< every frame goes through the codec, not some
   bool is_durable = false;  ///< see `make_durable`
-  bool is_long = false;     ///< no durable run is dense; else most are
+  bool has_segments = false;
+  bool is_long = false;  ///< no durable run is dense; else most are
 };
 
 struct run_result {

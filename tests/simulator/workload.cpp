@@ -111,7 +111,7 @@ bool workload::probe(machine_index which) {
   if (!home.is_running() || home.is_paused() || home.who()->is_leaving) return false;
   if (home.who()->is_arbitrator) return true;  // it broadcasts nothing
   std::vector<base::buffer> payloads;
-  payloads.push_back(make(which, home.who()->broadcasts.size(), 16));
+  payloads.push_back(make(which, home.who()->broadcasts.size(), probe_bytes));
   return !home.broadcast(std::move(payloads)).has_value();
 }
 

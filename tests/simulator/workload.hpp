@@ -10,6 +10,8 @@ namespace hauberk::simulator {
 
 class workload {
  public:
+  static constexpr std::size_t probe_bytes = 16;
+
   workload(simulation& group, const profile& drawn, action_list& actions);
 
   void start();

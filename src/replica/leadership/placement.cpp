@@ -14,6 +14,8 @@ namespace {
 constexpr auto placement_period = std::chrono::seconds(10);
 constexpr std::uint64_t busy_bytes =
     64 * 1024;  ///< ordered in that span; below it nobody is worth moving for
+/// The same for a member in another segment, which gains more, and may manage only a few commits a second.
+constexpr std::uint64_t far_busy_bytes = 512;
 
 }  // namespace
 
@@ -156,8 +158,9 @@ const member* placement::busiest_heir() {
     const sender* s = my_.senders.find(seat);
     return s == nullptr ? 0 : s->ordered_bytes - epoch_.ordered_before[seat];
   };
-  const std::uint64_t least = std::max(2 * share(my_.self), busy_bytes);
   const member* heir = best_heir([&](const member& m) {
+    const bool is_far = my_.is_far(my_.peers.at(m.seat.process));
+    const std::uint64_t least = std::max(2 * share(my_.self), is_far ? far_busy_bytes : busy_bytes);
     const bool is_busy =
         share(m.seat) > least && !m.arbitrator && my_.is_linked_with_quorum(m) && !flow_.is_behind(m.seat);
     return is_busy ? share(m.seat) : 0;

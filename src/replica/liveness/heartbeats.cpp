@@ -103,6 +103,7 @@ void heartbeats::beat_to(peer& p) {
       my_.disk.busy_since != time_point{} && my_.now >= my_.disk.busy_since + my_.settings.keepalive_period;
   m.asks_pledge = pledges_.to_ask_for();
   m.pledged = pledges_.given_to(p.process);
+  m.subscribes = forwarding_.subscription_to(p);
   // Many fences cause many beats. So many are noted that their echoes are recognised, however long the way.
   const auto note = [&](auto& sent) {
     const bool is_soon = !sent.empty() && my_.now - sent.back().second < my_.settings.suspect_timeout / 512;

@@ -10,6 +10,7 @@
 
 #include "replica/delivery/flow.hpp"
 #include "replica/leadership/pledges.hpp"
+#include "replica/ordering/forwarding.hpp"
 #include "replica/output.hpp"
 #include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
@@ -19,8 +20,9 @@ namespace hauberk::replica {
 
 class heartbeats {
  public:
-  heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const pledges& pledges)
-      : my_(my), out_(out), peers_(peers), flow_(flow), pledges_(pledges) {}
+  heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const pledges& pledges,
+             const forwarding& forwarding)
+      : my_(my), out_(out), peers_(peers), flow_(flow), pledges_(pledges), forwarding_(forwarding) {}
 
   /// What a beat has shown.
   struct news {
@@ -79,6 +81,7 @@ class heartbeats {
   peer_table& peers_;
   const flow& flow_;
   const pledges& pledges_;
+  const forwarding& forwarding_;
 
   per_process<process_beats> processes_;
   per_link<link_beats> links_;

@@ -23,7 +23,7 @@ next_step seats::handle(const peer& from, const removed& m) {
                               "what was committed here since then is void"
                             : ", which went on from the one here") +
                  "; this member asks to join it");
-    if (is_forced) overruled_ = my_.history.id;
+    if (is_forced) forced_ = m.history;
     return step::end_seat{m.what.last, m.known};
   }
   // A process that does not remember me may not know the view that admitted me, and then its message means
@@ -53,6 +53,12 @@ next_step seats::notice(const peer& other) const {
   return step::end_seat{};
 }
 
+// A seat ends in many ways, and may have ended before the two sides meet.
+void seats::notice_force(const peer& other) {
+  if (seated_in_ != 0 && !other.history.is_nil() && other.view_number >= seated_in_ + forced_step / 2)
+    forced_ = other.history;
+}
+
 // The group may have admitted this seat and died before this node heard of it. The founder need not know of
 // that view, and admits the seat again.
 next_step seats::consider_earlier_admission() const {
@@ -68,6 +74,8 @@ next_step seats::consider_earlier_admission() const {
 bool seats::note_committed(const view& v) {
   if (v.find(my_.self) != nullptr) {
     seat_.is_admitted = true;
+    seated_in_ = v.number;
+    forced_ = {};
     return true;
   }
   if (!seat_.is_admitted) return false;  // a view from before my own

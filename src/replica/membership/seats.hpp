@@ -15,6 +15,8 @@ class seats {
   [[nodiscard]] next_step handle(const peer& from, const removed& m);
   /// A beat of that process has come.
   [[nodiscard]] next_step notice(const peer& other) const;
+  /// The same, also while this process has no seat.
+  void notice_force(const peer& other);
   /// True if that may change whether this member is primary.
   [[nodiscard]] bool note_committed(const view& v);
   /// Joins anew if the application is so far behind that this member never reaches the newest view.
@@ -29,7 +31,7 @@ class seats {
   void take_new() { ++self_.number; }
 
   /// Another history was forced beside the one of this member.
-  [[nodiscard]] bool is_overruled() const { return !overruled_.is_nil() && overruled_ == my_.history.id; }
+  [[nodiscard]] bool is_overruled() const { return !forced_.is_nil() && forced_ != my_.history.id; }
   /// The newest position at which it was told that a seat of this process was removed.
   [[nodiscard]] position_t removed_at() const { return removed_at_; }
 
@@ -40,8 +42,9 @@ class seats {
 
   seat_id& self_;
   position_t removed_at_ = 0;
-  uuid overruled_;            ///< a history of mine beside which another one was forced
-  time_point stuck_since_{};  ///< since when my application keeps me from the newest view
+  std::uint64_t seated_in_ = 0;  ///< the newest committed view that had a seat of this process
+  uuid forced_;                  ///< a history that was forced since then
+  time_point stuck_since_{};     ///< since when my application keeps me from the newest view
 };
 
 }  // namespace hauberk::replica

@@ -95,6 +95,16 @@ void batching::choose_followers() {
     else if (has_news)
       p->is_news_deferred = defer(true, p->batch_at, p->active_at);
   }
+  release_forwarders();
+}
+
+// A member that gets the order now needs the payloads, too.
+void batching::release_forwarders() {
+  for (const auto& [process, p] : my_.peers) {
+    if (!my_.is_far(p) || is_deferred(p) || followers_.next_order(p) > my_.log.end()) continue;
+    if (const peer* forwarder = my_.find_peer(forwarding_.forwarder_to(p)))
+      listeners_[*forwarder].is_deferred = false;
+  }
 }
 
 // What waits here must not look like a slow application.

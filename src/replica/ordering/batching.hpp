@@ -7,6 +7,7 @@
 
 #include "replica/durable/storing.hpp"
 #include "replica/leadership/followers.hpp"
+#include "replica/ordering/forwarding.hpp"
 #include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
@@ -14,8 +15,9 @@ namespace hauberk::replica {
 
 class batching {
  public:
-  batching(const member_state& my, const followers& followers, const storing& storing)
-      : my_(my), followers_(followers), storing_(storing) {}
+  batching(const member_state& my, const followers& followers, const storing& storing,
+           const forwarding& forwarding)
+      : my_(my), followers_(followers), storing_(storing), forwarding_(forwarding) {}
 
   /// Nothing waits, until `choose` says so again.
   void release();
@@ -51,6 +53,7 @@ class batching {
   [[nodiscard]] bool is_busy();
   [[nodiscard]] bool is_steady() const;
   void choose_followers();
+  void release_forwarders();
   [[nodiscard]] bool may_delivery_wait();
   [[nodiscard]] bool is_little(position_t first, position_t last) const;
   /// Whether what has gathered since the batch at `batch_at` waits on. If not, that is now.
@@ -59,6 +62,7 @@ class batching {
   const member_state& my_;
   const followers& followers_;
   const storing& storing_;
+  const forwarding& forwarding_;
 
   per_link<listener> listeners_;
   time_point due_ = base::never;

@@ -119,6 +119,7 @@ next_step fetching::consider() {
     return step::catch_up{
         transfer_words("this member has", my_.progress.held(), moved_on->name, gone_.at(moved_on->process))};
   if (source == nullptr) return {};
+  if (my_.is_far(*source) && is_crossing(at, may_still_come)) return {};
   // The sender brings it as soon as anybody can, however slow the link. If it were asked for, it would come
   // twice. On that link it is behind what I asked for before.
   if (may_still_come && source == p) {
@@ -168,8 +169,8 @@ time_point fetching::next_deadline() const {
 }
 
 // The donor is the first member after me in the order of processes that holds the next entry, so several
-// joiners ask several donors. The leader comes after these, and members that are quiet or did not answer come
-// last. If no member has the entry any more, this one needs a history file or a copy.
+// joiners ask several donors. The leader comes after these, then other segments, and members that are quiet
+// or did not answer come last. If no member has the entry any more, this one needs a history file or a copy.
 fetching::donors fetching::choose_donor() const {
   const peer *best = nullptr, *gone_donor = nullptr;
   int best_rank = 0;
@@ -195,7 +196,8 @@ fetching::donors fetching::choose_donor() const {
       continue;
     }
     const bool is_slow = my_.is_quiet(p) || !my_.is_direct(p) || (process == donor_ && my_.now >= until_);
-    if (is_slow) rank += 4;
+    if (my_.is_far(p)) rank += 4;
+    if (is_slow) rank += 8;
     if (best != nullptr && best_rank <= rank) continue;
     best = &p;
     best_rank = rank;
@@ -203,14 +205,35 @@ fetching::donors fetching::choose_donor() const {
   return {best, is_leader_gone ? gone_donor : nullptr};
 }
 
+// The payload at `at` is on its way into this segment: from its sender, or because my
+// forwarder fetches it. The order overtakes payloads, on a thin line by far.
+bool fetching::is_crossing(position_t at, bool may_still_come) const {
+  const sender& s = my_.senders[my_.log.at(at).sender];
+  const duration patience = my_.settings.ask_again_after();
+  const bool is_continued = last_ != 0 && my_.progress.held() == last_;
+  if (may_still_come && !is_continued && my_.now < stuck_since_ + patience) return true;
+  const peer* origin = my_.find_peer(s.seat.process);
+  // A full line delays the beats, so that its links may seem broken.
+  const bool is_flowing = origin != nullptr && origin->is_up && my_.now < s.brought_at + patience;
+  if (is_flowing && is_ahead_of_sender(at)) return true;
+  const peer* forwarder = origin == nullptr ? nullptr : my_.find_peer(forwarding_.forwarder_of(*origin));
+  return forwarder != nullptr && my_.now < stuck_since_ + patience &&
+         my_.held_here({forwarder->process, forwarder->seat}) <= my_.progress.held();
+}
+
 // Whether `source` will send it by itself, as a live broadcast of its own. That is not so for what was
 // ordered before my admission. If such payloads were asked for as well, each would come twice and delay
 // everything else on a slow link.
 bool fetching::comes_unasked(const peer& source, position_t at) const {
   const sender& s = my_.senders[my_.log.at(at).sender];
-  return s.seat == seat_id{source.process, source.seat} && my_.log.at(at).sequence > s.received.have() &&
-         s.received.begun_now() <= my_.log.at(at).sequence && my_.is_direct(source) && !s.is_gapped &&
-         (my_.seat.is_admitted || at > my_.views.newest_at) && my_.is_in_newest(s.seat);
+  return s.seat == seat_id{source.process, source.seat} && my_.is_direct(source) && is_ahead_of_sender(at);
+}
+
+// What comes from its sender has not got there yet, and will.
+bool fetching::is_ahead_of_sender(position_t at) const {
+  const sender& s = my_.senders[my_.log.at(at).sender];
+  return my_.log.at(at).sequence > s.received.have() && s.received.begun_now() <= my_.log.at(at).sequence &&
+         !s.is_gapped && (my_.seat.is_admitted || at > my_.views.newest_at) && my_.is_in_newest(s.seat);
 }
 
 }  // namespace hauberk::replica

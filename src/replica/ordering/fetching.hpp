@@ -5,6 +5,7 @@
 #include <map>
 
 #include "replica/next_step.hpp"
+#include "replica/ordering/forwarding.hpp"
 #include "replica/output.hpp"
 #include "replica/state/log_writer.hpp"
 #include "replica/state/member_state.hpp"
@@ -16,8 +17,9 @@ namespace hauberk::replica {
 
 class fetching {
  public:
-  fetching(const member_state& my, output& out, log_writer& log, senders& senders)
-      : my_(my), out_(out), log_(log), senders_(senders) {}
+  fetching(const member_state& my, output& out, log_writer& log, senders& senders,
+           const forwarding& forwarding)
+      : my_(my), out_(out), log_(log), senders_(senders), forwarding_(forwarding) {}
 
   void handle(const peer& from, const fetched& m);
 
@@ -48,12 +50,15 @@ class fetching {
   [[nodiscard]] std::uint64_t partial(position_t at) const;
   void ask(const peer& source, position_t at, bool may_still_come);
   [[nodiscard]] donors choose_donor() const;
+  [[nodiscard]] bool is_crossing(position_t at, bool may_still_come) const;
   [[nodiscard]] bool comes_unasked(const peer& source, position_t at) const;
+  [[nodiscard]] bool is_ahead_of_sender(position_t at) const;
 
   const member_state& my_;
   output& out_;
   log_writer& log_;
   senders& senders_;
+  const forwarding& forwarding_;
 
   uuid donor_;
   position_t last_ = 0;  ///< asked for up to here

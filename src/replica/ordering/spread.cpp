@@ -14,12 +14,7 @@ void spread::handle(const peer& from, const data& m, bool is_relayed) {
   if (m.first == 0 || m.payloads.empty() ||
       (my_.views.newest && my_.views.newest->find_removal(seat) != nullptr))
     return;
-  const std::uint64_t last_bytes = m.total != 0 ? m.total : m.payloads.back().size();
-  if (last_bytes > my_.settings.payload_bytes_max || (m.total != 0 && m.offset >= m.total)) {
-    return out_.refuse(from.process, "a payload of " + std::to_string(last_bytes) + " bytes (allowed: " +
-                                         std::to_string(my_.settings.payload_bytes_max) +
-                                         ", repl.max_ws_size)");
-  }
+  if (!is_allowed(from, m)) return;
   if (my_.senders.count() >= base::limits::seats_max && !my_.is_in_newest(seat)) return;
   sender& s = senders_.of(seat);
   s.brought_at = my_.now;
@@ -38,11 +33,38 @@ void spread::handle(const peer& from, const data& m, bool is_relayed) {
     s.is_gapped = true;  // what is dropped here is asked for again, or fetched, when there is room
     return;
   }
+  const pool::verdict verdict = put(from, s, m);
+  if (verdict == pool::verdict::gap) s.is_gapped = true;
+  if (is_relayed) s.is_receipt_due = true;
+}
+
+// Its sender cannot go back for this member, so what is dropped here is fetched.
+void spread::handle_forwarded(const peer& forwarder, const data& m) {
+  if (m.first == 0 || m.payloads.empty() || !is_allowed(forwarder, m)) return;
+  const peer* origin = my_.find_peer(m.origin.process);
+  if (origin == nullptr || forwarding_.forwarder_of(*origin) != forwarder.process || my_.is_leader() ||
+      !my_.is_in_newest(m.origin))
+    return;
+  sender& s = senders_.of(m.origin);
+  if (!is_full_for(s, m) && put(forwarder, s, m) != pool::verdict::gap) s.brought_at = my_.now;
+}
+
+bool spread::is_allowed(const peer& from, const data& m) {
+  const std::uint64_t last_bytes = m.total != 0 ? m.total : m.payloads.back().size();
+  if (last_bytes > my_.settings.payload_bytes_max || (m.total != 0 && m.offset >= m.total)) {
+    out_.refuse(from.process, "a payload of " + std::to_string(last_bytes) + " bytes (allowed: " +
+                                  std::to_string(my_.settings.payload_bytes_max) + ", repl.max_ws_size)");
+    return false;
+  }
+  return true;
+}
+
+pool::verdict spread::put(const peer& from, sender& s, const data& m) {
   auto verdict = pool::verdict::taken;
   if (m.total != 0) {
     verdict = s.received.put_chunk(m.first, m.total, m.offset, m.payloads.front());
     if (verdict == pool::verdict::no_memory)
-      return out_.refuse(from.process, "no memory for a payload of " + std::to_string(m.total) + " bytes");
+      out_.refuse(from.process, "no memory for a payload of " + std::to_string(m.total) + " bytes");
   } else {
     sequence_t sequence = m.first;
     base::sharer shares;
@@ -51,8 +73,7 @@ void spread::handle(const peer& from, const data& m, bool is_relayed) {
       if (verdict == pool::verdict::gap) break;
     }
   }
-  if (verdict == pool::verdict::gap) s.is_gapped = true;
-  if (is_relayed) s.is_receipt_due = true;
+  return verdict;
 }
 
 void spread::take(std::vector<base::buffer> payloads) {
@@ -71,6 +92,7 @@ void spread::handle(const peer& from, const resume& m, bool is_relayed) {
   cursor& its = cursors_[from];
   if (is_relayed || (!m.asks_payloads && its.next != 0)) return;
   its = {std::max(m.of == my_.self ? m.have + 1 : 1, outbox_.first()), 0};
+  milestones_[from] = {};
   if (m.of != my_.self) return;
   if (its.next == m.have + 1 && outbox_.keeps(its.next)) {
     const std::uint64_t bytes = outbox_.payload_of(its.next).size();
@@ -120,6 +142,7 @@ void spread::pump(bool is_draining) {
   while (true) {
     std::vector<const peer*> group;
     for (const auto& [process, p] : my_.peers) {
+      if (is_forwarded_to(p)) continue;
       cursor& its = cursors_[p];
       if (its.next >= end || batching_.is_deferred(p) || !out_.has_credit(p) || !takes_data(p)) continue;
       const bool is_begun = its.offset != 0 && outbox_.begun().contains(its.next);
@@ -190,6 +213,11 @@ bool spread::is_spread(sequence_t mine) const {
   bool is_under_way = false;
   for (const auto& [process, p] : my_.peers) {
     if (!takes_data(p)) continue;
+    if (is_forwarded_to(p)) {
+      const peer* forwarder = my_.find_peer(forwarding_.forwarder_to(p));
+      if (forwarder != nullptr && cursors_[*forwarder].next > mine) who.push_back({process, p.seat});
+      continue;
+    }
     if (cursors_[p].next > mine) who.push_back({process, p.seat});
     // Who is reached over a middle gets nothing over our own link: it fetches.
     const bool is_on_its_way = cursors_[p].next <= mine && p.via.is_nil();
@@ -249,6 +277,7 @@ void spread::release_sent() {
   if (outbox_.first() >= outbox_.first_uncommitted()) return;
   sequence_t wanted = outbox_.first_uncommitted();
   for (const auto& [process, p] : my_.peers) {
+    if (is_forwarded_to(p) && takes_data(p)) follow_holding(p);
     if (takes_data(p)) wanted = std::min(wanted, cursors_[p].next);
   }
   base::sharer shares;
@@ -257,6 +286,14 @@ void spread::release_sent() {
     if (is_wanted && outbox_.bytes() <= my_.settings.window_bytes / 4) break;
     shares.drop(outbox_.release_first(is_wanted && is_midway(outbox_.first())));
   }
+}
+
+// A member with a forwarder may turn to me at any time. So its cursor passes only what it holds.
+void spread::follow_holding(const peer& p) {
+  milestone& awaited = milestones_[p];
+  if (my_.held_here({p.process, p.seat}) < awaited.at) return;
+  cursors_[p] = std::max(cursors_[p], cursor{awaited.next, 0});
+  awaited = {my_.progress.applied(), outbox_.first_uncommitted()};
 }
 
 // Some link has got a part of it.

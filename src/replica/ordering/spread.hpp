@@ -1,4 +1,4 @@
-// Every sender brings its own payloads to every member.
+// Every sender brings its own payloads to every member that has no forwarder for them.
 #pragma once
 
 #include <compare>
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "replica/ordering/batching.hpp"
+#include "replica/ordering/forwarding.hpp"
 #include "replica/ordering/outbox.hpp"
 #include "replica/output.hpp"
 #include "replica/state/member_state.hpp"
@@ -19,11 +20,18 @@ enum class asks { nothing, order, payloads };
 
 class spread {
  public:
-  spread(const member_state& my, output& out, senders& senders, outbox& outbox, batching& batching)
-      : my_(my), out_(out), senders_(senders), outbox_(outbox), batching_(batching) {}
+  spread(const member_state& my, output& out, senders& senders, outbox& outbox, batching& batching,
+         const forwarding& forwarding)
+      : my_(my),
+        out_(out),
+        senders_(senders),
+        outbox_(outbox),
+        batching_(batching),
+        forwarding_(forwarding) {}
 
   // As a receiver.
   void handle(const peer& from, const data& m, bool is_relayed);
+  void handle_forwarded(const peer& forwarder, const data& m);
   void send_resume(const peer& to, asks what);
   /// Asks senders to go back to what was dropped here, once there is room.
   void ask_again();
@@ -44,7 +52,10 @@ class spread {
   /// The chunks of this large broadcast of mine are on their way to a quorum.
   [[nodiscard]] bool is_spread(sequence_t mine) const;
   /// This seat is new: nobody has anything of mine.
-  void begin_with(const peer& p) { cursors_[p] = {1, 0}; }
+  void begin_with(const peer& p) {
+    cursors_[p] = {1, 0};
+    milestones_[p] = {};
+  }
   void note_new_seat(const peer& p) { cursors_[p] = {}; }
   void note_link_down(const peer& p);
 
@@ -56,6 +67,16 @@ class spread {
     auto operator<=>(const cursor&) const = default;
   };
 
+  /// A member that holds the log up to `at` has my broadcasts before `next`.
+  struct milestone {
+    position_t at = 0;
+    sequence_t next = 0;
+  };
+
+  [[nodiscard]] bool is_allowed(const peer& from, const data& m);
+  pool::verdict put(const peer& from, sender& s, const data& m);
+  [[nodiscard]] bool is_forwarded_to(const peer& p) const { return !forwarding_.forwarder_to(p).is_nil(); }
+  void follow_holding(const peer& p);
   [[nodiscard]] bool takes_data(const peer& p) const;
   [[nodiscard]] bool is_midway(sequence_t mine) const;
   void pump_to(const std::vector<const peer*>& group);
@@ -69,8 +90,10 @@ class spread {
   senders& senders_;
   outbox& outbox_;
   batching& batching_;
+  const forwarding& forwarding_;
 
   per_link<cursor> cursors_;
+  per_link<milestone> milestones_;
 };
 
 }  // namespace hauberk::replica

@@ -265,6 +265,24 @@ def overruled(site: Site) -> None:
             demand(f"{one.name} is not synced", not one.is_synced())
 
 
+def overruled_alone(site: Site) -> None:
+    first, second, third = site.servers
+    with step("n3 is cut off and forced; the others commit, and n2 dies"):
+        site.network.unplug(third.name)
+        put(first, 1)
+        wait("n3 is not primary",
+             lambda: third.status()["cluster_status"] != "Primary", 15)
+        third.query("SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'")
+        third.wait_synced(1)
+        second.clear_away()
+        wait("n1 is not primary",
+             lambda: first.status()["cluster_status"] != "Primary", 15)
+    with step("they meet: n1 keeps its data"):
+        site.network.heal()
+        wait("n1 says so", lambda: "It keeps its data" in first.log(), 30)
+        demand("n1 has its row", has(first, 1))
+
+
 def stop(server: Database) -> None:
     server.halt(signal.SIGTERM)
     demand(f"{server.name} ends", server.has_ended(60))
@@ -357,6 +375,7 @@ CASES = {"hiccups": (hiccups, "three", ""),
          "killed-ddl": (killed_ddl, "three", ""),
          "lost-creation": (lost_creation, "three", ""),
          "overruled": (overruled, "three", ""),
+         "overruled-durable": (overruled_alone, "three", "pc.durable=yes"),
          "halves": (halves, "two", SPLIT),
          "larger-half": (larger_half, "five", SPLIT)}
 

@@ -4,6 +4,15 @@
 namespace hauberk::simulator::directed {
 namespace {
 
+/// The kernels hold little more than a line has in flight.
+template <std::size_t Machines>
+cast across_a_line(base::random& /*chance*/) {
+  cast who = ordinary(Machines);
+  who.settings.chunk_bytes = who.settings.run_bytes = 32U << 10U;
+  who.air.kernel_bytes = 64U << 10U;
+  return who;
+}
+
 template <std::size_t machines>
 cast plain(base::random& /*chance*/) {
   return ordinary(machines);
@@ -175,6 +184,7 @@ constexpr scenario all[] = {
     {"spare_keeper_gets_batches", spare_keeper_gets_batches, in_batches},
     {"needed_keeper_is_to_be_evicted", needed_keeper_is_to_be_evicted, plain<2>},
     {"all_evict_themselves", all_evict_themselves, plain<3>},
+    {"overruled_keepers_know_it", overruled_keepers_know_it, plain<3>},
     {"dropped_keeper_counts_again", dropped_keeper_counts_again, plain<3>},
     {"few_files_are_lost", few_files_are_lost, three_or_five},
     {"most_files_are_lost", most_files_are_lost, plain<3>},
@@ -275,6 +285,15 @@ constexpr scenario all[] = {
     {"certificate_ends", certificate_ends, plain<4>},
     {"joiner_behind_a_large_payload", joiner_behind_a_large_payload, many_wait_behind_chunks<3>},
     {"joiner_behind_a_window_that_moves", joiner_behind_a_window_that_moves, narrow_everything<3>},
+    {"forwarder_is_killed", forwarder_is_killed, across_a_line<7>},
+    {"forwarder_freezes", forwarder_freezes, across_a_line<7>},
+    {"forwarder_falls_behind", forwarder_falls_behind, across_a_line<7>},
+    {"forwarders_share_the_senders", forwarders_share_the_senders, across_a_line<7>},
+    {"burst_crosses_a_thin_line_once", burst_crosses_a_thin_line_once, across_a_line<7>},
+    {"leader_forwards_in_its_segment", leader_forwards_in_its_segment, across_a_line<7>},
+    {"joiner_fetches_in_its_segment", joiner_fetches_in_its_segment, across_a_line<7>},
+    {"arbitrator_behind_a_thin_line", arbitrator_behind_a_thin_line, across_a_line<3>},
+    {"leader_moves_to_a_far_writer", leader_moves_to_a_far_writer, across_a_line<7>},
 };
 
 }  // namespace

@@ -379,4 +379,20 @@ void dropped_keeper_counts_again(stage& s) {
   s.settle();
 }
 
+// One is cut off and forced while the others go on. They may have lost their quorum when they hear of it.
+void overruled_keepers_know_it(stage& s) {
+  const machine_list all = form_durable(s);
+  s.split({all[0]}, {all[1], all[2]});
+  s.wait(s.suspect() * 3);
+  write(s, all[1], 5);
+  if (s.at(all[0]).force()) throw missed();
+  if (s.chance().percent(70)) s.crash(all[2]);
+  s.wait_below(s.suspect() * 15);
+  s.arrive();
+  s.group().heal();
+  s.demand([&] { return !s.at(all[1]).is_running(); }, "who has more than the forced one ends");
+  if (const auto& last = s.at(all[1]).farewell(); !last || !last->is_overruled)
+    throw violation("force", "a member does not know that it was overruled, and would give up its data");
+}
+
 }  // namespace hauberk::simulator::directed

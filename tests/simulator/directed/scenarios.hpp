@@ -56,6 +56,7 @@ void arbitrator_alone_stores_nothing(stage& s);
 void last_with_data_leaves_a_heavy_arbitrator(stage& s);
 void fence_passes_the_leaders_unstored_messages(stage& s);
 void spare_keeper_gets_batches(stage& s);
+void overruled_keepers_know_it(stage& s);
 void dropped_keeper_counts_again(stage& s);
 void all_evict_themselves(stage& s);
 void needed_keeper_is_to_be_evicted(stage& s);
@@ -178,5 +179,16 @@ void one_refuses_another(stage& s);
 void certificate_ends(stage& s);
 void joiner_behind_a_large_payload(stage& s);
 void joiner_behind_a_window_that_moves(stage& s);
+
+// segments.cpp
+void forwarder_is_killed(stage& s);
+void forwarder_freezes(stage& s);
+void forwarder_falls_behind(stage& s);
+void forwarders_share_the_senders(stage& s);
+void burst_crosses_a_thin_line_once(stage& s);
+void leader_forwards_in_its_segment(stage& s);
+void joiner_fetches_in_its_segment(stage& s);
+void arbitrator_behind_a_thin_line(stage& s);
+void leader_moves_to_a_far_writer(stage& s);
 
 }  // namespace hauberk::simulator::directed

@@ -139,10 +139,11 @@ class one_member : public testing::Test {
   primacy primacy_{my_, out_, my_.primary, storing_};
   pledges pledges_{my_};
   flow flow_{my_};
-  heartbeats heartbeats_{my_, out_, my_.peers, flow_, pledges_};
+  forwarding forwarding_{my_, out_};
+  heartbeats heartbeats_{my_, out_, my_.peers, flow_, pledges_, forwarding_};
   roll_call roll_call_{my_, heartbeats_};
   commits commits_{my_, out_, my_.history, log_, recorder_, outbox_};
-  fetching fetching_{my_, out_, log_, my_.senders};
+  fetching fetching_{my_, out_, log_, my_.senders, forwarding_};
   history_feed feed_{my_};
   trimming trimming_{my_, log_, feed_};
   seats seats_{my_, out_, my_.seat, my_.self};
