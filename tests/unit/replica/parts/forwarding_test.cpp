@@ -1,8 +1,8 @@
 // a, b and c are in one segment; the leader d is in another.
-#include "one_member.hpp"
 #include "replica/ordering/spread.hpp"
+#include "unit/replica/parts/one_member.hpp"
 
-namespace hauberk::replica {
+namespace hauberk::replica::parts {
 namespace {
 
 class forwarders : public one_member {
@@ -67,4 +67,4 @@ TEST_F(forwarders, a_link_that_takes_nothing_costs_half_of_its_credit) {
 }
 
 }  // namespace
-}  // namespace hauberk::replica
+}  // namespace hauberk::replica::parts
