@@ -31,6 +31,14 @@ std::vector<machine_index> meshed_members(simulation& group) {
   return all;
 }
 
+/// A policy may have shortened them so much that sound links count as broken now and then.
+bool do_timeouts_fit(simulation& group, machine_index member) {
+  const weather& air = group.wires().current_weather();
+  const duration suspect =
+      suspect_timeout_of(group.at(member).protected_by().known().text, group.settings().suspect_timeout);
+  return 2 * (group.settings().keepalive_period + air.delay_max + air.jitter) < suspect * 3 / 5;
+}
+
 traffic traffic_of(simulation& group, const std::vector<machine_index>& members) {
   traffic sum{group.wires().crossed_bytes()};
   for (const machine_index i : members)
@@ -55,7 +63,7 @@ void judge_crossing(simulation& group, workload& load) {
   for (int tries = 0; tries < crossing_tries; ++tries) {
     wait(group.settings().inactive_timeout * tries);
     const std::vector<machine_index> members = meshed_members(group);
-    if (members.empty()) return;
+    if (members.empty() || !do_timeouts_fit(group, members.front())) return;
     const traffic before = traffic_of(group, members);
     traffic due;
     for (const machine_index i : members) {
