@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos power (default: all)
+#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos segments power (default: all)
 # HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -184,6 +184,12 @@ step_chaos() {
   tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --minutes "${HAUBERK_CHAOS_MINUTES:-60}"
 }
 
+# The same on six servers in two segments, with faults of the line and of the forwarders.
+step_segments() {
+  cmake/build.sh release -- hauberk_wsrep
+  tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --layout segments --minutes 20
+}
+
 # Durable clusters of real servers: 300 power cuts, 60 more amid DDL, and then all other faults.
 step_power() {
   local failed=0 chaos=(tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --durable --cluster-rounds 10)
@@ -202,7 +208,7 @@ run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not t
 }
 
 steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos power)
+[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos segments power)
 for step in "${steps[@]}"; do
   declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
 done

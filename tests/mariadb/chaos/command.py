@@ -11,7 +11,7 @@ import traceback
 from collections.abc import Collection, Iterator
 
 from .checker import HARMLESS, Finding
-from .faults import CUTS, FAULTS, KNOWN
+from .faults import CUTS, FAULTS, KNOWN, SEGMENTS
 from .site import DRAWN, DURABLE, OPTIONS, SERVERS, Shape, Site, is_galera
 from .system import Broken, withdraw
 from .trial import Trial
@@ -45,7 +45,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="pc.durable=yes, the default timeouts, and short rounds")
     add("--flush", type=int, choices=[0, 1, 2],
         help="of InnoDB; default: 1, and from the seed with --durable")
-    add("--layout", choices=SERVERS, help="default: from the seed")
+    add("--layout", choices=SERVERS,
+        help="segments: six servers in two; default: from the seed")
     add("--log-bin", choices=["yes", "no"], help="default: from the seed")
     add("--method", choices=["rsync", "mariabackup"],
         help="of copies; default: from the seed")
@@ -174,10 +175,19 @@ def check_files(given: argparse.Namespace) -> None:
             raise Broken(f"{path} is not there")
 
 
+def faults_of(given: argparse.Namespace) -> list[str]:
+    wanted = given.faults or [*(CUTS if given.durable else FAULTS), *SEGMENTS]
+    possible = [name for name in wanted
+                if given.layout == "segments" or name not in SEGMENTS]
+    if not possible:
+        raise Broken("these faults need --layout segments")
+    return possible
+
+
 def main(given: argparse.Namespace) -> int:
-    given.faults = given.faults or list(CUTS if given.durable else FAULTS)
     run, code = Run(given), BROKEN
     try:
+        given.faults = faults_of(given)
         check_files(given)
         if given.durable and given.older:
             raise Broken("an older provider cannot be durable")

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from client import Lost, SqlError
 
+from . import segments
 from .checker import Finding
 from .logs import Logs
 from .members import Database
@@ -253,7 +254,16 @@ CUTS = {
     "cut-all": Fault(cut_all, 3),
     "majority-back": Fault(majority_back, 4, can_follow=False),
 }
-KNOWN = FAULTS | CUTS
+# What a cluster in two segments gets besides.
+SEGMENTS = {
+    "cut-line": Fault(segments.cut_line, 8),
+    "lose-segment": Fault(segments.lose_segment, 3),
+    "kill-forwarder": Fault(segments.kill_forwarder, 8),
+    "pause-forwarder": Fault(segments.pause_forwarder, 8),
+    "cut-forwarder": Fault(segments.cut_forwarder, 10),
+    "stop-forwarder": Fault(segments.stop_forwarder, 3, can_follow=False),
+}
+KNOWN = FAULTS | CUTS | SEGMENTS
 
 
 def play(stage: Stage, allowed: list[str]) -> None:

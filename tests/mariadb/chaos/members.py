@@ -63,6 +63,11 @@ class Database(Service, Server):
             return True
         return False
 
+    def forwarded_bytes(self) -> int:
+        """Since its start; 0 if it does not answer."""
+        status = {} if self.is_frozen else self.status()
+        return int(status.get("hauberk_forwarded_bytes", 0))
+
     def threads(self) -> str:
         """What its threads are doing, for the journal."""
         try:

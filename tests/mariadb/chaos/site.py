@@ -16,7 +16,7 @@ from .service import Service, names
 from .system import call
 
 DRAWN = ("three", "five", "arbitrator")
-SERVERS = {"three": 3, "five": 5, "arbitrator": 2, "two": 2}
+SERVERS = {"three": 3, "five": 5, "arbitrator": 2, "two": 2, "segments": 6}
 SUSPECTED, REMOVED = 1, 3  # seconds of silence, for both providers
 OPTIONS = (f"evs.suspect_timeout=PT{SUSPECTED}S;"
            f"evs.inactive_timeout=PT{REMOVED}S")
@@ -103,6 +103,12 @@ class Site(Cluster):
             if self.is_galera:  # ours takes its copies on loopback
                 one.config += ("wsrep_sst_receive_address="
                                f"{one.host}:{one.ports.copy}\n")
+        self.segments = ([self.servers[:3], self.servers[3:]]
+                         if shape.layout == "segments" else [])
+        for number, segment in enumerate(self.segments):
+            for one in segment:
+                one.options = ";".join(filter(None, [
+                    one.options, f"gmcast.segment={number}"]))
         if given.older:
             older = shutil.copy(given.older, self.folder / "older.so")
             older.chmod(0o755)
