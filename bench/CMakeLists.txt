@@ -11,9 +11,15 @@ function(hauberk_bench NAME FOLDER)
   target_link_libraries(${NAME} PRIVATE hauberk_rooms ${ARGN})
 endfunction()
 
+add_library(bench_line STATIC line/network.cpp line/probe.cpp line/site.cpp)
+target_include_directories(bench_line PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_link_libraries(bench_line PUBLIC hauberk_rooms nlohmann_json::nlohmann_json)
+add_executable(delay_line line/main.cpp)
+target_link_libraries(delay_line PRIVATE bench_line)
+
 hauberk_bench(link_bench links benchmark::benchmark)
 hauberk_bench(micro_bench micro benchmark::benchmark)
-hauberk_bench(group_bench group CLI11::CLI11 nlohmann_json::nlohmann_json)
+hauberk_bench(group_bench group bench_line CLI11::CLI11 nlohmann_json::nlohmann_json)
 hauberk_bench(provider_bench provider CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
 target_include_directories(provider_bench PRIVATE ${PROJECT_SOURCE_DIR}/src)  # wsrep/abi.hpp
 foreach(one group_bench provider_bench)

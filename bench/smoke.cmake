@@ -68,6 +68,19 @@ if(NOT value GREATER 0)
   message(FATAL_ERROR "a sync takes ${value} in\n${said}")
 endif()
 
+# A layout needs network namespaces and TUN devices, which not every machine allows.
+execute_process(COMMAND unshare --net ip tuntap add line mode tun RESULT_VARIABLE code OUTPUT_QUIET ERROR_QUIET)
+if(code EQUAL 0)
+  run(said ${GROUP_BENCH} --layout zones --in-flight 1 --seconds 0.5 --warm-up 0 --json)
+  string(JSON round_trip GET "${said}" layout round_trip_ms 0 1)
+  string(JSON commit GET "${said}" latency_us p50)
+  string(JSON crossed GET "${said}" layout bytes_across 0 1)
+  string(JSON payload GET "${said}" layout payload_bytes)
+  if(round_trip LESS 1 OR commit LESS 1000 OR crossed LESS payload)
+    message(FATAL_ERROR "the delay line does not delay or count in\n${said}")
+  endif()
+endif()
+
 # Every fault, on a load that a busy machine carries.
 foreach(fault "kill --target follower" "kill --target leader" "stop --target follower"
     "stop --target leader" "join --joiners 2")

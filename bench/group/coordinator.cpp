@@ -7,6 +7,7 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "line/probe.hpp"
 #include "support/usage.hpp"
 
 namespace hauberk::bench {
@@ -17,6 +18,7 @@ using nlohmann::json;
 constexpr std::uint64_t second = 1000000000;
 /// How long anything may take that is not the load itself.
 constexpr std::uint64_t patience = 40 * second;
+constexpr std::uint64_t lead_patience = 30 * second;
 
 std::uint64_t nanoseconds(double seconds) { return static_cast<std::uint64_t>(seconds * 1e9); }
 
@@ -38,29 +40,53 @@ phase phase_of(const parameters& what, double warm_up, double seconds) {
 }
 
 group_result coordinator::run() {
+  if (network_) result_.layout = probe(*network_);
   start();
   wait_formed();
   cast();
   start_joiners();
+  if (what_.awaits_lead) await_lead();
+  const site_matrix before = network_ ? network_->bytes() : site_matrix();
   load();
   if (what_.what == fault::none && what_.senders != 0 && what_.in_flight == 0 && what_.rate == 0 &&
       what_.latency_seconds > 0 && what_.fences == asker::nobody)
     measure_latency();
   compare();
+  count_bytes_since(before);
   leave();
   for (member& one : members_) result_.nodes.push_back(std::move(one.result));
   return std::move(result_);
 }
 
+void coordinator::count_bytes_since(const site_matrix& before) {
+  if (!network_) return;
+  result_.bytes_across = network_->bytes();
+  for (std::size_t source = 0; source < before.size(); ++source)
+    for (std::size_t target = 0; target < before.size(); ++target)
+      result_.bytes_across[source][target] -= before[source][target];
+}
+
+unsigned coordinator::newest_site() const {
+  return network_ ? network_->plan().members.at(members_.size() - 1) : 0;
+}
+
+std::string coordinator::newest_host() const {
+  return network_ ? network_->at(newest_site()).host() : "127.0.0.1";
+}
+
 std::string coordinator::options_of(const std::string& name, const std::string& peers) {
   std::string text = "group.name=bench; node.name=" + name + "; gmcast.peers=" + peers +
-                     "; pc.wait_prim_timeout=PT30S; gmcast.listen_addr=127.0.0.1:";
+                     "; pc.wait_prim_timeout=PT30S; gmcast.listen_addr=" + newest_host() + ":";
   if (distance_) {
     const distance::ports of = distance_->open();
     text += std::to_string(of.near) + "; node.address=127.0.0.1:" + std::to_string(of.far);
     far_port_ = of.far;
   } else {
     text += "0";
+  }
+  if (network_) {
+    text += "; gmcast.segment=" + std::to_string(newest_site());
+    if (members_.back().result.is_arbitrator) text += "; pc.arbitrator=yes";
   }
   if (peers.empty()) text += "; pc.bootstrap=yes";
   if (what_.plain) {
@@ -85,6 +111,8 @@ std::string coordinator::options_of(const std::string& name, const std::string& 
 coordinator::member& coordinator::spawn(const std::string& mode, const std::string& peers) {
   member& made = members_.emplace_back();
   made.result.name = "n" + std::to_string(members_.size());
+  made.result.is_arbitrator = network_ && network_->plan().has_arbitrator && members_.size() == what_.nodes;
+  const auto at_site = network_ ? std::optional(network_->at(newest_site()).enter()) : std::nullopt;
   made.program =
       std::make_unique<process>(std::vector<std::string>{mode, options_of(made.result.name, peers)},
                                 what_.logs.empty() ? folder_ / (made.result.name + ".log")
@@ -98,7 +126,7 @@ void coordinator::start() {
     const auto ready = await(made, "ready", now_ns() + patience);
     if (!ready) throw std::runtime_error("node " + made.result.name + " did not join: " + made.farewell);
     const unsigned port = distance_ ? far_port_ : (*ready)["port"].get<unsigned>();
-    peers_ += (peers_.empty() ? "127.0.0.1:" : ",127.0.0.1:") + std::to_string(port);
+    peers_ += (peers_.empty() ? "" : ",") + newest_host() + ":" + std::to_string(port);
   }
 }
 
@@ -120,21 +148,19 @@ void coordinator::wait_formed() {
 // Who leads, who sends, who suffers. A victim is the last node that fits, senders are the first ones that are
 // not it.
 void coordinator::cast() {
-  for (member& one : members_) {
-    one.program->write_line(json{{"do", "leader?"}}.dump());
-    const auto answer = await(one, "leader", now_ns() + patience);
-    one.result.was_leader = answer && (*answer)["leader"].get<bool>();
-  }
-  if (what_.what == fault::kill || what_.what == fault::stop) {
-    const bool leads = what_.hits_leader;
-    const auto victim = std::find_if(members_.rbegin(), members_.rend(),
-                                     [&](const member& one) { return one.result.was_leader == leads; });
+  for (member& one : members_) one.result.was_leader = ask_role(one)["leader"].get<bool>();
+  if ((what_.what == fault::kill || what_.what == fault::stop) && what_.target != role::forwarder) {
+    const bool leads = what_.target == role::leader;
+    const auto victim = std::find_if(members_.rbegin(), members_.rend(), [&](const member& one) {
+      return one.result.was_leader == leads && !one.result.is_arbitrator;
+    });
     if (victim == members_.rend()) throw std::runtime_error("no node fits the fault");
     victim->result.is_victim = true;
   }
   unsigned wanted = what_.senders;
-  for (member& one : members_) {
-    if (one.result.is_victim || wanted == 0) continue;
+  for (std::size_t i = what_.first_sender - 1; i < members_.size(); ++i) {
+    member& one = members_[i];
+    if (one.result.is_victim || one.result.is_arbitrator || wanted == 0) continue;
     if (what_.fences != asker::nobody && one.result.was_leader != (what_.fences == asker::leader)) continue;
     if (what_.followers_send && one.result.was_leader) continue;
     one.result.is_sender = true;
@@ -142,10 +168,44 @@ void coordinator::cast() {
   }
 }
 
+json coordinator::ask_role(member& node) {
+  node.program->write_line(json{{"do", "leader?"}}.dump());
+  const auto answer = await(node, "leader", now_ns() + patience);
+  if (!answer) throw std::runtime_error("node " + node.result.name + " ended: " + node.farewell);
+  return *answer;
+}
+
+void coordinator::await_lead() {
+  const member& sender = members_.at(what_.first_sender - 1);
+  for (const std::uint64_t end = now_ns() + lead_patience; !sender.result.was_leader && now_ns() < end;) {
+    begin_phase(phase_of(what_, 0, 2), false);
+    for (member& one : members_) {
+      const auto done = await(one, "done", now_ns() + patience);
+      if (!done) throw std::runtime_error("node " + one.result.name + " ended: " + one.farewell);
+      one.result.was_leader = (*done)["leader"].get<bool>();
+      result_.messages_before += (*done)["sent"].get<std::uint64_t>();
+    }
+  }
+}
+
+// The node that forwards most between the warm-up and the fault, and is no sender.
+coordinator::member& coordinator::find_forwarder(const phase& how) {
+  std::vector<double> growth(members_.size());
+  for (const std::uint64_t moment : {how.from, how.middle - (how.middle - how.from) / 4}) {
+    sleep_until(moment);
+    for (std::size_t i = 0; i < members_.size(); ++i)
+      if (!members_[i].result.is_sender)
+        growth[i] = ask_role(members_[i])["forwarded"].get<double>() - growth[i];
+  }
+  const auto most = std::ranges::max_element(growth);
+  if (*most <= 0) throw std::runtime_error("--target forwarder: no node forwards payloads");
+  return members_[static_cast<std::size_t>(most - growth.begin())];
+}
+
 void coordinator::begin_phase(const phase& how, bool all_send) {
   bool is_first = true;
   const auto last = std::find_if(members_.rbegin(), members_.rend(), [](const member& one) {
-    return !one.result.is_victim && !one.result.is_joiner;
+    return !one.result.is_victim && !one.result.is_joiner && !one.result.is_arbitrator;
   });
   for (member& one : members_) {
     const std::size_t large = all_send && last != members_.rend() && &one == &*last ? what_.large : 0;
@@ -166,7 +226,7 @@ void coordinator::begin_phase(const phase& how, bool all_send) {
                        {"counts_calls", how.counts_calls},
                        {"large", large},
                        {"from_source", what_.from_source},
-                       {"largest", all_send ? what_.large : 0}};
+                       {"largest", all_send && !one.result.is_arbitrator ? what_.large : 0}};
     if (one.program->is_running() && !one.result.is_joiner) one.program->write_line(command.dump());
   }
 }
@@ -216,6 +276,7 @@ void coordinator::load() {
   result_.middle = how.middle;
   begin_phase(how, true);
   if (what_.what == fault::join) let_join(how);
+  if (what_.target == role::forwarder) find_forwarder(how).result.is_victim = true;
   for (member& one : members_)
     if (one.result.is_victim) strike(how, one);
   for (member& one : members_) {
@@ -254,7 +315,7 @@ void coordinator::compare() {
   }
   bool is_first = true;
   for (member& one : members_) {
-    if (!one.program->is_running()) continue;
+    if (!one.program->is_running() || one.result.is_arbitrator) continue;
     one.program->write_line(json{{"do", "until"}, {"position", newest}}.dump());
     const auto agreed = await(one, "agreed", now_ns() + patience);
     if (!agreed && one.result.is_victim) {

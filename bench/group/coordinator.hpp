@@ -11,6 +11,7 @@
 
 #include "group/distance.hpp"
 #include "group/parameters.hpp"
+#include "line/network.hpp"
 #include "support/process.hpp"
 #include "support/scratch.hpp"
 
@@ -22,6 +23,7 @@ struct node_result {
   bool is_sender = false;
   bool is_victim = false;
   bool is_joiner = false;
+  bool is_arbitrator = false;               ///< delivers no messages
   double joined_ms = -1, weighted_ms = -1;  ///< of a joiner: from its start to its view; to its weight
   std::optional<nlohmann::json> done;       ///< the phase under load; nothing for a victim that is gone
   std::optional<nlohmann::json> latency;    ///< the phase with one in flight
@@ -32,12 +34,16 @@ struct group_result {
   std::uint64_t messages = 0, digest = 0;  ///< of the whole stream, equal at all nodes that are left
   std::uint64_t middle = 0;                ///< CLOCK_MONOTONIC nanoseconds: the moment of the fault
   std::string victim_end;                  ///< how the victim of a fault ended, for people
+  std::optional<nlohmann::json> layout;    ///< as `probe` describes it
+  site_matrix bytes_across;                ///< from the start of the load until all nodes have all messages
+  std::uint64_t messages_before = 0;       ///< the start of the load
 };
 
 class coordinator {
  public:
   explicit coordinator(const parameters& what) : what_(what), authority_(folder_) {
     if (what.round_trip != 0) distance_.emplace(std::chrono::milliseconds(what.round_trip));
+    if (!what.layout.empty()) network_.emplace(layouts().at(what.layout));
     if (!what.durable.empty()) state_.emplace(what.durable);
   }
   /// Everything; throws std::runtime_error with a sentence.
@@ -59,6 +65,13 @@ class coordinator {
   [[nodiscard]] std::string options_of(const std::string& name, const std::string& peers);
   void wait_formed();
   void cast();
+  void await_lead();
+  nlohmann::json ask_role(member& node);
+  member& find_forwarder(const phase& how);
+  void count_bytes_since(const site_matrix& before);
+  /// Of the node that was started last.
+  [[nodiscard]] unsigned newest_site() const;
+  [[nodiscard]] std::string newest_host() const;
   void load();
   void measure_latency();
   void compare();
@@ -76,6 +89,7 @@ class coordinator {
   std::optional<scratch> state_;  ///< of a durable group
   authority authority_;
   std::optional<distance> distance_;
+  std::optional<network> network_;
   unsigned far_port_ = 0;  ///< of the newest node, when there is a distance
   std::string peers_;      ///< addresses of all nodes that were started as members
   std::deque<member> members_;

@@ -61,9 +61,9 @@ void describe(CLI::App& app, parameters& to) {
                  "in the middle of the measured time: kill a node, stop (freeze) one, or let others join")
       ->transform(CLI::CheckedTransformer(
           std::map<std::string, fault>{{"kill", fault::kill}, {"stop", fault::stop}, {"join", fault::join}}));
-  app.add_option("--target", to.hits_leader, "whom --fault kill or stop hits: follower or leader")
-      ->transform(
-          CLI::CheckedTransformer(std::map<std::string, bool>{{"follower", false}, {"leader", true}}));
+  app.add_option("--target", to.target, "whom --fault kill or stop hits: follower, leader or forwarder")
+      ->transform(CLI::CheckedTransformer(std::map<std::string, role>{
+          {"follower", role::follower}, {"leader", role::leader}, {"forwarder", role::forwarder}}));
   app.add_option("--joiners", to.joiners, "how many nodes --fault join adds at once")
       ->check(CLI::Range(1, 32))
       ->capture_default_str();
@@ -88,6 +88,28 @@ void describe(CLI::App& app, parameters& to) {
   app.add_flag("--json", to.json, "one JSON object");
 }
 
+void describe_layout(CLI::App& app, parameters& to) {
+  app.add_option("--layout", to.layout, "nodes at several sites, with a delay line between them; needs root")
+      ->check(CLI::IsMember(layouts()))
+      ->excludes("--nodes", "--round-trip");
+  app.add_option("--first-sender", to.first_sender, "the number of the first node that sends")
+      ->check(CLI::Range(1, 64))
+      ->excludes("--fences", "--followers-send");
+  app.add_flag("--await-lead", to.awaits_lead,
+               "before the warm-up, send until the first sender leads, for 30 s at most")
+      ->excludes("--fences", "--followers-send", "--fault");
+}
+
+std::string layout_contradiction(const parameters& what) {
+  const bool has_layout = !what.layout.empty();
+  const unsigned last = what.nodes - (has_layout && layouts().at(what.layout).has_arbitrator ? 1 : 0);
+  if (what.first_sender - 1 + std::max(what.senders, 1U) > last)
+    return "--first-sender and --senders: the last node that can send is " + std::to_string(last);
+  if (has_layout && what.what == fault::join) return "--layout cannot be combined with --fault join";
+  if (!has_layout && what.target == role::forwarder) return "--target forwarder: only with --layout";
+  return {};
+}
+
 /// What no single option can check; empty when all is well.
 std::string contradiction(const parameters& what) {
   const unsigned victims = what.what == fault::kill || what.what == fault::stop ? 1 : 0;
@@ -95,15 +117,15 @@ std::string contradiction(const parameters& what) {
   if (what.senders > what.nodes - victims)
     return "--senders " + std::to_string(what.senders) + ": at most " + std::to_string(what.nodes - victims) +
            " nodes can send (the victim of a --fault does not)";
-  if (what.followers_send && what.senders + (what.hits_leader ? 0 : victims) >= what.nodes)
+  if (what.followers_send && what.senders + (what.target == role::leader ? 0 : victims) >= what.nodes)
     return "--followers-send: there are fewer followers than --senders";
   if (victims != 0 && what.nodes < 3)
     return "--fault: a group of fewer than 3 nodes has no quorum without one";
   if (what.large > 2147483647 && !what.from_source) return "--large: expected at most 2147483647 bytes";
-  if (what.hits_leader && victims == 0) return "--target: only with --fault kill or stop";
+  if (what.target != role::follower && victims == 0) return "--target: only with --fault kill or stop";
   if (what.what == fault::stop && what.freeze_seconds > what.seconds / 2)
     return "--freeze-seconds: at most half of --seconds";
-  return {};
+  return layout_contradiction(what);
 }
 
 int run(const parameters& what) {
@@ -130,11 +152,13 @@ int main(int count, char** words) {
       "Exit codes: 0 measured and all nodes agree, 1 something went wrong, 2 bad arguments.");
   parameters what;
   describe(app, what);
+  describe_layout(app, what);
   try {
     app.parse(count, words);
   } catch (const CLI::ParseError& problem) {
     return app.exit(problem) == 0 ? 0 : 2;
   }
+  if (!what.layout.empty()) what.nodes = static_cast<unsigned>(layouts().at(what.layout).members.size());
   if (const std::string wrong = contradiction(what); !wrong.empty()) {
     std::cerr << "group_bench: " << wrong << "\n";
     return 2;

@@ -150,7 +150,9 @@ class node {
     if (wish == "phase") {
       begin(what);
     } else if (wish == "leader?") {
-      say({{"event", "leader"}, {"leader", group_.metrics().leader}});
+      say({{"event", "leader"},
+           {"leader", group_.metrics().leader},
+           {"forwarded", metric("hauberk_forwarded_bytes_total")}});
     } else if (wish == "where?") {
       say({{"event", "here"},
            {"history", to_string(history_)},

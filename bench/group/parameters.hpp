@@ -4,7 +4,7 @@
 //   node → {"event":"ready","port":P}                  listening, and (but a joiner) in its first view
 //        → {"event":"view","members":N,"primary":B,"weightless":[NAME…],"at":T}   with every view
 //        → {"event":"here", …}                         answer to {"do":"where?"}: its state so far
-//        → {"event":"leader","leader":B}               answer to {"do":"leader?"}
+//        → {"event":"leader","leader":B,"forwarded":BYTES}   answer to {"do":"leader?"}
 //        → {"event":"done", …}                         a phase is over and all own broadcasts have ended
 //        → {"event":"agreed","count","digest"}         answer to {"do":"until","position":P}
 //        → {"event":"error","text"}                    and the node ends
@@ -20,11 +20,15 @@
 namespace hauberk::bench {
 
 enum class fault { none, kill, stop, join };
+enum class role { follower, leader, forwarder };
 enum class asker { nobody, leader, follower };
 
 struct parameters {
   unsigned nodes = 3;
   unsigned senders = 1;
+  unsigned first_sender = 1;     ///< the nodes with lower numbers do not send
+  bool awaits_lead = false;      ///< the load runs until the first sender leads, before the warm-up
+  std::string layout;            ///< of line/layout.hpp; empty = the loopback interface
   std::size_t size = 1024;       ///< bytes of a message, at least 16
   double seconds = 5;            ///< measured, after `warm_up`
   double warm_up = 2;            ///< seconds; until history windows are full
@@ -42,8 +46,8 @@ struct parameters {
   std::string durable;  ///< a folder on the disk that a durable group uses; empty = it is not durable
   std::string logs;     ///< folder for the nodes' logs; empty = they go with the run
   fault what = fault::none;
-  bool hits_leader = false;  ///< else a follower
-  unsigned joiners = 1;      ///< for fault::join
+  role target = role::follower;  ///< of the fault
+  unsigned joiners = 1;          ///< for fault::join
   bool joins_with_nothing = false;
   double freeze_seconds = 1.5;
   unsigned round_trip = 0;    ///< ms between any two nodes; 0 = as near as processes of one machine are

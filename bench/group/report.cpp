@@ -50,6 +50,11 @@ const char* name_of(fault what) {
   return "none";
 }
 
+const char* name_of(role target) {
+  if (target == role::forwarder) return "forwarder";
+  return target == role::leader ? "leader" : "follower";
+}
+
 ordered_json parameters_of(const parameters& what) {
   const char* mode = what.fences != asker::nobody ? "fences"
                      : what.in_flight != 0        ? "closed loop"
@@ -73,7 +78,9 @@ ordered_json parameters_of(const parameters& what) {
           {"durable", what.durable},
           {"options", what.options},
           {"fault", name_of(what.what)},
-          {"target", what.hits_leader ? "leader" : "follower"},
+          {"target", name_of(what.target)},
+          {"layout", what.layout},
+          {"first_sender", what.first_sender},
           {"freeze_seconds", what.freeze_seconds},
           {"round_trip_ms", what.round_trip},
           {"joiners", what.joiners},
@@ -86,11 +93,9 @@ double milliseconds(const nlohmann::json& done, const char* key) {
 
 /// One node's line: what it used and delivered in the measured time.
 ordered_json node_of(const node_result& node, std::size_t size, std::uint64_t middle) {
-  ordered_json line{{"name", node.name},
-                    {"leader", node.was_leader},
-                    {"sender", node.is_sender},
-                    {"victim", node.is_victim},
-                    {"joiner", node.is_joiner}};
+  ordered_json line{{"name", node.name},        {"leader", node.was_leader},
+                    {"sender", node.is_sender}, {"victim", node.is_victim},
+                    {"joiner", node.is_joiner}, {"arbitrator", node.is_arbitrator}};
   if (node.is_joiner) {
     line["joined_after_ms"] = rounded(node.joined_ms);
     line["weighted_after_ms"] = rounded(node.weighted_ms);
@@ -99,6 +104,9 @@ ordered_json node_of(const node_result& node, std::size_t size, std::uint64_t mi
   const auto& done = *node.done;
   const double seconds = done["seconds"];
   line["messages_per_second"] = rounded(done["messages"].get<double>() / seconds);
+  histogram latency;
+  merge(latency, done);
+  if (node.is_sender) line["loaded_latency_us"] = quantiles(latency);
   line["cpu_seconds"] = rounded(done["cpu_seconds"]);
   line["cores"] = rounded(done["cpu_seconds"].get<double>() / seconds);
   const double messages = done["messages"], sent = messages * static_cast<double>(size) / mib;
@@ -119,6 +127,34 @@ ordered_json node_of(const node_result& node, std::size_t size, std::uint64_t mi
   return line;
 }
 
+void add_layout(ordered_json& report, const parameters& what, const group_result& from) {
+  if (!from.layout) return;
+  report["layout"] = *from.layout;
+  report["layout"]["bytes_across"] = from.bytes_across;
+  report["layout"]["payload_bytes"] = (from.messages - from.messages_before) * what.size + what.large;
+}
+
+std::string layout_table(const ordered_json& report) {
+  if (!report.contains("layout")) return {};
+  const auto& sites = report["layout"];
+  const double payload = sites["payload_bytes"];
+  const auto round_trips = sites["round_trip_ms"].get<site_matrix>();
+  const auto bytes = sites["bytes_across"].get<site_matrix>();
+  std::ostringstream text;
+  text << std::fixed << std::setprecision(2);
+  for (std::size_t source = 0; source < bytes.size(); ++source) {
+    for (std::size_t target = source + 1; target < bytes.size(); ++target) {
+      text << "site " << source << " to site " << target << "      round trip " << round_trips[source][target]
+           << " ms";
+      if (payload > 0)
+        text << ", " << bytes[source][target] / payload << " times the payload, and "
+             << bytes[target][source] / payload << " back";
+      text << "\n";
+    }
+  }
+  return text.str();
+}
+
 }  // namespace
 
 ordered_json report(const parameters& what, const group_result& from, double load) {
@@ -136,7 +172,7 @@ ordered_json report(const parameters& what, const group_result& from, double loa
     merge(loaded, done);
     cpu += done["cpu_seconds"].get<double>();
     memory = std::max(memory, done["peak_memory"].get<double>());
-    if (node.is_victim) continue;
+    if (node.is_victim || node.is_arbitrator) continue;
     large = std::max(large, milliseconds(done, "large_after"));
     const double messages = done["messages"];
     bytes = std::max(bytes, messages * static_cast<double>(what.size));
@@ -163,6 +199,7 @@ ordered_json report(const parameters& what, const group_result& from, double loa
   }
   if (what.large != 0) made["large_after_ms"] = large;
   made["agreed"] = {{"messages", from.messages}, {"digest", from.digest}};
+  add_layout(made, what, from);
   made["per_node"] = lines;
   made["parameters"] = parameters_of(what);
   made["machine"] = {{"cores", std::thread::hardware_concurrency()}, {"load_average_before", rounded(load)}};
@@ -183,7 +220,7 @@ std::string table(const ordered_json& report) {
               << " bytes, " << asked["mode"].get<std::string>() << ", TLS "
               << (asked["tls"].get<bool>() ? "on" : "off");
   if (asked["round_trip_ms"] != 0) text << ", " << asked["round_trip_ms"] << " ms apart";
-  text << "\n";
+  text << "\n" << layout_table(report);
   row("throughput");
   number(report, "messages_per_second", 0) << " messages/s, ";
   number(report, "mib_per_second", 1) << " MiB/s\n";
@@ -214,7 +251,7 @@ std::string table(const ordered_json& report) {
   if (report.contains("victim")) row("victim") << report["victim"].get<std::string>() << "\n";
   for (const auto& node : report["per_node"]) {
     std::string name = node["name"];
-    for (const char* role : {"leader", "sender", "victim", "joiner"})
+    for (const char* role : {"leader", "sender", "victim", "joiner", "arbitrator"})
       if (node[role].get<bool>()) name += std::string(" ") + role;
     row(name);
     number(node, "cores", 3) << " cores, ";
