@@ -6,6 +6,7 @@
 #   bench/report.sh --out FILE         the page is FILE
 #   bench/report.sh --json FILE        the raw data go to FILE as well
 #   bench/report.sh --from FILE        no measuring: the page of data that --json kept
+#   bench/report.sh --distance FILE    also plots the results that bench/distance.sh --json kept
 #   bench/report.sh --quick            three minutes, for a look at the page: its figures are no basis for a choice
 #
 # Galera (package galera-4) and Corosync (corosync and libcpg-dev; as root) are measured, too, if they are installed.

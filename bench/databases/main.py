@@ -1,8 +1,10 @@
 # The command line of bench/databases.sh: clusters that run side by side, each measured in turns with the others.
-import argparse, contextlib, json, os, random, re, statistics, subprocess, sys, time
+import argparse, contextlib, json, os, random, re, statistics, sys, time
 
-import copying
+import catching_up, copying, sysbench
 from cluster import Cluster
+from distance.line import LAYOUTS, Line
+from distance.servers import GALERA_OPTIONS, SiteCluster
 from steps import Failed, demand, wait
 
 OURS, GALERA = "build/release/libhauberk_wsrep.so", "/usr/lib/galera/libgalera_smm.so"
@@ -20,20 +22,13 @@ def options():
     parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
     parser.add_argument("--rows", type=int, default=20000, help="of each of four tables")
     parser.add_argument("--copy", type=float, metavar="GIB", help="instead: how long a new server takes to join with so much data")
+    parser.add_argument("--catch-up", type=int, metavar="TRANSACTIONS", help="instead: how fast a server applies so many after a backup")
+    parser.add_argument("--layout", choices=LAYOUTS, help="the servers are at several sites, with a delay line between them; needs root")
     parser.add_argument("--no-alone", action="store_true", help="without the server that is in no cluster")
     parser.add_argument("--json", metavar="FILE", help="every round")
-    return parser.parse_args()
-
-
-def sysbench(server, given, test, threads, command, *more):
-    """Its report, in words. With `auto_inc` a cluster of three would give rows every third number, and most updates find none."""
-    script = "oltp_point_select" if test == "reads" else f"oltp_{test}"
-    done = subprocess.run(["sysbench", script, "--db-driver=mysql", f"--mysql-socket={server.folder}/sock", "--mysql-user=root",
-                           "--mysql-db=sbtest", "--tables=4", f"--table-size={given.rows}", f"--threads={threads}", "--rand-type=uniform",
-                           "--auto_inc=off", "--percentile=99", "--mysql-ignore-errors=1213,1180,1205,1020", *more, command],
-                          capture_output=True, text=True, stdin=subprocess.DEVNULL)
-    demand(f"sysbench {test} {command} works:\n{done.stdout[-500:]}{done.stderr[-500:]}", done.returncode == 0)
-    return done.stdout
+    given = parser.parse_args()
+    if given.copy and (given.layout or given.catch_up): parser.error("--copy cannot be combined with --layout or --catch-up")
+    return given
 
 
 def cpu_of(cluster):
@@ -55,19 +50,17 @@ def measure(cluster, given, test, threads):
     first = cluster.servers[0]
     replicates = len(cluster.servers) > 1 and test != "reads"
     before, sent = cpu_of(cluster), sent_by(first) if replicates else 0
-    said = sysbench(first, given, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
+    said = sysbench.run(first, given.rows, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
     ended = time.monotonic()
-    for one in cluster.servers[1:]:  # a read with wsrep_sync_wait would switch its batches off for the next round
-        last = int(first.status()["last_committed"])
-        wait("the others apply it all", lambda: int(one.status()["last_committed"]) >= last, every=0.005)
+    sysbench.await_applied(cluster)
     lag = time.monotonic() - ended
     used = cpu_of(cluster) - before
-    count, rate = re.search(r"transactions:\s+(\d+)\s+\(([\d.]+) per sec", said).groups()
+    count, rate = sysbench.transactions(said)
     if replicates:
         sent = sent_by(first) - sent
-        demand(f"each of {count} transactions changes a row and is replicated, not {sent}", sent >= 0.99 * int(count))
-    return {"tps": float(rate), "p99_ms": float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]),
-            "cpu_us": used * 1e6 / max(1, int(count)), "lag_ms": 1000 * lag}
+        demand(f"each of {count} transactions changes a row and is replicated, not {sent}", sent >= 0.99 * count)
+    return {"tps": rate, "p99_ms": float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]),
+            "cpu_us": used * 1e6 / max(1, count), "lag_ms": 1000 * lag}
 
 
 def compare(clusters, given, test, threads):
@@ -93,17 +86,21 @@ def start(provider, given, name):
     config = ["innodb_buffer_pool_size=128M"]
     if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
     if given.durable: config += ["innodb_snapshot_isolation=ON", f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"]
-    cluster = Cluster(provider, count=1 if is_alone else 3, config="\n".join(config), options="pc.durable=yes" * is_durable)
+    config, options, has_sites = "\n".join(config), "pc.durable=yes" * is_durable, given.layout and not is_alone
+    if has_sites:
+        cluster = SiteCluster(provider, Line(given.layout), config, GALERA_OPTIONS if name == "galera" else options)
+    else:
+        cluster = Cluster(provider, count=1 if is_alone else 3, config=config, options=options)
     first = cluster.servers[0]
     if is_alone:
         cluster.install(first)
         first.start()
         wait("the server alone takes clients", first.status)
     else:
-        cluster.start()
-    if is_durable: wait("all three are keepers", lambda: first.status().get("hauberk_keepers_present") == "3")
-    first.query("CREATE DATABASE sbtest")
-    sysbench(first, given, "write_only", 1, "prepare")
+        cluster.start(1 if has_sites else None)
+    sysbench.prepare(first, given.rows)
+    if has_sites: cluster.spread()
+    if is_durable: wait("all are keepers", lambda: (now := first.status())["hauberk_keepers_present"] == now["cluster_size"])
     return cluster
 
 
@@ -119,15 +116,21 @@ def main():
             return copying.compare(filled, given.rounds)
         clusters = {}
         for name, provider in (("hauberk", given.provider), ("galera", given.galera), ("alone", given.galera)):
-            if name == "alone" and given.no_alone: continue
+            if name == "alone" and (given.no_alone or given.catch_up): continue
             clusters[name] = start(provider, given, name)
             ends.callback(clusters[name].close)
         results = []
-        print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
+        if given.layout:
+            round_trips = clusters["hauberk"].line.round_trip_ms
+            print(f"{given.layout}: round trips from the writer's site:", ", ".join(f"{ms:.2f} ms" for ms in round_trips[0][1:]))
+        if not given.catch_up:
+            print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
         for test in given.tests.split(","):
             for one in clusters.values():
                 for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.durable)}")
-            results += [compare(clusters, given, test, count) for count in threads]
+            if given.catch_up: results.append(catching_up.compare(clusters, given, test))
+            else: results += [compare(clusters, given, test, count) for count in threads]
+        if given.layout: results = [one | {"layout": given.layout, "round_trip_ms": round_trips} for one in results]
         if given.json:
             with open(given.json, "w") as into: json.dump(results, into, indent=1)
 
@@ -135,5 +138,5 @@ def main():
 if __name__ == "__main__":
     try:
         main()
-    except Failed as error:
+    except (Failed, RuntimeError) as error:
         sys.exit(f"bench/databases.sh: {error}")

@@ -199,6 +199,31 @@ SECTIONS = [
 ]
 
 
+LAYOUTS = {
+    "zones": "Three zones, 1 ms apart, with one member in each.",
+    "far": "n1 and n2 are at one site, and n3 is 80 ms away.",
+    "cities": "Three cities: 30 ms from n1 to n2, 60 ms from n1 to n3, and 80 ms from n2 to n3.",
+    "centres": "n1 to n3 and n4 to n6 are in two data centres, 20 ms apart, with an arbitrator 30 ms from both. "
+    "Each line carries 100 Mbit/s.",
+}
+
+
+def at_a_distance(rows):
+    """From the rows of bench/distance.sh: a section for each layout, and a figure for each kind of work."""
+    layouts = {}
+    for index, row in enumerate(rows):
+        new = Figure(f"distance-{index}", row["work"], row["unit"], "distance")
+        figure = layouts.setdefault(row["layout"], {}).setdefault(row["work"], new)
+        for name in row["values"]:
+            label = f"{name}, {row['place']} ({row['round_trip_ms']:.1f} ms)"
+            figure.rows.append((label, {"Hauberk": 1, "Galera": 2}.get(name, GREY), (index, name)))
+    source = "Measured by bench/distance.sh; the measured round trip is in parentheses."
+    return [
+        Section(f"At a distance: {name}", f"{LAYOUTS[name]} {source}", list(works.values()))
+        for name, works in layouts.items()
+    ]
+
+
 def sections(results):
     """Those of which something was measured, with the figures and lines that were measured whole."""
     found = []
@@ -210,7 +235,7 @@ def sections(results):
                 shown.append(replace(figure, series=series))
         if shown:
             found.append(replace(section, figures=shown))
-    return found
+    return found + at_a_distance(results.raw.get("distance", []))
 
 
 def every(results):

@@ -23,6 +23,7 @@ def arguments():
     parser.add_argument("--out", default=os.path.join(SOURCE, "build", "report.html"), help="the page (%(default)s)")
     parser.add_argument("--json", help="keep the raw data in this file")
     parser.add_argument("--from", dest="source", help="take raw data from this file instead of measuring")
+    parser.add_argument("--distance", help="also plot this file of bench/distance.sh --json")
     parser.add_argument("--quick", action="store_true", help="short runs, to see whether it works")
     return parser.parse_args()
 
@@ -46,6 +47,14 @@ def read(path):
     return raw
 
 
+def read_distance(path):
+    with open(path, encoding="utf-8") as file:
+        rows = json.load(file)
+    if not isinstance(rows, list) or not all(isinstance(row, dict) and "work" in row for row in rows):
+        raise ValueError(f"{path}: expected a file of bench/distance.sh --json")
+    return {"distance": rows}
+
+
 def taken(what):
     """The raw data of a new measurement."""
     effort = plan.QUICK if what.quick else plan.FULL
@@ -62,7 +71,8 @@ def make(what):
     for path in (what.out, what.json):
         if path:
             check_writable(path)
-    raw = read(what.source) if what.source else taken(what)
+    distance = read_distance(what.distance) if what.distance else {}
+    raw = (read(what.source) if what.source else taken(what)) | distance
     if what.json:
         with open(what.json, "w", encoding="utf-8") as file:
             json.dump(raw, file, indent=1)

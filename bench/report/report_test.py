@@ -143,6 +143,14 @@ class SectionsTest(unittest.TestCase):
             results.raw["runs"][plan.peer("corosync", work)]["values"] = {}
         self.assertEqual((results.missing(), self.keys(results) & {"corosync", "galera"}), ([], {"galera"}))
 
+    def test_distances_are_shown_with_their_round_trips(self):
+        row = {"work": "Commit", "unit": "ms", "layout": "far", "values": {"Hauberk": [1, 2], "Galera": [82, 83]}}
+        rows = [row | {"place": "n1", "round_trip_ms": 0.01}, row | {"place": "n3", "round_trip_ms": 80.31}]
+        raw = made().raw | {"distance": rows}
+        shown = page.page(raw)
+        self.assertIn("Galera, n3 (80.3 ms)", shown)
+        self.assertEqual(list(check.check_page(shown, raw)), [])
+
     def test_data_without_larger_groups_still_make_a_page(self):
         results = made()
         results.raw["runs"] = {name: run for name, run in results.raw["runs"].items() if not name.endswith("/9")}

@@ -56,6 +56,8 @@ class Results:
         self.rounds = raw["rounds"]
 
     def values(self, run, figure):
+        if figure == "distance":  # the run is the index of a row of bench/distance.sh, and a contender
+            return Values(self.raw["distance"][run[0]]["values"][run[1]])
         if figure == "cpu_times_plaintext":
             cost = self.compare(run, plan.in_plaintext(run), "cpu_seconds_per_gib")
             return Values(cost.ratios or [cost.ratio])

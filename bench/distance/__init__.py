@@ -1,0 +1,1 @@
+# The benchmarks at a distance: see bench/README.md.
