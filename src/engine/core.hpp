@@ -41,6 +41,7 @@
 #include "engine/status/disputes.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/status/numbers.hpp"
+#include "engine/status/round_trips.hpp"
 #include "engine/status/self_report.hpp"
 #include "engine/streams/state_copies.hpp"
 #include "engine/streams/stream_links.hpp"
@@ -120,6 +121,7 @@ class core final : private net::handler {
   void name_members();
   void note_address(replica::join& asks) const;
   void tell_links();
+  void add_measurements(mesh::link_report& row);
   void publish();
   void publish_state();
   void set_alarm();
@@ -209,6 +211,7 @@ class core final : private net::handler {
   reminders reminders_;
   revocations revocations_;
   matrix matrix_;
+  round_trips round_trips_;
   disputes disputes_;
   flapping flapping_;
   own_broadcasts broadcasts_;

@@ -65,10 +65,11 @@ void core::carry_out(mesh::close_link& one) {
 }
 
 void core::carry_out(mesh::peer_up& one) {
-  links_.add(one.process, one.id);
+  const auto segment = strand_.mesh->segment_of(one.process);
+  links_.add(one.process, one.id, segment && *segment != settings_.replication.segment);
   matrix_.use(one.process, one.id);
   if (connections_.is_encrypted(one.id)) revocations_.handle_up(one.id, one.name);
-  strand_.replica->handle_link_up(strand_.now, one.process, std::move(one.name));
+  strand_.replica->handle_link_up(strand_.now, one.process, std::move(one.name), segment);
 }
 
 void core::carry_out(mesh::peer_down& one) {
@@ -76,6 +77,7 @@ void core::carry_out(mesh::peer_down& one) {
   if (const auto id = links_.connection_of(one.process)) revocations_.handle_down(*id);
   links_.remove(one.process);
   matrix_.leave(one.process);
+  round_trips_.forget(one.process);
   past_.own.hurry();
   strand_.replica->handle_link_down(strand_.now, one.process);
 }

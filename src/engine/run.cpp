@@ -156,6 +156,7 @@ void core::handle(link_messages& one) {
                      // batch is it
       process = links_.process_of(one.id);
     } else if (auto* links = std::get_if<mesh::link_report>(&message); links != nullptr && process) {
+      round_trips_.handle_report(net::transport::now(), settings_.meshing.self, *process, *links);
       matrix_.hear(*process, std::move(*links), strand_.replica->newest_view().get());
     } else if (revocations_.hear(one.id, message)) {
       continue;
@@ -185,11 +186,25 @@ void core::tell_links() {
   for (const std::string& line :
        disputes_.check(strand_.now, matrix_.known(), strand_.replica->newest_view()))
     link_log_.say(line);
-  const auto row = matrix_.next_report(strand_.now, strand_.replica->newest_view().get());
+  if (round_trips_.is_report_due(strand_.now)) matrix_.report_again();
+  auto row = matrix_.next_report(strand_.now, strand_.replica->newest_view().get());
   if (!row) return;
+  add_measurements(*row);
   const auto frame = wire::encode(wire::message(*row));
   constexpr unsigned key = 3;  // see replaces_key: only the newest still queued on a link is worth sending
   for (const uuid& peer : matrix_.peers()) links_.queue(peer, frame, key, 0);
+}
+
+void core::add_measurements(mesh::link_report& row) {
+  row.segment = settings_.replication.segment;
+  round_trips_.fill(net::transport::now(), row);
+  std::uint32_t longest_us = 0;
+  for (mesh::told_link& link : row.mine) {
+    link.sent_bytes = links_.sent_bytes(link.process);
+    longest_us = std::max(longest_us, link.round_trip_us);
+  }
+  matrix_.note_measured(row);
+  numbers_.count.round_trip_max_ns = std::uint64_t{longest_us} * 1000;
 }
 
 void core::handle(link_worn& one) {
@@ -305,6 +320,8 @@ void core::publish_state() {
   numbers_.count.spooled_bytes = spool_.bytes();
   numbers_.count.spool_file_bytes = spool_space_.used;
   numbers_.count.links_up = links_.size();
+  numbers_.count.segment = settings_.replication.segment;
+  numbers_.count.cross_segment_bytes = links_.cross_segment_bytes();
   numbers_.count.history_file_start = past_.own.first();
   numbers_.count.history_file_age = past_.own.age();
   const replica::status& now = numbers_.count.group;

@@ -100,6 +100,7 @@ void core::use(const settings& wanted) {
   tuned_ = wanted.replication;
   tuned_.window_bytes = settings_.replication.window_bytes;
   tuned_.payload_bytes_max = settings_.replication.payload_bytes_max;
+  tuned_.segment = settings_.replication.segment;
   tuned_.recovers = settings_.replication.recovers;
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
   if (wanted.ignores_split_brain && !ignores_split_brain_ &&

@@ -137,6 +137,7 @@ void mesh::handle_up(time_point now, connection_id id, bool dialled, const std::
   made.dialled = dialled;
   made.since = now;
   made.material = material;
+  made.segment = peer.segment;
   if (entry != nullptr) m.answered(*address, *entry, peer);
   m.learn_hello(now, reachable_address(peer.address, remote), peer);
   m.learn_seen(now, peer.process, at_host(address.value_or(peer.address), remote), address.has_value());
@@ -329,6 +330,11 @@ std::optional<uuid> mesh::process_of(connection_id id) const {
 bool mesh::is_linked_by(const uuid& process, const std::string& policy) const {
   const auto used = connection_of(process);
   return used && machine_->links.at(*used).policy == policy;
+}
+
+std::optional<std::uint8_t> mesh::segment_of(const uuid& process) const {
+  const auto used = connection_of(process);
+  return used ? machine_->links.at(*used).segment : std::nullopt;
 }
 
 std::string mesh::address_of(const uuid& process) const {

@@ -37,6 +37,7 @@ struct hello {
   /// It is to bring what was committed behind this position, out of a history file.
   std::optional<recovered_position> asks_past{};
   std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has
+  std::optional<std::uint8_t> segment{};    ///< nothing = an older version, which cannot forward
 
   bool operator==(const hello&) const = default;
 };
@@ -119,19 +120,24 @@ struct peers {
 /// What was agreed on for the link in use between the sender and `process`.
 struct told_link {
   uuid process;
-  std::string version;      ///< of TLS; empty = plaintext, as are the next two then
-  std::string cipher;       ///< OpenSSL's name
-  std::string group;        ///< of the key exchange; empty = not known
-  std::string policy;       ///< the digest of the one that it was made by, 64 hexadecimal digits
-  std::string fingerprint;  ///< SHA-256 of the certificate that `process` showed, the same; empty = none
-  std::int64_t since = 0;   ///< when it came up by the sender's calendar: seconds since 1970 (UTC)
+  std::string version;        ///< of TLS; empty = plaintext, as are the next two then
+  std::string cipher;         ///< OpenSSL's name
+  std::string group;          ///< of the key exchange; empty = not known
+  std::string policy;         ///< the digest of the one that it was made by, 64 hexadecimal digits
+  std::string fingerprint;    ///< SHA-256 of the certificate that `process` showed, the same; empty = none
+  std::int64_t since = 0;     ///< when it came up by the sender's calendar: seconds since 1970 (UTC)
+  std::uint64_t echo_us = 0;  ///< the last `clock_us` of `process`, plus the time since it arrived
+  std::uint32_t round_trip_us = 0;  ///< the shortest of the last measurements; 0 = not known
+  std::uint64_t sent_bytes = 0;     ///< to `process`, since the link came up
 
   bool operator==(const told_link&) const = default;
 };
 /// All of them, at most limits::members_max: the sender's row of the link matrix, told to every peer whenever
-/// it changes. Information for people; nothing is decided by it.
+/// it changes, and periodically. Information for people; nothing is decided by it.
 struct link_report {
   std::vector<told_link> mine;
+  std::optional<std::uint8_t> segment{};  ///< of the sender; older versions do not tell it
+  std::uint64_t clock_us = 0;             ///< the sender's monotonic clock, to measure round trips
 
   bool operator==(const link_report&) const = default;
 };

@@ -94,6 +94,12 @@ std::string take_word(taker& with, const char* what, const std::string& from) {
   return with.text(what, from, word_bytes_max);
 }
 
+template <typename Message>
+std::optional<std::uint8_t> take_segment(taker& with, const Message& from) {
+  if (!from.has_segment() || !with.check("a segment", from.segment(), UINT8_MAX)) return std::nullopt;
+  return static_cast<std::uint8_t>(from.segment());
+}
+
 void put(ToldLink* into, const mesh::told_link& what) {
   wire::put(into->mutable_process(), what.process);
   put_word(into->mutable_version(), what.version);
@@ -102,11 +108,16 @@ void put(ToldLink* into, const mesh::told_link& what) {
   put_digest(into->mutable_policy(), what.policy);
   put_digest(into->mutable_fingerprint(), what.fingerprint);
   into->set_since(what.since);
+  into->set_echo_us(what.echo_us);
+  into->set_round_trip_us(what.round_trip_us);
+  into->set_sent_bytes(what.sent_bytes);
 }
 
 void put(LinkReport* into, const mesh::link_report& what) {
   HAUBERK_ASSERT(what.mine.size() <= limits::members_max, "a report is bounded");
   for (const mesh::told_link& one : what.mine) put(into->add_mine(), one);
+  if (what.segment) into->set_segment(*what.segment);
+  into->set_clock_us(what.clock_us);
 }
 
 mesh::told_link take(taker& with, const ToldLink& from) {
@@ -116,7 +127,10 @@ mesh::told_link take(taker& with, const ToldLink& from) {
           take_word(with, "the name of a group", from.group()),
           take_digest(with, from.policy()),
           take_digest(with, from.fingerprint()),
-          take_clock(from.since())};
+          take_clock(from.since()),
+          from.echo_us(),
+          from.round_trip_us(),
+          from.sent_bytes()};
 }
 
 void put(MemberState* into, const mesh::member_state& what) {
@@ -181,6 +195,7 @@ void put(Frame& frame, const mesh::hello& what) {
     put(into.mutable_state_history(), what.has->history);
     into.set_state_position(what.has->position);
   }
+  if (what.segment) into.set_segment(*what.segment);
   pad(frame, *into.mutable_padding());
 }
 
@@ -231,6 +246,7 @@ mesh::hello take(taker& with, const Hello& from) {
   if (!from.stream().empty()) made.stream = with.id(from.stream());
   made.goes_on = from.goes_on();
   made.keeps_streams = from.keeps_streams();
+  made.segment = take_segment(with, from);
   if (from.asks_past()) {
     made.asks_past.emplace().position = from.past_position();
     if (!from.past_history().empty()) made.asks_past->history = with.id(from.past_history());
@@ -309,7 +325,8 @@ void put(Frame& frame, const mesh::member_report& what) {
 
 mesh::link_report take(taker& with, const LinkReport& from) {
   return {with.list("the number of links in a report", from.mine(), limits::members_max,
-                    [&](const ToldLink& one) { return take(with, one); })};
+                    [&](const ToldLink& one) { return take(with, one); }),
+          take_segment(with, from), from.clock_us()};
 }
 
 mesh::member_report take(taker& with, const MemberReport& from) {

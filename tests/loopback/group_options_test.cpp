@@ -162,7 +162,7 @@ TEST_F(GroupOptions, ThatStayAsTheyAreSayWhy) {
   const auto one = start("db1");
   for (const auto& [key, wanted, part] :
        {std::tuple{"gcache.size", "64M", "cannot be changed while the node runs"},
-        {"gmcast.segment", "1", "only a MariaDB server uses it"},
+        {"gmcast.segment", "1", "cannot be changed while the node runs"},
         {"gcache.sise", "1", "did you mean 'gcache.size'"},
         {"evs.inactive_timeout", "soon", "a duration"},
         {"evs.inactive_timeout", "1ms", "at least evs.suspect_timeout"},

@@ -17,10 +17,15 @@ enum class metric_type {
   gauge,
   counter,
   time_counter,     ///< a counter of nanoseconds, shown in seconds
+  time_gauge,       ///< a gauge of nanoseconds, shown in seconds
   date,             ///< a gauge in Unix time; 0 = not known, and left out of the Prometheus text
   histogram,        ///< of durations, shown in seconds
   refusal_counter,  ///< the Prometheus text has a sample for each of `refusal_reasons`
 };
+
+[[nodiscard]] constexpr bool is_time(metric_type type) {
+  return type == metric_type::time_counter || type == metric_type::time_gauge;
+}
 
 /// Where the value comes from: a member of the snapshot or of the replica's status in it, or a function.
 using metric_source = std::variant<std::uint64_t engine::snapshot::*, std::int64_t engine::snapshot::*,

@@ -50,8 +50,7 @@ class page {
     } else if (row.type == metric_type::date) {
       sample(row.name, "", std::to_string(static_cast<std::int64_t>(number)));
     } else {
-      sample(row.name, "",
-             row.type == metric_type::time_counter ? digits(seconds_of(number)) : std::to_string(number));
+      sample(row.name, "", is_time(row.type) ? digits(seconds_of(number)) : std::to_string(number));
     }
   }
 
@@ -85,7 +84,9 @@ class page {
 
 std::string_view prometheus_type(metric_type type) {
   if (type == metric_type::histogram) return "histogram";
-  return type == metric_type::gauge || type == metric_type::date ? "gauge" : "counter";
+  return type == metric_type::gauge || type == metric_type::time_gauge || type == metric_type::date
+             ? "gauge"
+             : "counter";
 }
 
 std::string prometheus_of(const engine::snapshot& from, std::string group, std::string node) {

@@ -99,10 +99,11 @@ verdict set_state_file(draft& to, const std::string& text) {
   return good();
 }
 
-verdict set_segment(draft&, const std::string& text) {
+verdict set_segment(draft& to, const std::string& text) {
   const auto read = grammar::parse_number(text);
   if (!read || *read > 255) return not_allowed();
-  return *read == 0 ? good() : no_effect("only a MariaDB server uses it, to choose its donor");
+  to.replication.segment = static_cast<std::uint8_t>(*read);
+  return good();
 }
 
 // `force` starts a history even where the state file says that others may be ahead.
@@ -204,8 +205,9 @@ section identity_options() {
        .fallback = "0",
        .allowed = "0 to 255",
        .apply = set_segment,
-       .meaning = "a MariaDB server prefers a donor of its own segment; no other effect",
-       .manual = "A MariaDB server prefers a donor in its own segment. The option has no other effect."},
+       .meaning = "this node's data centre: a message crosses to each other segment once",
+       .manual = "This node's [data centre](../data-centres.md). A message crosses to each other segment "
+                 "once, and a node prefers donors in its own segment."},
       {.key = "gmcast.isolate",
        .type = option_type::integer,
        .fallback = "0",

@@ -122,7 +122,12 @@ void history_transfer::begin_round() {
 
 void history_transfer::ask_all(const recovered_position& behind) {
   std::vector<donor> linked;
-  for (std::string& name : strand_.mesh->names()) linked.push_back({std::move(name), 0});
+  for (std::string& name : strand_.mesh->names()) {
+    const auto peer = strand_.mesh->find(name);
+    const bool is_far =
+        peer && strand_.mesh->segment_of(peer->process).value_or(0) != settings_.replication.segment;
+    linked.push_back({std::move(name), 0, is_far});
+  }
   left_ = in_order(std::move(linked), settings_.name, {}, {});
   std::ranges::reverse(left_);
   asked_ = behind;

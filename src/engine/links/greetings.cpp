@@ -42,6 +42,7 @@ link::face greetings::face_of(const protection& by) const {
   made.mine.name = settings_.name;
   made.mine.process = settings_.meshing.self;
   made.mine.address = own_address(settings_, strand_.transport->port());
+  made.mine.segment = settings_.replication.segment;
   made.mine.policy_digest = by.policy_digest;
   made.mine.policy_text = by.policy_text;
   made.mine.permits_plaintext = !by.security;

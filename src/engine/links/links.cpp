@@ -12,11 +12,12 @@ links::peer* links::find(const uuid& process) {
   return at == peers_.end() ? nullptr : &*at;
 }
 
-void links::add(const uuid& process, net::connection_id id) {
+void links::add(const uuid& process, net::connection_id id, bool is_far) {
   HAUBERK_ASSERT(find(process) == nullptr, "one active link a process");
   peer& made = peers_.emplace_back();
   made.process = process;
   made.id = id;
+  made.is_far = is_far;
 }
 
 void links::remove(const uuid& process) {
@@ -39,12 +40,19 @@ std::vector<net::connection_id> links::connections() const {
   return ids;
 }
 
+std::uint64_t links::sent_bytes(const uuid& process) const {
+  const auto at = std::ranges::find(peers_, process, &peer::process);
+  return at == peers_.end() ? 0 : at->sent_bytes;
+}
+
 void links::queue(const uuid& process, const std::shared_ptr<const wire::encoded>& frame, unsigned replaces,
                   std::uint64_t credit_bytes) {
   HAUBERK_ASSERT(frame->is_bulk || credit_bytes == 0, "only bulk carries credit");
   peer* to = find(process);
   if (to == nullptr) return;
   to->waiting.push_back({frame, replaces});
+  to->sent_bytes += frame->bytes;
+  if (to->is_far) cross_segment_bytes_ += frame->bytes;
   if (frame->is_bulk) to->credits.push_back({frame->bytes, credit_bytes});
 }
 

@@ -135,6 +135,7 @@ void visitors::tell_matrix(net::connection_id id) {
       made.not_after = shown->second->not_after;
     }
     if (const auto row = known->told.find(made.process); row != known->told.end()) {
+      made.links.segment = row->second->segment;
       for (const mesh::told_link& link : row->second->mine)
         if (view->find_process(link.process) != nullptr) made.links.mine.push_back(link);
     }

@@ -66,7 +66,7 @@ void matrix::leave(const uuid& process) {
 
 void matrix::change_own_row() {
   known_.reset();
-  due_ = std::min(due_, earliest_);
+  report_again();
 }
 
 void matrix::set_own(const uuid& self, const tls::certificate* shown) {
@@ -112,6 +112,12 @@ std::optional<mesh::link_report> matrix::next_report(base::time_point now, const
   return made;
 }
 
+void matrix::note_measured(const mesh::link_report& row) {
+  segment_ = row.segment;
+  for (const mesh::told_link& link : row.mine) used_.at(link.process).is = link;
+  known_.reset();
+}
+
 std::vector<uuid> matrix::peers() const {
   std::vector<uuid> made;
   for (const auto& [process, one] : used_) made.push_back(process);
@@ -123,6 +129,7 @@ const link_knowledge_ptr& matrix::known() {
   auto made = std::make_shared<link_knowledge>();
   made->told = told_;
   auto row = std::make_shared<mesh::link_report>();
+  row->segment = segment_;
   for (const auto& [process, one] : used_) {
     row->mine.push_back(one.is);
     if (one.shown) made->certified.emplace(process, one.shown);

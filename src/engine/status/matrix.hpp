@@ -5,6 +5,7 @@
 // bounded by members times members.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -61,6 +62,10 @@ class matrix {
   [[nodiscard]] std::optional<mesh::link_report> next_report(base::time_point now,
                                                              const replica::view* members);
   [[nodiscard]] base::time_point next_deadline() const { return due_; }
+  /// Makes a report due although no link has changed.
+  void report_again() { due_ = std::min(due_, earliest_); }
+  /// Keeps the segment and the measurements that the caller has added to that report.
+  void note_measured(const mesh::link_report& row);
   /// The processes that it goes to.
   [[nodiscard]] std::vector<uuid> peers() const;
   /// What is known now; the same pointer until that changes.
@@ -74,6 +79,7 @@ class matrix {
   void change_own_row();
 
   uuid self_;
+  std::optional<std::uint8_t> segment_;
   std::shared_ptr<const tls::certificate> own_;
   std::map<net::connection_id, connection> up_;
   std::map<uuid, connection> used_;

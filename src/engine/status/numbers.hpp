@@ -38,6 +38,7 @@ struct snapshot {
   base::duration history_file_age{};
   std::vector<replica::keeper_status> keepers;
   std::uint64_t spooled_bytes = 0, spool_file_bytes = 0;
+  std::uint64_t segment = 0, cross_segment_bytes = 0, round_trip_max_ns = 0;
 };
 
 class numbers {

@@ -13,6 +13,7 @@ namespace hauberk::engine {
 struct donor {
   std::string name;
   std::uint64_t backlog = 0;  ///< bytes committed that its application has yet to take, by its newest beat
+  bool is_far = false;        ///< it is in another segment; an older version counts as segment 0
 };
 
 /// As `hauberk::donor_request`.
@@ -30,8 +31,9 @@ struct donor_wishes {
   std::function<std::vector<state_question>(const std::vector<std::string>&)> choose;
 };
 
-/// Those that have `failed` come last; then the host's preference counts, then who is most advanced. Names
-/// are the same everywhere, so that of equal members joiners with other names begin with other ones.
+/// Those that have `failed` come last; then the host's preference counts, then the segment, then who is most
+/// advanced. Names are the same everywhere, so that of equal members joiners with other names begin with
+/// other ones.
 [[nodiscard]] std::vector<std::string> in_order(std::vector<donor> all, const std::string& joiner,
                                                 const std::vector<std::string>& preferred,
                                                 const std::set<std::string>& failed);

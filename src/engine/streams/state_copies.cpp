@@ -105,7 +105,9 @@ std::vector<donor> state_copies::donors() {
     for (std::string& name : strand_.mesh->names()) {
       const auto at = strand_.mesh->find(name);
       const auto heard = at ? backlogs_.find(at->process) : backlogs_.end();
-      if (heard != backlogs_.end()) all.push_back({std::move(name), heard->second});
+      if (!at || heard == backlogs_.end()) continue;
+      const bool is_far = strand_.mesh->segment_of(at->process).value_or(0) != settings_.replication.segment;
+      all.push_back({std::move(name), heard->second, is_far});
     }
     asked->set_value(std::move(all));
   });

@@ -156,6 +156,8 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("hauberk_durable", std::string(count("hauberk_durable_changing") != 0 ? "CHANGING"
                                      : count("hauberk_durable") != 0        ? "ON"
                                                                             : "OFF"));
+  add("hauberk_cross_segment_bytes", count("hauberk_cross_segment_bytes_total"));
+  add("hauberk_forwarded_bytes", count("hauberk_forwarded_bytes_total"));
   add("hauberk_keepers", count("hauberk_keepers"));
   add("hauberk_keepers_present", count("hauberk_keepers_present"));
   add("hauberk_links", text_of(links));

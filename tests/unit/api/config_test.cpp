@@ -445,8 +445,9 @@ TEST(Config, WhoIsAllowed) {
 }
 
 TEST(Config, WhatHasNoEffectYetIsNoted) {
-  for (const char* text : {"gmcast.segment=1", "socket.ssl_reload=1"})
-    EXPECT_THAT(parsed(std::string(secured) + text).notes(), ElementsAre(HasSubstr(text))) << text;
+  const char* text = "socket.ssl_reload=1";
+  EXPECT_THAT(parsed(std::string(secured) + text).notes(), ElementsAre(HasSubstr(text)));
+  EXPECT_THAT(parsed(std::string(secured) + "gmcast.segment=1").notes(), IsEmpty());
 }
 
 TEST(Config, BadValuesNameKeyValueAndWhatIsAllowed) {

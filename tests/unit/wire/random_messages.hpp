@@ -279,9 +279,14 @@ class message_maker {
     }
   }
 
+  std::optional<std::uint8_t> segment() { return flag() ? std::optional(weight()) : std::nullopt; }
   mesh::link_report links() {
     return {list(base::limits::members_max,
-                 [&] { return mesh::told_link{id(), word(), word(), word(), digest(), digest(), small()}; })};
+                 [&] {
+                   return mesh::told_link{id(),     word(),  word(),   word(),  digest(),
+                                          digest(), small(), number(), small(), number()};
+                 }),
+            segment(), number()};
   }
   mesh::member_state member_state() {
     return {number(), weight(), weight(), flag(), flag(), flag(), flag(), flag(), number()};
@@ -335,6 +340,7 @@ class message_maker {
                          text(20'000), flag(),  flag(), small(), list_ids(), flag(),    name()};
         if (flag()) made.asks_past = {id(), small()};
         if (flag()) made.has = {random_.id(), number()};
+        made.segment = segment();
         return made;
       }
       case 1:
