@@ -300,7 +300,7 @@
 
 namespace hauberk::base {
 
-enum class mutant : unsigned char {
+enum class mutant : unsigned short {
   none,
 #define HAUBERK_MUTANT_NAME(name, words) name,
   HAUBERK_MUTANT_LIST(HAUBERK_MUTANT_NAME)
