@@ -57,7 +57,7 @@ double round_trip_ms(const site& source, const site& target) {
     far.send_to(near);
     times.push_back(std::round(static_cast<double>(now_ns() - began) / 1e3) / 1e3);
   }
-  return median(times);
+  return std::ranges::min(times);
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 
 namespace hauberk::bench {
 
-/// Takes up to a second. Round trips are medians of UDP echoes:
+/// Takes up to a second. A round trip is that of the fastest UDP echo:
 ///   {"round_trip_ms": [[…]…], "members": [{"site", "arbitrator", "quorum_round_trip_ms"}…]}
 [[nodiscard]] nlohmann::json probe(const network& lines);
 
