@@ -25,7 +25,13 @@ error damaged(const char* why) {
 std::shared_ptr<const wire::encoded> frame_of(replica::body what) {
   wire::compression how;
   how.has_checksum = true;
-  return wire::encode(replica::envelope{0, std::move(what)}, how);
+  replica::envelope message{0, std::move(what)};
+  auto frame = wire::encode(message, how);
+  if (auto* run = std::get_if<replica::fetched>(&message.what)) {
+    base::sharer shares;
+    for (base::buffer& payload : run->payloads) shares.drop(std::move(payload));
+  }
+  return frame;
 }
 
 }  // namespace
@@ -33,32 +39,18 @@ std::shared_ptr<const wire::encoded> frame_of(replica::body what) {
 std::vector<std::shared_ptr<const wire::encoded>> frames_of(past what) {
   const position_t first = what.first();
   std::vector<std::shared_ptr<const wire::encoded>> made{frame_of(std::move(what.what))};
-  replica::fetched run;
-  run.first = first;
-  const auto close = [&] {
-    if (!run.payloads.empty()) made.push_back(frame_of(std::exchange(run, {0, first, 0, 0, {}})));
-  };
+  if (what.payloads.empty()) return made;
   std::size_t bytes = 0;
   for (const base::buffer& payload : what.payloads) bytes += payload.size();
-  HAUBERK_ASSERT(what.payloads.size() <= 1 || bytes <= record_bytes_max,
-                 "what is long has a record of its own");
-  bytes = 0;
-  for (base::buffer& payload : what.payloads) {
-    if (bytes + payload.size() > chunk_bytes) {
-      close();
-      bytes = 0;
-    }
-    if (payload.size() <= chunk_bytes) {
-      bytes += payload.size();
-      run.payloads.push_back(std::move(payload));
-      continue;
-    }
-    for (std::size_t at = 0; at < payload.size(); at += chunk_bytes) {
-      const std::size_t count = std::min(chunk_bytes, payload.size() - at);
-      made.push_back(frame_of(replica::fetched{0, first, payload.size(), at, {payload.slice(at, count)}}));
-    }
+  if (bytes <= chunk_bytes) {
+    made.push_back(frame_of(replica::fetched{0, first, 0, 0, std::move(what.payloads)}));
+    return made;
   }
-  close();
+  HAUBERK_ASSERT(what.payloads.size() == 1, "what is long has a record of its own");
+  for (std::size_t at = 0; at < bytes; at += chunk_bytes) {
+    const base::buffer chunk = what.payloads.front().slice(at, std::min(chunk_bytes, bytes - at));
+    made.push_back(frame_of(replica::fetched{0, first, bytes, at, {chunk}}));
+  }
   return made;
 }
 

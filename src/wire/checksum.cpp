@@ -49,10 +49,19 @@ std::uint64_t eight_at(const std::byte* from) {
   return made;
 }
 
+/// The processor does not foresee the reads of three short lanes, and payloads are seldom in its cache.
+void prefetch_lanes(std::span<const std::byte> bytes) {
+  constexpr std::size_t ahead_bytes = 4096, line_bytes = 64;
+  if (bytes.size() < ahead_bytes + 3 * lane_bytes) return;
+  for (std::size_t at = 0; at < 3 * lane_bytes; at += line_bytes)
+    __builtin_prefetch(&bytes[ahead_bytes + at]);
+}
+
 __attribute__((target("sse4.2"))) std::uint32_t by_processor(std::span<const std::byte> bytes,
                                                              std::uint32_t sum) {
   std::uint64_t first = sum;
   for (; bytes.size() >= 3 * lane_bytes; bytes = bytes.subspan(3 * lane_bytes)) {
+    prefetch_lanes(bytes);
     std::uint64_t second = 0, third = 0;
     for (const std::byte *at = bytes.data(), *end = at + lane_bytes; at != end; at += sizeof first) {
       first = __builtin_ia32_crc32di(first, eight_at(at));

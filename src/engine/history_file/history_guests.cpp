@@ -10,6 +10,8 @@ using namespace std::chrono_literals;
 
 /// To one guest, before the next one, and what is to be written, has its turn.
 constexpr std::size_t guest_turn_bytes = 1U << 20U;
+/// Each write to a stream becomes a frame and wakes a thread, so small pieces are gathered up to this size.
+constexpr std::size_t guest_chunk_bytes = 64U << 10U;
 constexpr std::size_t guests_max = 16;
 /// A guest that takes nothing for so long makes place for others.
 constexpr auto guests_rest = 60s;
@@ -146,29 +148,40 @@ void history_guests::serve_some(const std::shared_ptr<guest>& one, const history
     file_.look([this, one](const history::ring* now) { serve_some(one, now); });
   };
   for (std::size_t sent = 0; sent < guest_turn_bytes;) {
-    if (one->left.empty() && !take_record(*one, all)) return;
-    auto& next = one->left.back();
-    const auto count = one->to->write_some(next);
+    fill_chunk(*one, all);
+    if (one->chunk.empty()) return end_stream(*one);
+    const auto count = one->to->write_some(one->chunk);
     if (!count) return;  // it has ended
     if (*count == 0) return one->to->call_when(byte_stream::wait::write, go_on);
-    next = next.subspan(*count);
-    if (next.empty()) one->left.pop_back();
+    one->chunk.erase(one->chunk.begin(), one->chunk.begin() + static_cast<std::ptrdiff_t>(*count));
     one->moved_at = net::transport::now();
     sent += *count;
   }
   go_on();
 }
 
-/// False: there is no more, and its stream has been told so.
-bool history_guests::take_record(guest& one, const history::ring* all) {
-  if (one.from.is_done()) {
-    (void)one.to->finish(std::chrono::milliseconds(0));
-    one.to->call_when(byte_stream::wait::finish, [keeps = one.to] {});
-    return false;
+void history_guests::fill_chunk(guest& one, const history::ring* all) {
+  while (one.chunk.size() < guest_chunk_bytes && (!one.left.empty() || take_record(one, all))) {
+    auto& piece = one.left.back();
+    const auto part = piece.first(std::min(piece.size(), guest_chunk_bytes - one.chunk.size()));
+    one.chunk.insert(one.chunk.end(), part.begin(), part.end());
+    piece = piece.subspan(part.size());
+    if (piece.empty()) one.left.pop_back();
   }
+}
+
+void history_guests::end_stream(guest& one) {
+  if (one.failure) return one.to->close(one.failure->text);
+  (void)one.to->finish(std::chrono::milliseconds(0));
+  one.to->call_when(byte_stream::wait::finish, [keeps = one.to] {});
+}
+
+/// False: all records have been read, or the next one cannot be read.
+bool history_guests::take_record(guest& one, const history::ring* all) {
+  if (one.failure || one.from.is_done()) return false;
   auto record = one.from.next(all);
   if (!record) {
-    one.to->close(record.error().text);
+    one.failure = record.error();
     return false;
   }
   one.frames = history::frames_of(std::move(*record));
@@ -176,7 +189,6 @@ bool history_guests::take_record(guest& one, const history::ring* all) {
     one.left.push_back(frame->head.bytes());
     for (const base::buffer& piece : frame->payload) one.left.push_back(piece.bytes());
   }
-  std::erase_if(one.left, [](const auto& piece) { return piece.empty(); });
   std::ranges::reverse(one.left);
   return true;
 }

@@ -5,6 +5,7 @@
 #include <atomic>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -37,6 +38,8 @@ class history_guests {
     history_range from;
     std::vector<std::shared_ptr<const wire::encoded>> frames{};  ///< the record on its way
     std::vector<std::span<const std::byte>> left{};              ///< of it, the last piece first
+    std::vector<std::byte> chunk{};                              ///< gathered for the next write
+    std::optional<error> failure{};                              ///< why no more records can be read
   };
 
   /// A node for which the file keeps entries.
@@ -58,7 +61,9 @@ class history_guests {
   [[nodiscard]] bool is_log_behind(position_t at) const;
   [[nodiscard]] bool has_place_for(const std::string& name);
   void serve_some(const std::shared_ptr<guest>& one, const history::ring* all);
+  static void fill_chunk(guest& one, const history::ring* all);
   [[nodiscard]] static bool take_record(guest& one, const history::ring* all);
+  static void end_stream(guest& one);
 
   const settings& settings_;
   strand& strand_;

@@ -19,6 +19,8 @@ constexpr auto waits_least = 15s, asks_again = 1s;
 constexpr auto patience = 30s;
 /// The same for one that brings bytes, and no whole record: the largest payload over a slow link.
 constexpr auto record_patience = 10min;
+/// Read from a stream in one turn, if so much has arrived: each turn goes to the worker's thread and back.
+constexpr std::size_t portion_bytes = 1U << 20U;
 
 /// Another member, over a stream.
 class member_source final : public past_source {
@@ -39,6 +41,7 @@ class member_source final : public past_source {
   struct reading {
     explicit reading(stream_links::stream_ptr from) : stream(std::move(from)) {}
     portion take();
+    void parse(portion& into);
 
     stream_links::stream_ptr stream;
     history::past_reader reader{base::limits::payload_bytes_max};  ///< of the worker's thread
@@ -51,18 +54,29 @@ class member_source final : public past_source {
 /// There is something to read, or an end.
 past_source::portion member_source::reading::take() {
   portion made;
-  const auto count = stream->read(reader.space(), std::chrono::milliseconds(0));
-  if (!count) {
-    made.why = count.error();
-    return made;
+  for (std::size_t bytes = 0; bytes < portion_bytes && !made.why;) {
+    const std::span<std::byte> space = reader.space();
+    const auto count = stream->read(space, std::chrono::milliseconds(0));
+    if (!count) {
+      // A later read may only have found nothing. If the stream has ended, the next turn says so.
+      if (bytes == 0) made.why = count.error();
+      break;
+    }
+    made.is_last = *count == 0;
+    reader.filled(*count);
+    parse(made);
+    if (*count < space.size()) break;
+    bytes += *count;
   }
-  made.is_last = *count == 0;
-  reader.filled(*count);
+  return made;
+}
+
+void member_source::reading::parse(portion& into) {
   for (;;) {
-    auto one = reader.next();
-    if (!one) made.why = one.error();
-    if (!one || !*one) return made;
-    made.records.push_back(std::move(**one));
+    auto record = reader.next();
+    if (!record) into.why = record.error();
+    if (!record || !*record) return;
+    into.records.push_back(std::move(**record));
   }
 }
 

@@ -38,14 +38,14 @@ bool catch_up::take(const past& what) {
   const bool is_wanted = is_under_way_ && my_.is_joiner();
   if (!is_wanted || what.last() <= my_.log.end()) return true;
   if (what.first() > my_.log.end() + 1) return false;
-  const past fresh = what.first() <= my_.log.end() ? what.from(my_.log.end() + 1) : what;
-  const epoch_t here = my_.log.epoch_at(my_.log.end()), before = fresh.what.previous_epoch;
+  if (what.first() <= my_.log.end()) return take(what.from(my_.log.end() + 1));
+  const epoch_t here = my_.log.epoch_at(my_.log.end()), before = what.what.previous_epoch;
   if (here != 0 && before != 0 && here != before) return false;
   // Others have in their files what was delivered, and will not ask for it here.
   while (my_.log.start() <= my_.progress.delivered()) log_.trim_front();
   log_.forget_senders();
   if (my_.senders.count() >= base::limits::seats_max) return false;
-  append(fresh);
+  append(what);
   return true;
 }
 

@@ -44,8 +44,8 @@ TEST(checksum, no_byte_of_a_frame_changes_unseen) {
 // Many bytes are summed in another way than few.
 TEST(checksum, is_the_same_by_pieces_of_any_size) {
   std::string text;
-  for (std::uint32_t i = 0; i < 5000; ++i) text += static_cast<char>(i * i * 2654435761U >> 24U);
-  for (const std::size_t size : {7U, 8U, 1007U, 1008U, 1009U, 1024U, 2016U, 3025U, 5000U}) {
+  for (std::uint32_t i = 0; i < 9000; ++i) text += static_cast<char>(i * i * 2654435761U >> 24U);
+  for (const std::size_t size : {7U, 8U, 1007U, 1008U, 1009U, 1024U, 2016U, 3025U, 5104U, 9000U}) {
     std::uint32_t by_bytes = 0;
     for (std::size_t i = 0; i < size; ++i) by_bytes = crc32c(as_bytes(text.substr(i, 1)), by_bytes);
     EXPECT_EQ(crc32c(as_bytes(text.substr(0, size))), by_bytes) << size;
