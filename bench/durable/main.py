@@ -16,7 +16,7 @@ Figures = dict[str, float]
 Runs = dict[str, Callable[[], Figures]]
 Rounds = dict[str, list[Figures]]
 COLUMNS = {"messages_per_second": "messages/s", "mib_per_second": "MiB/s", "cpu_us": "CPU µs",
-           "p50_us": "p50 µs", "p99_us": "p99 µs", "sync_us": "sync µs"}
+           "p50_us": "p50 µs", "p99_us": "p99 µs", "sync_us": "sync µs", "join_ms": "join ms"}
 
 
 def options() -> argparse.Namespace:
@@ -41,7 +41,9 @@ def group(program: str, seconds: float, *flags: str) -> Figures:
         raise RuntimeError(done.stderr)
     said = json.loads(done.stdout)
     figures = {"messages_per_second": said["messages_per_second"], "mib_per_second": said["mib_per_second"],
-               "cpu_us": 1e6 * said["cpu_seconds_per_gib"] / 2**20}
+               "cpu_us": 1e6 * said["cpu_seconds_per_gib"] * said["parameters"]["size"] / 2**30}
+    if "joined_after_ms" in said:
+        figures["join_ms"] = said["joined_after_ms"]
     if said["parameters"]["in_flight"]:
         figures |= {"p50_us": said["latency_us"]["p50"], "p99_us": said["latency_us"]["p99"]}
     if said["parameters"].get("durable"):
