@@ -47,6 +47,16 @@ class Page(GroupTest):
             browser.screenshot(f"{name}-{width}")
         self.assertEqual(browser.errors(), [])
 
+    def test_three_segments(self):
+        self.configure(("db1", "db2", "db3", "db4", "arb"))
+        self.start(0, "--bootstrap", "--options=gmcast.segment=1", rate=500)
+        for i, options in enumerate(("1", "2", "2", "3; pc.arbitrator=yes"), 1):
+            self.start(i, f"--options=gmcast.segment={options}")
+        self.watch().wait_well(5)
+        self.browser.wait_for("#segments", "segment 2 – segment 3")
+        self.browser.wait_for("#members", "segment 3")
+        self.look("segments")
+
     def test_a_bad_day(self):
         self.configure()
         self.start_all(rate=300)

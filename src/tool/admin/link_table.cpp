@@ -9,6 +9,7 @@
 #include "engine/status/matrix.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
+#include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
 
 namespace hauberk::tool {
@@ -41,7 +42,7 @@ class table {
     for (const mesh::member_report& one : members_) made += line_of(one) + '\n';
     for (const link_cell& there : cells_)
       if (there.from < there.to) made += line_of(there, back(there)) + '\n';
-    return made + words() + '\n';
+    return made + segment_lines_text(members_) + words() + '\n';
   }
   [[nodiscard]] std::string objects() const {
     std::string made;
@@ -55,7 +56,8 @@ class table {
            {"subject", one.subject},
            {"names", one.names},
            {"sha256", one.fingerprint},
-           {"not_after", one.not_after}});
+           {"not_after", one.not_after},
+           {"segment", one.links.segment ? json(*one.links.segment) : json()}});
     for (const link_cell& one : cells_) add(object_of(one));
     add({{"event", "summary"},
          {"members", members_.size()},
@@ -79,6 +81,10 @@ class table {
     return cells_[of.to * row + (of.from < of.to ? of.from : of.from - 1)];
   }
   [[nodiscard]] const std::string& name(std::size_t which) const { return members_[which].name; }
+  /// An older version reports neither its segment nor measurements.
+  [[nodiscard]] bool is_measured(const link_cell& cell) const {
+    return cell.is != nullptr && members_[cell.from].links.segment;
+  }
 
   void count(const link_cell& there, const link_cell& other) {
     const mesh::told_link* is = there.is != nullptr ? there.is : other.is;
@@ -97,8 +103,9 @@ class table {
     }
   }
 
-  [[nodiscard]] static std::string line_of(const mesh::member_report& one) {
+  [[nodiscard]] std::string line_of(const mesh::member_report& one) const {
     std::string line = shown(one.name);
+    if (has_segments_ && one.links.segment) line += " in segment " + std::to_string(*one.links.segment);
     if (one.fingerprint.empty()) return line + ": no certificate is known of it";
     line += ": " + shown(one.subject) + ", names";
     for (const std::string& each : one.names) line += ' ' + shown(each);
@@ -124,6 +131,9 @@ class table {
       return line + "disputed: " + shown(name(there.from)) + " says " + described(*there.is) + "; " +
              shown(name(there.to)) + " says " + described(*other.is);
     line += described(*is) + ", since " + tls::date_words(is->since) + older_of(there) + older_of(other);
+    if (has_segments_ && is_measured(there) && is_measured(other))
+      line += "; " + traffic_text(shorter_round_trip(there.is->round_trip_us, other.is->round_trip_us),
+                                  there.is->sent_bytes, other.is->sent_bytes);
     if (other.is == nullptr) line += "; " + shown(name(there.to)) + " has not reported it";
     if (there.is == nullptr) line += "; " + shown(name(there.from)) + " has not reported it";
     return line;
@@ -136,13 +146,16 @@ class table {
                  {"to", name(one.to)},
                  {"word", checks[static_cast<std::size_t>(one.how)]}};
     if (one.is == nullptr) return made;
-    made.update({{"encrypted", !one.is->version.empty()},
-                 {"version", one.is->version},
-                 {"cipher", one.is->cipher},
-                 {"key_exchange", one.is->group},
-                 {"policy", one.is->policy},
-                 {"sha256", one.is->fingerprint},
-                 {"since", one.is->since}});
+    made.update(
+        {{"encrypted", !one.is->version.empty()},
+         {"version", one.is->version},
+         {"cipher", one.is->cipher},
+         {"key_exchange", one.is->group},
+         {"policy", one.is->policy},
+         {"sha256", one.is->fingerprint},
+         {"since", one.is->since},
+         {"round_trip_seconds", one.is->round_trip_us == 0 ? json() : json(one.is->round_trip_us / 1e6)},
+         {"sent_bytes", is_measured(one) ? json(one.is->sent_bytes) : json()}});
     return made;
   }
 
@@ -168,6 +181,7 @@ class table {
   }
 
   std::vector<mesh::member_report> members_;
+  const bool has_segments_ = has_segments(members_);
   engine::link_knowledge known_;
   std::vector<link_cell> cells_;
   std::size_t links_ = 0, encrypted_ = 0, missing_ = 0, alone_ = 0, disputed_ = 0;

@@ -9,6 +9,7 @@
 #include "base/format.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
+#include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
 
 namespace hauberk::tool {
@@ -17,7 +18,7 @@ namespace {
 using json = nlohmann::ordered_json;
 
 constexpr const char* not_known = "not known";
-constexpr std::size_t columns = 6, date_characters = 10;
+constexpr std::size_t columns = 7, segment_column = 1, last_number_column = 4, date_characters = 10;
 
 using row = std::array<std::string, columns>;
 
@@ -52,6 +53,7 @@ class group_report {
       made += "commits are durable; the keepers are " +
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     if (!said_.members.empty()) made += '\n' + aligned() + '\n';
+    if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
     return made + words() + '\n';
   }
   [[nodiscard]] std::string objects() const {
@@ -74,6 +76,7 @@ class group_report {
          {"newest", newest_ == 0 ? json() : json(newest_)},
          {"durable", said_.report ? json(is_durable()) : json()},
          {"keepers", keeper_objects()},
+         {"between_segments", line_objects()},
          {"absent_peers", absent_.addresses},
          {"well", is_well()},
          {"words", words()}});
@@ -92,6 +95,17 @@ class group_report {
     for (const wire::keeper_report& keeper : keepers())
       made.push_back({{"name", keeper.name}, {"present", keeper.is_present}});
     return made;
+  }
+  [[nodiscard]] json line_objects() const {
+    json lines = json::array();
+    for (const segment_line& line : segment_lines(said_.members))
+      lines.push_back(
+          {{"from", line.from},
+           {"to", line.to},
+           {"round_trip_seconds", line.round_trip_us == 0 ? json() : json(line.round_trip_us / 1e6)},
+           {"sent_bytes", line.sent_bytes},
+           {"returned_bytes", line.returned_bytes}});
+    return lines;
   }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return "not primary";
@@ -126,7 +140,8 @@ class group_report {
   [[nodiscard]] row row_of(const mesh::member_report& one) const {
     const std::string ends =
         one.fingerprint.empty() ? "-" : tls::date_words(one.not_after).substr(0, date_characters);
-    if (!one.state) return {fit(one.name), not_known, not_known, not_known, ends, not_known};
+    const std::string segment = one.links.segment ? std::to_string(*one.links.segment) : not_known;
+    if (!one.state) return {fit(one.name), segment, not_known, not_known, not_known, ends, not_known};
     const mesh::member_state& is = *one.state;
     std::string state;
     if (is.is_leader) add(state, "leads");
@@ -135,6 +150,7 @@ class group_report {
     if (const std::string against = trouble_of(one); !against.empty()) add(state, against);
     const bool has_position = is.position != 0;
     return {fit(one.name),
+            segment,
             has_position ? std::to_string(is.position) : not_known,
             has_position ? std::to_string(newest_ - is.position) : not_known,
             std::to_string(is.weight) +
@@ -144,16 +160,18 @@ class group_report {
   }
 
   [[nodiscard]] std::string aligned() const {
-    std::vector<row> rows{{"member", "position", "behind", "weight", "certificate ends", "state"}};
+    std::vector<row> rows{{"member", "segment", "position", "behind", "weight", "certificate ends", "state"}};
     for (const mesh::member_report& one : said_.members) rows.push_back(row_of(one));
     std::array<std::size_t, columns> widths{};
     for (const row& each : rows)
       for (std::size_t i = 0; i < columns; ++i) widths[i] = std::max(widths[i], width_of(each[i]));
+    const bool shows_segments = has_segments(said_.members);
     std::string made;
     for (const row& each : rows) {
       for (std::size_t i = 0; i + 1 < columns; ++i) {
+        if (i == segment_column && !shows_segments) continue;
         const std::string space(widths[i] - width_of(each[i]), ' ');
-        const bool is_number = i >= 1 && i <= 3;
+        const bool is_number = i >= 1 && i <= last_number_column;
         made += (is_number ? space + each[i] : each[i] + space) + "  ";
       }
       made += each.back() + '\n';
@@ -177,6 +195,7 @@ class group_report {
     put("silent", [](const state& is) { return is.is_silent; });
     put("application_behind", [](const state& is) { return is.is_behind; });
     put("backlog_bytes", [](const state& is) { return is.backlog_bytes; });
+    made["segment"] = one.links.segment ? json(*one.links.segment) : json();
     made["not_after"] = one.fingerprint.empty() ? json() : json(one.not_after);
     return made;
   }

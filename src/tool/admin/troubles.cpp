@@ -17,7 +17,11 @@ std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::
     troubles.push_back({kind::certificate_ended, "its certificate has ended"});
   if (!member.state) return troubles;
   if (member.state->is_silent) troubles.push_back({kind::silent, "does not answer"});
-  if (member.state->is_catching_up) troubles.push_back({kind::catching_up, "is catching up"});
+  if (member.state->is_arbitrator && member.state->weight == 0 && member.state->weight_wanted > 0)
+    troubles.push_back(
+        {kind::arbitrator_without_vote, "has no vote until it has caught up (is its line too slow?)"});
+  else if (member.state->is_catching_up)
+    troubles.push_back({kind::catching_up, "is catching up"});
   if (member.state->is_behind)
     troubles.push_back({kind::application_behind,
                         "its application is " + mebibytes(member.state->backlog_bytes) + " behind"});

@@ -10,7 +10,13 @@
 namespace hauberk::tool {
 
 struct member_trouble {
-  enum class kind : std::uint8_t { certificate_ended, silent, catching_up, application_behind };
+  enum class kind : std::uint8_t {
+    certificate_ended,
+    silent,
+    catching_up,
+    arbitrator_without_vote,
+    application_behind
+  };
   kind what;
   std::string words;  ///< they follow the member's name
 };

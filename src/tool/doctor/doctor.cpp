@@ -21,6 +21,7 @@
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
+#include "tool/doctor/distances.hpp"
 #include "tool/doctor/own_address.hpp"
 #include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/visit.hpp"
@@ -48,6 +49,7 @@ class report {
     ++counts_[static_cast<std::size_t>(one.how)];
     is_bad_here_ = is_bad_here_ || (where == here && one.how == grade::bad);
     has_obstacle_ = has_obstacle_ || (is_obstacle && one.how == grade::bad);
+    if (one.check == "greeting" && one.how == grade::good) greeted_.push_back(where);
     const char* how = grades[static_cast<std::size_t>(one.how)];
     if (json_) {
       print({{"event", "check"},
@@ -87,6 +89,8 @@ class report {
     std::cout << counts_[0] << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ")
               << counts_[2] << " bad: " << verdict << '\n';
   }
+  /// The peers that accept this node, and therefore have its policy.
+  [[nodiscard]] std::vector<std::string> greeted() const { return greeted_; }
   [[nodiscard]] int code() const {
     return is_bad_here_ ? bad_material : counts_[2] > 0 ? not_admitted : done;
   }
@@ -102,6 +106,7 @@ class report {
   std::array<std::size_t, 3> counts_{};
   bool has_obstacle_ = false, is_bad_here_ = false;
   std::string doubt_;
+  std::vector<std::string> greeted_;
 };
 
 /// Certificates are judged by the clock: a wrong one makes good ones expired or not yet valid.
@@ -255,6 +260,20 @@ void ask_configured(const config::values& node, visitor who, report& into) {
                   ", or add the names to DNS or /etc/hosts"});
 }
 
+/// Asks the first peer that is in a view, and whose version reports segments.
+void examine_group(visitor who, const engine::group_timing& timing, report& into) {
+  who.mine.is_visitor = true;
+  mesh::visitor_request wish;
+  wish.asks_links = true;
+  const auto has_segment = [](const mesh::member_report& member) { return member.links.segment.has_value(); };
+  for (const std::string& peer : into.greeted()) {
+    const auto said = ask({who, peer}, wish, who.patience);
+    if (!said || std::ranges::none_of(said->members, has_segment)) continue;
+    for (const finding& found : examine_distances(said->members, timing)) into.add("group", found);
+    return;
+  }
+}
+
 }  // namespace
 
 int run_doctor(const doctor_request& what) {
@@ -274,6 +293,7 @@ int run_doctor(const doctor_request& what) {
   const server_findings server = examine_server_file(values, what.config_file, by.common.is_durable, all);
   examine_account(values, what.config_file, server, all);
   if (!by.problem) {
+    const engine::group_timing timing = by.common.timing;
     visitor who = visitor_of(*options, std::move(by), now);
     if (!may_be_renamed(*options))
       who.runs_here = [&](const uuid& process) { return runs_here(*options, process); };
@@ -281,6 +301,7 @@ int run_doctor(const doctor_request& what) {
     for (const std::string& peer : what.peers)
       for (const finding& one : visit(who, peer)) all.add(peer, one);
     if (what.peers.empty()) ask_configured(values, who, all);
+    examine_group(who, timing, all);
   } else {
     for (const std::string& peer : what.peers)
       all.add(peer,

@@ -145,6 +145,11 @@ class examination {
         add(severity::warning, "member_catching_up", name, name + " is catching up",
             "It has no vote until it has received what it missed.",
             "Wait, and do not stop another member meanwhile.");
+      if (trouble.what == kind::arbitrator_without_vote)
+        add(severity::warning, "arbitrator_without_vote", name, "The arbitrator " + name + " has no vote",
+            "It cannot break a tie until it has received what it missed.",
+            "This is normal just after its start. If it lasts, give it a line that carries the group's write "
+            "rate, or turn on compression.");
       if (trouble.what == kind::application_behind)
         add(severity::warning, "member_slow", name, name + " applies too slowly",
             "At " + name + ", " + trouble.words + ", which is more than `gcs.fc_limit` allows.",

@@ -145,6 +145,26 @@ void add_round_trip(link_status& link, const member_status& at, const member_sta
       link.round_trip = trip;
 }
 
+// TCP's round trip ends at a proxy, so it counts only where the members have measured none themselves.
+void add_measurements(link_status& link, const mesh::told_link* there, const mesh::told_link* back) {
+  if (there == nullptr || back == nullptr) return;
+  if (there->sent_bytes != 0) link.sent_bytes = there->sent_bytes;
+  if (back->sent_bytes != 0) link.returned_bytes = back->sent_bytes;
+  const std::uint32_t least_us = shorter_round_trip(there->round_trip_us, back->round_trip_us);
+  if (least_us == 0) return;
+  const std::uint32_t smoothed_us = link.round_trip ? link.round_trip->smoothed_us : 0;
+  link.round_trip = {there->process, least_us, std::max(least_us, smoothed_us)};
+}
+
+std::vector<segment_line> lines_of(const std::vector<member_status>& members,
+                                   const std::vector<reading_ptr>& readings) {
+  std::vector<mesh::member_report> reports;
+  for (const member_status& member : members)
+    if (const mesh::link_report* row = row_of(member, readings))
+      reports.emplace_back(member.report).links = *row;
+  return segment_lines(reports);
+}
+
 std::vector<link_status> links_of(const std::vector<member_status>& members,
                                   const std::vector<reading_ptr>& readings) {
   engine::link_knowledge rows;
@@ -178,6 +198,7 @@ std::vector<link_status> links_of(const std::vector<member_status>& members,
                                                             : link_state::one_sided;
     add_round_trip(link, from, to);
     add_round_trip(link, to, from);
+    add_measurements(link, there.is, back.is);
   }
   return links;
 }
@@ -202,6 +223,7 @@ void group_model::remember(const snapshot& now, const std::vector<reading_ptr>& 
     entry.seen_ms = now.time_ms;
     entry.report.process = report.process;
     if (!report.address.empty()) entry.report.address = report.address;
+    if (report.links.segment || is_own_word) entry.report.links.segment = report.links.segment;
     if (report.fingerprint.empty() && !is_own_word) return;
     entry.report.subject = report.subject;
     entry.report.fingerprint = report.fingerprint;
@@ -263,6 +285,7 @@ snapshot group_model::update(std::vector<contact> contacts, std::int64_t now_ms)
   now.answered_ms = answered_ms_;
   add_lags(now);
   now.links = links_of(now.members, readings);
+  now.between_segments = lines_of(now.members, readings);
   mark_dead_members(now);
   return now;
 }

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "tool/admin/segments.hpp"
 #include "tool/client/request.hpp"
 
 namespace hauberk::tool::monitor {
@@ -81,7 +82,8 @@ struct link_status {
   std::size_t from = 0, to = 0;  ///< indices of members; from < to
   link_state state = link_state::unknown;
   std::optional<mesh::told_link> protection;
-  std::optional<wire::round_trip> round_trip;  ///< the shorter one of the two ends
+  std::optional<wire::round_trip> round_trip;               ///< the shorter one of the two ends
+  std::optional<std::uint64_t> sent_bytes, returned_bytes;  ///< by `from`, and by `to`
 };
 
 /// The traffic since the sample before. Latencies are in seconds.
@@ -119,6 +121,7 @@ struct snapshot {
   std::vector<side> sides;             ///< primary ones first
   std::vector<member_status> members;  ///< by name
   std::vector<link_status> links;
+  std::vector<segment_line> between_segments;
   std::vector<contact> contacts;
   std::vector<wire::membership_change> changes;  ///< newest first
   std::vector<sample> samples;                   ///< oldest first

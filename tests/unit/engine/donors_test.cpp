@@ -23,5 +23,12 @@ TEST(Donors, TheMostAdvancedComesAfterThePreferredAndBeforeWhoHasFailed) {
   EXPECT_THAT(in_order(all, "db0", {"db1"}, {"db1", "db3"}), ElementsAre("db2", "db4", "db1", "db3"));
 }
 
+TEST(Donors, TheOwnSegmentComesAfterThePreferredAndBeforeTheMostAdvanced) {
+  const std::vector<donor> all{{"db1", 0, true}, {"db2", 9000}, {"db3", 20, true}};
+  EXPECT_THAT(in_order(all, "db0", {}, {}), ElementsAre("db2", "db1", "db3"));
+  EXPECT_THAT(in_order(all, "db0", {"db3"}, {}), ElementsAre("db3", "db2", "db1"));
+  EXPECT_THAT(in_order(all, "db0", {}, {"db2"}), ElementsAre("db1", "db3", "db2"));
+}
+
 }  // namespace
 }  // namespace hauberk::engine

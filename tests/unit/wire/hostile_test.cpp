@@ -239,6 +239,8 @@ TEST(hostile, every_list_and_text_has_its_bound) {
               HasSubstr("policy is at most 32768"));
   EXPECT_THAT(refusal([](Frame& f) { f.mutable_visitor_request()->set_options(std::string(40'000, 't')); }),
               HasSubstr("the length of a visitor's options"));
+  EXPECT_THAT(refusal([](Frame& f) { f.mutable_hello()->set_segment(256); }),
+              HasSubstr("a segment is at most 255"));
   EXPECT_THAT(refusal([&](Frame& f) { times(65, [&] { f.mutable_link_report()->add_mine(); }); }),
               HasSubstr("links in a report is at most 64, got 65"));
   EXPECT_THAT(refusal([&](Frame& f) { times(33, [&] { f.mutable_node_report()->add_changes(); }); }),

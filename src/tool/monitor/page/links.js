@@ -68,7 +68,7 @@ export function linkPicture(status, width) {
 const COLUMNS = [
   { title: "Between" },
   { title: "State" },
-  { title: "Round trip", isNumber: true, help: "The shortest of the last minutes, as TCP measures it" },
+  { title: "Round trip", isNumber: true, help: "The shortest of the recent measurements" },
   { title: "Encryption" },
 ];
 
@@ -84,3 +84,17 @@ export function linkTable(status) {
     link.protection ? encryption(link) : muted("–"),
   ]));
 }
+
+const SEGMENT_COLUMNS = [
+  { title: "Between" },
+  { title: "Round trip", isNumber: true, help: "Of the fastest link between the two segments" },
+  { title: "Sent there", isNumber: true, help: "From the first segment to the second, on the current links" },
+  { title: "Sent back", isNumber: true, help: "From the second segment to the first, on the current links" },
+];
+
+export const segmentTable = (status) => table(SEGMENT_COLUMNS, status.between_segments.map((line) => [
+  html("span", { class: "name" }, `segment ${line.from} – segment ${line.to}`),
+  roundTrip(line) ?? muted("unknown"),
+  format.bytes(line.sent_bytes),
+  format.bytes(line.returned_bytes),
+]));

@@ -9,6 +9,7 @@ export function stateOf(member) {
   if (member.standing === "no_quorum") return ["critical", "no quorum"];
   if (member.standing === "waiting") return ["warning", "waiting to join"];
   if (member.silent) return ["critical", "silent"];
+  if (member.role === "arbitrator" && member.weight === 0 && member.weight_wanted > 0) return ["warning", "no vote"];
   if (member.catching_up) return ["warning", "catching up"];
   if (member.application_behind) return ["warning", "slow"];
   if (member.desynced) return ["warning", "desynced"];
@@ -43,8 +44,10 @@ const COLUMNS = [
 export function memberTable(status) {
   if (status.members.length === 0) return html("p", { class: "muted" }, "No member has answered yet.");
   const known = (value, text = String) => (value === null ? muted("–") : text(value));
+  const hasSegments = new Set(status.members.map((member) => member.segment).filter((each) => each !== null)).size > 1;
+  const segment = (member) => hasSegments && badge("notice", `segment ${member.segment ?? "unknown"}`);
   return table(COLUMNS, status.members.map((member) => [
-    [html("bdi", { class: "name" }, member.name), " ", muted(member.address ?? "")],
+    [html("bdi", { class: "name" }, member.name), " ", segment(member), " ", muted(member.address ?? "")],
     badge(...stateOf(member)),
     known(member.standing === "no_quorum" && member.role === "follower" ? null : member.role),
     known(member.weight, (weight) => weight + (weight === member.weight_wanted ? "" : ` of ${member.weight_wanted}`)),

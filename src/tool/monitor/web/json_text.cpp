@@ -77,6 +77,7 @@ object member_object(const member_status& member, const snapshot& from) {
       .text("problem", member.problem)
       .text("role", is_known ? role : "")
       .set("leader", state.is_leader && member.is == standing::member, is_known)
+      .set("segment", member.report.links.segment)
       .set("weight", state.weight, is_known)
       .set("weight_wanted", state.weight_wanted, is_known)
       .set("silent", state.is_silent, is_known)
@@ -102,8 +103,19 @@ object link_object(const link_status& link, const snapshot& from) {
       .text("cipher", told.cipher)
       .text("key_exchange", told.group)
       .set("since", told.since, link.protection.has_value())
+      .set("sent_bytes", link.sent_bytes)
+      .set("returned_bytes", link.returned_bytes)
       .set("round_trip_seconds", trip.least_us / 1e6, link.round_trip.has_value())
       .set("smoothed_round_trip_seconds", trip.smoothed_us / 1e6, link.round_trip.has_value());
+}
+
+object line_object(const segment_line& line) {
+  return object()
+      .set("from", line.from)
+      .set("to", line.to)
+      .set("round_trip_seconds", line.round_trip_us / 1e6, line.round_trip_us != 0)
+      .set("sent_bytes", line.sent_bytes)
+      .set("returned_bytes", line.returned_bytes);
 }
 
 object change_object(const wire::membership_change& change) {
@@ -159,6 +171,7 @@ std::string json_of(const snapshot& from, std::int64_t now_ms) {
              .set("members",
                   array_of(from.members, [&](const auto& each) { return member_object(each, from); }))
              .set("links", array_of(from.links, [&](const auto& each) { return link_object(each, from); }))
+             .set("between_segments", array_of(from.between_segments, line_object))
              .set("changes", array_of(from.changes, change_object))
              .set("samples", array_of(from.samples, sample_object))
              .fields.dump(-1, ' ', false, json::error_handler_t::replace) +

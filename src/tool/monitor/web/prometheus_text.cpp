@@ -36,6 +36,7 @@ class exposition {
     write_members();
     write_traffic();
     write_links();
+    write_segments();
     return std::move(text_);
   }
 
@@ -107,6 +108,9 @@ class exposition {
       const auto& current = member.report.state;
       return known_if(current.has_value(), current && current->is_leader && member.is == standing::member);
     });
+    of_members("hauberk_member_segment", "The member's gmcast.segment.", [](const member_status& member) {
+      return known_if(member.report.links.segment.has_value(), member.report.links.segment.value_or(0));
+    });
     of_states("hauberk_member_weight", "The member's share in a quorum.", &state::weight);
     of_states("hauberk_member_silent", "1 if the other members do not hear the member.", &state::is_silent);
     of_states("hauberk_member_catching_up", "1 while the member catches up.", &state::is_catching_up);
@@ -171,13 +175,30 @@ class exposition {
         add(ends_of(link) + label("version", told->version) + label("cipher", told->cipher) +
                 label("key_exchange", told->group),
             1);
-    begin("hauberk_link_round_trip_seconds", "The shortest round trip of the last minutes.");
+    begin("hauberk_link_round_trip_seconds", "The shortest recent round trip between the two processes.");
     for (const link_status& link : from_.links)
       if (link.round_trip) add(ends_of(link), link.round_trip->least_us / 1e6);
     begin("hauberk_link_smoothed_round_trip_seconds",
-          "The mean round trip, including delayed acknowledgements.");
+          "TCP's mean round trip, including delayed acknowledgements, but at least the shortest round trip.");
     for (const link_status& link : from_.links)
       if (link.round_trip) add(ends_of(link), link.round_trip->smoothed_us / 1e6);
+  }
+
+  void write_segments() {
+    begin("hauberk_link_cross_segment_bytes_total",
+          "Bytes that the member has sent on its link to a peer in another segment. Both directions appear.");
+    const auto add_direction = [&](const member_status& sender, const member_status& peer,
+                                   std::optional<std::uint64_t> bytes) {
+      const auto here = sender.report.links.segment, there = peer.report.links.segment;
+      if (!bytes || !here || !there || here == there) return;
+      add(label("member", sender.name) + label("peer", peer.name) + label("segment", std::to_string(*here)) +
+              label("peer_segment", std::to_string(*there)),
+          static_cast<double>(*bytes));
+    };
+    for (const link_status& link : from_.links) {
+      add_direction(from_.members[link.from], from_.members[link.to], link.sent_bytes);
+      add_direction(from_.members[link.to], from_.members[link.from], link.returned_bytes);
+    }
   }
 
   const snapshot& from_;

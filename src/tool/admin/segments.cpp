@@ -1,0 +1,73 @@
+#include "tool/admin/segments.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/format.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+std::string byte_count_text(std::uint64_t bytes) {
+  constexpr std::array units{"KiB", "MiB", "GiB", "TiB"};
+  std::size_t unit = 0;
+  double count = static_cast<double>(bytes) / 1024;
+  for (; count >= 1024 && unit + 1 < units.size(); ++unit) count /= 1024;
+  return fmt::format("{:.1f} {}", count, units[unit]);
+}
+
+}  // namespace
+
+bool has_segments(std::span<const mesh::member_report> members) {
+  std::set<unsigned> segments;
+  for (const mesh::member_report& member : members)
+    if (const auto segment = member.links.segment) segments.insert(*segment);
+  return segments.size() > 1;
+}
+
+std::vector<segment_line> segment_lines(std::span<const mesh::member_report> members) {
+  std::map<std::pair<unsigned, unsigned>, segment_line> by_ends;
+  for (const mesh::member_report& member : members) {
+    for (const mesh::told_link& link : member.links.mine) {
+      const auto peer = std::ranges::find(members, link.process, &mesh::member_report::process);
+      const auto here = member.links.segment,
+                 there = peer == members.end() ? std::nullopt : peer->links.segment;
+      if (!here || !there || here == there) continue;
+      const unsigned from = std::min(*here, *there), to = std::max(*here, *there);
+      segment_line& line = by_ends.try_emplace({from, to}, segment_line{from, to}).first->second;
+      line.round_trip_us = shorter_round_trip(line.round_trip_us, link.round_trip_us);
+      (here < there ? line.sent_bytes : line.returned_bytes) += link.sent_bytes;
+    }
+  }
+  std::vector<segment_line> lines;
+  lines.reserve(by_ends.size());
+  for (const auto& [ends, line] : by_ends) lines.push_back(line);
+  return lines;
+}
+
+std::uint32_t shorter_round_trip(std::uint32_t first_us, std::uint32_t second_us) {
+  return first_us == 0 || second_us == 0 ? std::max(first_us, second_us) : std::min(first_us, second_us);
+}
+
+std::string round_trip_text(std::uint32_t microseconds) {
+  if (microseconds == 0) return "not known";
+  return fmt::format("{:.{}f} ms", microseconds / 1e3, microseconds < 1000 ? 2 : 1);
+}
+
+std::string traffic_text(std::uint32_t round_trip_us, std::uint64_t sent_bytes,
+                         std::uint64_t returned_bytes) {
+  return fmt::format("round trip {}, {} there, {} back", round_trip_text(round_trip_us),
+                     byte_count_text(sent_bytes), byte_count_text(returned_bytes));
+}
+
+std::string segment_lines_text(std::span<const mesh::member_report> members) {
+  return base::join(segment_lines(members), "", [](const segment_line& line) {
+    return fmt::format("segment {} - segment {}: {}\n", line.from, line.to,
+                       traffic_text(line.round_trip_us, line.sent_bytes, line.returned_bytes));
+  });
+}
+
+}  // namespace hauberk::tool

@@ -1,0 +1,34 @@
+// What the members' link reports say about segments and the lines between them.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "mesh/messages.hpp"
+
+namespace hauberk::tool {
+
+/// Whether the members are known to be in more than one segment.
+[[nodiscard]] bool has_segments(std::span<const mesh::member_report> members);
+
+/// All current links between two segments.
+struct segment_line {
+  unsigned from = 0, to = 0;                         ///< from < to
+  std::uint32_t round_trip_us = 0;                   ///< of the fastest link; 0 = not known
+  std::uint64_t sent_bytes = 0, returned_bytes = 0;  ///< by `from`, and by `to`
+};
+[[nodiscard]] std::vector<segment_line> segment_lines(std::span<const mesh::member_report> members);
+
+/// The shorter of two round trips, where 0 means not known.
+[[nodiscard]] std::uint32_t shorter_round_trip(std::uint32_t first_us, std::uint32_t second_us);
+/// "80.3 ms", or "not known" for 0.
+[[nodiscard]] std::string round_trip_text(std::uint32_t microseconds);
+/// "round trip 80.3 ms, 1.5 MiB there, 12.0 KiB back"
+[[nodiscard]] std::string traffic_text(std::uint32_t round_trip_us, std::uint64_t sent_bytes,
+                                       std::uint64_t returned_bytes);
+/// A line of text for each of `segment_lines`.
+[[nodiscard]] std::string segment_lines_text(std::span<const mesh::member_report> members);
+
+}  // namespace hauberk::tool
