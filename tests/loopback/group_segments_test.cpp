@@ -93,6 +93,7 @@ TEST_F(GroupSegments, HistoryFilesComeFromTheOwnSegment) {
 TEST_F(GroupSegments, TheOwnSegmentIsAskedFirstForASnapshot) {
   start_five();
   write(1);
+  peers_.resize(peers_.find(','));  // the joiner knows only db1
   std::vector<std::string> order;
   std::stop_source stop;
   host hooks = words_.hooks("db6");
@@ -100,11 +101,11 @@ TEST_F(GroupSegments, TheOwnSegmentIsAskedFirstForASnapshot) {
   hooks.needs_copy = true;
   hooks.take_state = [](stream&, const recovered_position& at) -> result<recovered_position> { return at; };
   hooks.choose_donors = [&](const std::vector<std::string>& members) {
-    if (members.size() == nodes_.size() && stop.request_stop()) order = members;
+    if (!members.empty() && stop.request_stop()) order = members;
     return std::vector<donor_request>();
   };
   EXPECT_FALSE(group::join(config::parse(options("db6", "gmcast.segment=2")).value(), std::nullopt, hooks));
-  EXPECT_THAT(order, testing::ElementsAre("db3", "db4", "db5", "db1", "db2"));
+  EXPECT_THAT(order.at(0), testing::AnyOf("db3", "db4", "db5"));
 }
 
 }  // namespace

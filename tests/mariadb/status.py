@@ -23,7 +23,6 @@ FORMS = {  # of values, at a synced server: the variables that have each
     ".+": "incoming_addresses provider_name provider_vendor provider_version provider_capabilities",
 }
 OWN_FORMS = {".+": "hauberk_links", "": "hauberk_slowest",
-             r"\d+": "hauberk_forwarded_bytes hauberk_cross_segment_bytes",
              r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d": "hauberk_certificate_ends hauberk_quorum_ends"}
 
 

@@ -2,11 +2,12 @@
 import contextlib
 import queue
 import re
+import signal
 import socket
 import threading
 import time
 
-from group import GroupTest, eventually
+from group import GroupTest, eventually, kinds
 
 ROUND_TRIP = 0.17  # too long for the default timeouts
 
@@ -64,3 +65,16 @@ class Segments(GroupTest):
         advice = re.search(r"warning  group: timeouts:.*`hauberk (.*)`", findings)
         self.tool(*advice[1].split(), "--config=0.cnf")
         self.assertIn("good     group: timeouts:", self.tool("doctor", "--config=0.cnf"))
+
+    def test_an_arbitrator_that_falls_behind(self):
+        self.configure(("db1", "db2", "arb"), more="gcache.size=16M\ngcache.dir=\nevs.inactive_timeout=PT60S")
+        self.start(0, "--bootstrap", "--size=20000", rate=250)
+        self.start(1)
+        self.start(2, "--options=gmcast.segment=3; pc.arbitrator=yes")
+        monitor = self.monitor()
+        monitor.wait_well()
+        self.nodes[2].send_signal(signal.SIGSTOP)
+        monitor.wait(lambda now: ("arbitrator_without_vote", "arb") in kinds(now))
+        self.assertIn("has no vote", self.tool("status", "--config=0.cnf", code=8))
+        self.nodes[2].send_signal(signal.SIGCONT)
+        monitor.wait_well()

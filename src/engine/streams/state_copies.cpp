@@ -33,7 +33,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   });
   const auto is_ready = [&] {
     const std::vector<donor> all = donors();
-    if (named == first.end()) return all.size() >= settings_.meshing.seeds.size();
+    const bool are_all_far = !all.empty() && std::ranges::all_of(all, &donor::is_far);
+    if (named == first.end()) return all.size() >= settings_.meshing.seeds.size() && !are_all_far;
     return std::ranges::find(all, *named, &donor::name) != all.end();
   };
   const auto waits_for_first = [&] {

@@ -18,7 +18,7 @@ class RoundTrips : public testing::Test {
   }
   /// Returns the round trip that the near node reports afterwards.
   std::uint32_t exchange(base::duration each_way) {
-    constexpr auto skew = 7h, held = 700ms;
+    constexpr base::duration skew = 7h, held = 700ms;
     far_.handle_report(now_ + each_way + skew, far_id_, near_id_, report_of(near_, now_, far_id_));
     const auto answer = report_of(far_, now_ + each_way + held + skew, near_id_);
     now_ += 2 * each_way + held;
