@@ -48,8 +48,9 @@ void output::send_relayed(const peer& to, body what, std::uint64_t credit) {
   emit(send{{to.via}, std::make_shared<const envelope>(std::move(made)), credit});
 }
 
+// What waits for a link to another segment crosses in vain when the forwarder changes.
 bool output::has_credit(const peer& p) const {
-  return credit_[p].used - credit_[p].lent < my_.settings.credit_bytes;
+  return credit_[p].used - credit_[p].lent < my_.settings.credit_bytes / (my_.is_far(p) ? 16 : 1);
 }
 
 bool output::may_lend(const peer& p) const { return credit_[p].lent < my_.settings.credit_bytes / 2; }

@@ -240,9 +240,13 @@ bool membership::is_laggard(const member& m, position_t upto) const {
   const bool is_in_the_way =
       my_.pinned_bytes() > my_.settings.window_bytes / 2 && upto <= my_.retired && !is_own;
   if (!is_in_the_way) return false;
+  if (const peer* p = my_.find_peer(m.seat.process); p != nullptr && my_.is_far(*p)) {
+    if (m.arbitrator && upto < my_.committed())
+      return true;  // its line is too thin, and it has no data to lose
+    // A long line delays echoes while TCP gains speed. Once demoted, the member would never catch up.
+    return my_.is_suspected(m.seat) || my_.now - p->last_frame_at >= my_.settings.suspect_timeout / 2;
+  }
   if (my_.is_suspected(m.seat) || my_.is_silent(m.seat, my_.settings.suspect_timeout / 2)) return true;
-  // Its line is too thin, and it is not worth waiting for: it has no data to lose.
-  if (m.arbitrator && my_.is_far(my_.peers.at(m.seat.process)) && upto < my_.committed()) return true;
   const sender* s = my_.senders.find(m.seat);
   if (s != nullptr && s->received.partial() > 0) return false;  // its own large payload fills its link
   return my_.now - my_.peers.at(m.seat.process).last_frame_at >= my_.quiet_after();

@@ -117,9 +117,17 @@ void forwarding::pass_on(const peer& sender, const data& m) {
   out_.send_many(std::move(to), std::move(onward), credit);
 }
 
+duration forwarding::lag_behind(mark& last, position_t newest) const {
+  if (my_.progress.held() >= std::min(last.upto, my_.log.end())) last = {newest, my_.now};
+  return my_.now - last.since;
+}
+
+// The order runs ahead by a whole send window on a full line, so that alone says little.
 void forwarding::consider_resting() {
-  if (my_.progress.held() >= std::min(awaited_.upto, my_.log.end())) awaited_ = {my_.log.end(), my_.now};
-  if (my_.now < awaited_.since + my_.settings.suspect_timeout || is_resting()) return;
+  const bool lacks_ordered = lag_behind(ordered_, my_.log.end()) >= my_.settings.inactive_timeout;
+  const bool lacks_committed =
+      lag_behind(committed_, my_.progress.commit_known()) >= my_.settings.suspect_timeout;
+  if ((!lacks_ordered && !lacks_committed) || is_resting()) return;
   const entry& lacked = my_.log.at(my_.progress.held() + 1);
   const bool is_late = lacked.what == kind::message && is_wanted(my_.senders[lacked.sender].seat.process);
   const bool is_full = my_.progress.backlog_bytes() > my_.settings.window_bytes / 2;

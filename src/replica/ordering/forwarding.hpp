@@ -52,6 +52,13 @@ class forwarding {
     const peer* at;  ///< null = this one
   };
 
+  /// Where others were at `since`. It is set anew when this member holds that much.
+  struct mark {
+    position_t upto = 0;
+    time_point since{};
+  };
+
+  [[nodiscard]] duration lag_behind(mark& last, position_t newest) const;
   [[nodiscard]] std::vector<neighbour> neighbours() const;
   [[nodiscard]] uuid best_for(const peer& sender, std::size_t turn, const std::vector<neighbour>& all) const;
   [[nodiscard]] bool reaches(const neighbour& one, const peer& sender) const;
@@ -67,10 +74,7 @@ class forwarding {
   per_link<subscription> heard_;
   bool is_due_ = false;
   uuid leader_;  ///< at the last choice
-  struct {
-    position_t upto = 0;  ///< what was ordered at `since`, and is not all here yet
-    time_point since{};
-  } awaited_;
+  mark ordered_, committed_;
   time_point rests_until_{};
   std::uint64_t forwarded_bytes_ = 0;
 };

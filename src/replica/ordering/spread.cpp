@@ -280,12 +280,24 @@ void spread::release_sent() {
     if (is_forwarded_to(p) && takes_data(p)) follow_holding(p);
     if (takes_data(p)) wanted = std::min(wanted, cursors_[p].next);
   }
+  const sequence_t owed = first_owed_afar();
   base::sharer shares;
   while (outbox_.first() < std::min(outbox_.end(), outbox_.first_uncommitted())) {
     const bool is_wanted = outbox_.first() >= wanted;
     if (is_wanted && outbox_.bytes() <= my_.settings.window_bytes / 4) break;
+    if (outbox_.first() >= owed && outbox_.bytes() <= my_.settings.window_bytes / 2 * 3) break;
     shares.drop(outbox_.release_first(is_wanted && is_midway(outbox_.first())));
   }
+}
+
+// The log keeps the same buffers for a member with weight. Fetched beside newer ones, some would cross twice.
+sequence_t spread::first_owed_afar() const {
+  sequence_t first = outbox_.end();
+  for (const auto& [process, p] : my_.peers) {
+    if (my_.is_far(p) && takes_data(p) && my_.views.newest->find({process, p.seat})->weight != 0)
+      first = std::min(first, cursors_[p].next);
+  }
+  return first;
 }
 
 // A member with a forwarder may turn to me at any time. So its cursor passes only what it holds.

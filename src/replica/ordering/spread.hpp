@@ -84,6 +84,7 @@ class spread {
   /// For a piece of the broadcast that comes next from `s`.
   [[nodiscard]] bool has_room_for(const sender& s, sequence_t next) const;
   void release_sent();
+  [[nodiscard]] sequence_t first_owed_afar() const;
 
   const member_state& my_;
   output& out_;

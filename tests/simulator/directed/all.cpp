@@ -290,6 +290,7 @@ constexpr scenario all[] = {
     {"forwarder_falls_behind", forwarder_falls_behind, across_a_line<7>},
     {"forwarders_share_the_senders", forwarders_share_the_senders, across_a_line<7>},
     {"burst_crosses_a_thin_line_once", burst_crosses_a_thin_line_once, across_a_line<7>},
+    {"far_members_set_the_pace", far_members_set_the_pace, across_a_line<7>},
     {"leader_forwards_in_its_segment", leader_forwards_in_its_segment, across_a_line<7>},
     {"joiner_fetches_in_its_segment", joiner_fetches_in_its_segment, across_a_line<7>},
     {"arbitrator_behind_a_thin_line", arbitrator_behind_a_thin_line, across_a_line<3>},

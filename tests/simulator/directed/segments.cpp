@@ -121,6 +121,21 @@ void burst_crosses_a_thin_line_once(stage& s) {
   s.settle();
 }
 
+// The near quorum could write five times as fast as the line carries.
+void far_members_set_the_pace(stage& s) {
+  form_four_and_three(s);
+  for (machine_index i = 4; i < s.count(); ++i) s.group().wires().set_rate(0, i, 2 * write_rate);
+  s.arrive();
+  const std::uint64_t view = decided_number(s, 0);
+  const position_t before = s.delivered(0);
+  write_for(s, 3s, 10 * write_bytes);
+  s.wait(8s);
+  if (decided_number(s, 0) != view)
+    throw violation("liveness", "a member behind a full line loses its weight");
+  demand_crossed(s, 0, (s.delivered(0) - before) * 11 * write_bytes);
+  s.settle();
+}
+
 // A far writer's payloads need the leader, and no other member of the leader's segment.
 void leader_forwards_in_its_segment(stage& s) {
   form_four_and_three(s);

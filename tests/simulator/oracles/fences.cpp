@@ -31,8 +31,9 @@ class fences final : public oracle {
     if (told == told_.end()) return;
     const position_t where = told->second;
     told_.erase(told);
+    // Its seat may have ended in this step, and with it what it knew of its history.
     const auto knows = [&](const witness& one) {
-      return one.status.history == now.history && one.status.committed >= where;
+      return (one.status.history == now.history || now.history.is_nil()) && one.status.committed >= where;
     };
     if (now.committed < where && std::ranges::none_of(seen_.processes, knows)) {
       fail(who.name + "'s fence is answered with " + std::to_string(where) +
