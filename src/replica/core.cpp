@@ -14,8 +14,7 @@ namespace {
 
 constexpr position_t empty_entries_max = 65536;  ///< that a founder makes up for
 
-durability durability_of(const view& now) {
-  const bool is_wanted = wants_durability(now.policy.text);
+durability durability_of(const view& now, bool is_wanted) {
   if (!is_wanted && !now.keepers.is_on()) return durability::off;
   return is_wanted && now.keepers.is_binding() && !now.keepers.is_ending() ? durability::on
                                                                            : durability::changing;
@@ -326,7 +325,8 @@ status core::current() const {
   s.are_keepers_changing =
       my_.views.newest && (my_.views.newest->keepers.is_changing ||
                            (my_.progress.is_durable() && my_.progress.released() < my_.views.newest_at));
-  if (my_.views.committed) s.durable = durability_of(*my_.views.committed);
+  if (my_.views.committed)
+    s.durable = durability_of(*my_.views.committed, my_.wants_durability(my_.views.committed));
   s.epoch = my_.epoch();
   s.leader = my_.is_leader() ? my_.self.process : my_.leader();
   s.view_number = my_.views.committed ? my_.views.shown : 0;

@@ -33,7 +33,7 @@ std::optional<keeper_set> keeper_changes::next_step() const {
   if (!my_.primary.is_backed) return std::nullopt;  // no change could be stored
   if (newest.keepers.is_changing) return finish();
   keeper_set made = newest.keepers;
-  made.next = wants_durability(newest.policy.text) ? wanted() : std::vector<keeper>();
+  made.next = my_.wants_durability(my_.views.newest) ? wanted() : std::vector<keeper>();
   made.is_changing = true;
   return made.next == made.now ? std::nullopt : std::optional(std::move(made));
 }
@@ -41,7 +41,7 @@ std::optional<keeper_set> keeper_changes::next_step() const {
 // Nothing rests on the keepers yet, so those that go are simply replaced.
 std::optional<keeper_set> keeper_changes::begin() const {
   const view& newest = *my_.views.newest;
-  if (!wants_durability(newest.policy.text))
+  if (!my_.wants_durability(my_.views.newest))
     return newest.keepers.is_on() ? std::optional(keeper_set{}) : std::nullopt;
   std::vector<keeper> all = present();
   if (all.empty()) return std::nullopt;
@@ -162,7 +162,7 @@ bool keeper_changes::holds_eviction() const {
 
 bool keeper_changes::holds_messages() const {
   const view& newest = *my_.views.newest;
-  return !newest.keepers.is_binding() && wants_durability(newest.policy.text);
+  return !newest.keepers.is_binding() && my_.wants_durability(my_.views.newest);
 }
 
 }  // namespace hauberk::replica

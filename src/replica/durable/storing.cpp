@@ -35,7 +35,7 @@ synced storing::mine() const {
 void storing::advance() {
   if (!my_.views.committed || my_.is_joiner()) return;
   const keeper_set& keepers = my_.views.committed->keepers;
-  if (!keepers.is_on() && file_.id.is_nil() && !wants_durability(my_.views.committed->policy.text)) return;
+  if (!keepers.is_on() && file_.id.is_nil() && !my_.wants_durability(my_.views.committed)) return;
   consider_id();
   if (!keepers.is_on() || my_.views.committed->history != my_.history.id) return;
   if (const position_t most = countable(); most > my_.progress.released())
@@ -59,7 +59,7 @@ position_t storing::countable() const {
 void storing::announce() {
   if (!my_.views.committed || my_.is_joiner()) return;
   // Nobody else may know that kind of frame.
-  if (!is_in_durable_view() && !wants_durability(my_.views.committed->policy.text)) return;
+  if (!is_in_durable_view() && !my_.wants_durability(my_.views.committed)) return;
   const synced now = mine();
   const bool is_due = std::exchange(is_due_, false) || now.id != told_.id;
   if (!is_due && now.upto == told_.upto) return;

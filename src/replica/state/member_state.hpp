@@ -146,6 +146,11 @@ struct member_state : role_state, log_state {
   [[nodiscard]] bool is_linked_with_quorum(const member& m) const;
   /// An arbitrator that joins has not got the view that admits it, and that has left the window.
   [[nodiscard]] bool lacks_its_view(const member& m) const;
+  /// The policy of that view has `pc.durable=yes`. Each run asks several times, so the last answer is kept.
+  [[nodiscard]] bool wants_durability(const view_ptr& in) const {
+    if (in != durability_.first) durability_ = {in, hauberk::replica::wants_durability(in->policy.text)};
+    return durability_.second;
+  }
 
   // ---- the others ----
   [[nodiscard]] const peer* find_peer(const uuid& process) const;
@@ -178,6 +183,9 @@ struct member_state : role_state, log_state {
   [[nodiscard]] std::uint64_t pinned_bytes() const { return log.bytes() - retired_bytes - large_pinned(); }
   [[nodiscard]] std::uint64_t large_pinned() const;
   [[nodiscard]] std::uint64_t pooled_bytes() const;
+
+ private:
+  mutable std::pair<view_ptr, bool> durability_;
 };
 
 }  // namespace hauberk::replica
