@@ -47,17 +47,13 @@ def bytes_across(given: argparse.Namespace, layout: str) -> Iterator[Row]:
 
 
 def bulk(given: argparse.Namespace, layout: str) -> Iterator[Row]:
-    """A sender whose quorum is at its own site offers only the rate of TCP: at full speed it would leave the
-    far member behind for good."""
     with contextlib.closing(Line(layout, given.programs)) as line:
-        for sender, is_paced in [(3, False), (1, True)] if layout == "far" else [(1, False)]:
+        for sender in [3, 1] if layout == "far" else [1]:
             row = Row("Library: bulk", "MiB/s, more is better; round trip of the line", layout,
-                      f"n{sender}", line.round_trip_ms[0][1], {OURS: [], "TCP": []},
-                      note="offered at the rate of TCP" * is_paced)
+                      f"n{sender}", line.round_trip_ms[0][1], {OURS: [], "TCP": []})
             for _ in range(given.rounds):
                 tcp = plain_tcp.mib_per_second(line, BULK_WARM_UP, given.seconds)
-                pace = [f"--rate={tcp * 1024 / BULK_KIB}"] * is_paced
-                report = group_bench(given, layout, f"--size={BULK_KIB}K", f"--first-sender={sender}", *pace,
+                report = group_bench(given, layout, f"--size={BULK_KIB}K", f"--first-sender={sender}",
                                      f"--warm-up={BULK_WARM_UP}", f"--seconds={given.seconds}")
                 row.values[OURS].append(report["mib_per_second"])
                 row.values["TCP"].append(tcp)

@@ -26,6 +26,19 @@ std::vector<assembly::one> those_in_reach(const member_state& my, std::vector<as
   return all;
 }
 
+/// A node of the own segment whose file is as good as that of `found`; or else that one.
+assembly::one nearest_source(const member_state& my, const file_assembly& those, const assembly::one& found) {
+  std::vector<assembly::one> near = those.all();
+  std::erase_if(near, [&](const assembly::one& c) {
+    const peer* p = my.find_peer(c.process);
+    return p != nullptr && my.is_far(*p);
+  });
+  const file_assembly here(std::move(near));
+  const assembly::one* other = here.source_for(my.file);
+  const bool is_as_good = other != nullptr && other->said->file.rank() == found.said->file.rank();
+  return is_as_good ? *other : found;
+}
+
 }  // namespace
 
 refounding::decision refounding::consider() {
@@ -137,7 +150,8 @@ bool refounding::is_copying(const file_assembly& those) {
   if (source == nullptr) return !is_insisting_ && my_.file.rank() < those.best()->said->file.rank();
   if (my_.now >= copies_at_) {
     copies_at_ = my_.now + my_.settings.suspect_timeout;
-    out_.emit(copy_file{std::string(source->name), source->said->file.marks.back().what});
+    const assembly::one from = nearest_source(my_, those, *source);
+    out_.emit(copy_file{std::string(from.name), from.said->file.marks.back().what});
   }
   return true;
 }

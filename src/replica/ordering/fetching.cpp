@@ -142,6 +142,7 @@ void fetching::ask(const peer& source, position_t at, bool may_still_come) {
   for (position_t next = at + 1; next <= most && next - at < fetch_entries_max; ++next) {
     const entry& e = my_.log.at(next);
     if (e.what != kind::message || e.has_payload || is_pooled(my_.senders[e.sender], e.sequence)) continue;
+    if (my_.is_far(source) && is_in_flow(next)) continue;
     if (may_still_come || !comes_unasked(source, next)) last = next;
   }
   donor_ = source.process;
@@ -212,13 +213,19 @@ bool fetching::is_crossing(position_t at, bool may_still_come) const {
   const duration patience = my_.settings.ask_again_after();
   const bool is_continued = last_ != 0 && my_.progress.held() == last_;
   if (may_still_come && !is_continued && my_.now < stuck_since_ + patience) return true;
+  if (is_in_flow(at)) return true;
   const peer* origin = my_.find_peer(s.seat.process);
-  // A full line delays the beats, so that its links may seem broken.
-  const bool is_flowing = origin != nullptr && origin->is_up && my_.now < s.brought_at + patience;
-  if (is_flowing && is_ahead_of_sender(at)) return true;
   const peer* forwarder = origin == nullptr ? nullptr : my_.find_peer(forwarding_.forwarder_of(*origin));
   return forwarder != nullptr && my_.now < stuck_since_ + patience &&
          my_.held_here({forwarder->process, forwarder->seat}) <= my_.progress.held();
+}
+
+// Earlier payloads of its sender are arriving. A full line delays the beats, so its links may seem broken.
+bool fetching::is_in_flow(position_t at) const {
+  const sender& s = my_.senders[my_.log.at(at).sender];
+  const peer* origin = my_.find_peer(s.seat.process);
+  return origin != nullptr && origin->is_up && my_.now < s.brought_at + my_.settings.ask_again_after() &&
+         is_ahead_of_sender(at);
 }
 
 // Whether `source` will send it by itself, as a live broadcast of its own. That is not so for what was

@@ -51,6 +51,7 @@ class fetching {
   void ask(const peer& source, position_t at, bool may_still_come);
   [[nodiscard]] donors choose_donor() const;
   [[nodiscard]] bool is_crossing(position_t at, bool may_still_come) const;
+  [[nodiscard]] bool is_in_flow(position_t at) const;
   [[nodiscard]] bool comes_unasked(const peer& source, position_t at) const;
   [[nodiscard]] bool is_ahead_of_sender(position_t at) const;
 

@@ -285,7 +285,9 @@ void spread::release_sent() {
   while (outbox_.first() < std::min(outbox_.end(), outbox_.first_uncommitted())) {
     const bool is_wanted = outbox_.first() >= wanted;
     if (is_wanted && outbox_.bytes() <= my_.settings.window_bytes / 4) break;
-    if (outbox_.first() >= owed && outbox_.bytes() <= my_.settings.window_bytes / 2 * 3) break;
+    if (outbox_.first() >= owed &&
+        outbox_.bytes() <= my_.settings.window_bytes / 2 * 3 + outbox_.in_flight_bytes())
+      break;
     shares.drop(outbox_.release_first(is_wanted && is_midway(outbox_.first())));
   }
 }
