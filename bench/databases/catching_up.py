@@ -9,6 +9,16 @@ from distance.rows import in_turns
 from steps import demand, wait  # type: ignore
 
 
+def await_position(server: Any, client: Any, last: int, backlog: int) -> None:
+    """Asks seldom until the end is near: SHOW STATUS costs the server as much as several transactions."""
+    began = time.monotonic()
+    while (left := last - int(server.status(client)["last_committed"])) > 0:
+        seconds = time.monotonic() - began
+        demand("it catches up within 600 s", seconds < 600)
+        expected = seconds * left / max(1, backlog - left)
+        time.sleep(max(0.005, min(seconds, expected / 3)))
+
+
 def catch_up_once(cluster: Any, given: argparse.Namespace, test: str) -> dict[str, float]:
     first, *others, locked = cluster.servers
     with locked.connect(timeout=600) as client:
@@ -21,7 +31,7 @@ def catch_up_once(cluster: Any, given: argparse.Namespace, test: str) -> dict[st
         demand(f"{given.catch_up} transactions wait, not {backlog}", backlog >= 0.99 * given.catch_up)
         began = time.monotonic()
         client.query("UNLOCK TABLES")
-        wait("it catches up", lambda: int(locked.status(client)["last_committed"]) >= last, 600, every=0.02)
+        await_position(locked, client, last, backlog)
         seconds = time.monotonic() - began
         client.query("SET GLOBAL wsrep_desync=OFF")
     locked.wait_synced()

@@ -9,6 +9,9 @@ namespace {
 // What is beyond this stays in the group's window, where gcs.fc_limit counts it, or in its spool.
 constexpr std::size_t tasks_max = 1024;
 constexpr std::size_t bytes_max = 8U << 20U;
+// A reader that waits for room is woken at these marks, rather than for each task.
+constexpr std::size_t refill_tasks = tasks_max - tasks_max / 16;
+constexpr std::size_t refill_bytes = bytes_max - bytes_max / 16;
 
 using namespace std::chrono_literals;
 
@@ -84,9 +87,10 @@ std::optional<task> apply_queue::take(reading_duty& duty) {
     one->taken_at = taken_at_ = now;
   }
   wake_word* const to_wake = helper();
+  const bool needs_refill = tasks_.size() <= refill_tasks && bytes_ <= refill_bytes;
   hold.unlock();
   if (to_wake != nullptr) to_wake->wake();
-  emptied_.notify_one();
+  if (needs_refill) emptied_.notify_one();
   duty.leave(me);
   return one;
 }

@@ -197,5 +197,23 @@ TEST(ApplyQueue, who_fills_it_waits_for_room_unless_it_must_not) {
   EXPECT_EQ(queue.size(), 1U) << "the last one alone";
 }
 
+TEST(ApplyQueue, a_full_queue_is_refilled_when_a_sixteenth_is_taken) {
+  for (const std::size_t bytes : {0U, 64U << 10U}) {
+    apply_queue queue;
+    reading_duty duty;
+    task one;
+    one.bytes = bytes;
+    std::thread filling([&] {
+      while (queue.push(one)) continue;
+    });
+    EXPECT_TRUE(test::eventually([&] { return queue.is_full(); }));
+    const std::size_t full = queue.size();
+    for (std::size_t i = 0; i < full / 16; ++i) queue.done(queue.take(duty).value_or(task()));
+    EXPECT_TRUE(test::eventually([&] { return queue.size() > full - full / 16; })) << bytes;
+    queue.close();
+    filling.join();
+  }
+}
+
 }  // namespace
 }  // namespace hauberk::wsrep
