@@ -279,12 +279,15 @@ void link::machine::mark_bulk() {
 }
 
 void link::machine::fill_output() {
-  while (pipe.output_size() < how.output_bytes) {
+  // Beats cannot overtake what is encrypted, and the line to another segment may be thin.
+  const bool is_far = peer && peer->segment && peer->segment != how.mine.segment;
+  const std::size_t output_bytes = is_far ? std::min(how.output_bytes, 2 * record_bytes) : how.output_bytes;
+  while (pipe.output_size() < output_bytes) {
     const auto run = queue.front();
     if (run.empty() && staged.empty()) break;
     if (staged.empty() && run.size() >= record_bytes) {
       // Straight from the payload, in whole records.
-      const std::size_t room = std::max(record_bytes, how.output_bytes - pipe.output_size());
+      const std::size_t room = std::max(record_bytes, output_bytes - pipe.output_size());
       const auto part = run.first(std::min(run.size(), room) / record_bytes * record_bytes);
       if (!encrypt(part)) return;
       queue.take(part.size());

@@ -10,6 +10,9 @@
 namespace hauberk::net {
 namespace {
 
+/// The line to another segment may be thin.
+constexpr int far_unsent_bytes = 32 * 1024;
+
 using namespace std::chrono_literals;
 
 // How long a closed link may take to hand its last words to the peer.
@@ -278,6 +281,8 @@ void connection::report() {
       hub_.owner.on_worn(id_);
     } else if (auto* up = std::get_if<link::up>(&*next)) {
       release_place(true);
+      if (up->peer.segment && up->peer.segment != hub_.make_link_settings().mine.segment)
+        limit_unsent(socket_, far_unsent_bytes);
       watch(socket_, hub_.silence_max);
       boost::system::error_code ignored;
       if (!hub_.cut.add(socket_.native_handle())) socket_.shutdown(socket::shutdown_both, ignored);

@@ -86,9 +86,10 @@ void prepare(socket& connected) {
   boost::system::error_code ignored;  // a socket that is dead already says so when it is read
   connected.set_option(tcp::no_delay(true), ignored);
   connected.non_blocking(true, ignored);
-  // Beats and orders overtake payloads only as long as these wait in the link. What is on its way does not
-  // count here, so a long line stays full.
-  constexpr int unsent_bytes_max = 256 * 1024;
+  limit_unsent(connected, 256 * 1024);
+}
+
+void limit_unsent(socket& connected, int unsent_bytes_max) {
   ::setsockopt(connected.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_bytes_max,
                sizeof unsent_bytes_max);
 }

@@ -39,6 +39,9 @@ void bind_source(socket& made, const asio::ip::address& to, const std::vector<as
 [[nodiscard]] std::string flaw_of(const tcp::endpoint& at);
 /// What every established connection wants: no delay, no blocking, no long queue in the kernel.
 void prepare(socket& connected);
+/// Beats and orders overtake payloads only as long as these wait in the link, and not in the kernel. What is
+/// on its way does not count here, so a long line stays full.
+void limit_unsent(socket& connected, int unsent_bytes_max);
 
 /// From now on the kernel gives this connection up when for so long nothing that was sent is acknowledged, or
 /// taken by a process that stands still; not after a quarter of an hour. Nor does it wait up to two minutes

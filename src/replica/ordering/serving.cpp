@@ -29,7 +29,8 @@ void serving::handle(const peer& from, const fetch& m) {
   asked.from_offset = asked.offset = 0;
   if (m.first > my_.progress.held()) return;
   const entry& e = my_.log.at(m.first);
-  const bool is_chunked = e.what == kind::message && e.payload.size() > my_.settings.chunk_bytes;
+  const bool is_chunked =
+      e.what == kind::message && e.payload.size() > my_.frame_bytes_for(from, my_.settings.chunk_bytes);
   if (is_chunked && m.offset < e.payload.size()) asked.from_offset = asked.offset = m.offset;
 }
 
@@ -59,6 +60,7 @@ bool serving::serve(const peer& p, range& asked) {
     asked.next = 0;
     return false;
   }
+  const std::uint32_t chunk_bytes = my_.frame_bytes_for(p, my_.settings.chunk_bytes);
   fetched m;
   m.epoch = my_.matched();
   std::uint64_t bytes = 0;
@@ -68,12 +70,12 @@ bool serving::serve(const peer& p, range& asked) {
       ++asked.next;
       continue;
     }
-    if (e.payload.size() > my_.settings.chunk_bytes || asked.offset != 0) {
+    if (e.payload.size() > chunk_bytes || asked.offset != 0) {
       if (!m.payloads.empty()) break;
       m.first = asked.next;
       m.total = e.payload.size();
       m.offset = asked.offset;
-      bytes = std::min<std::uint64_t>(my_.settings.chunk_bytes, m.total - m.offset);
+      bytes = std::min<std::uint64_t>(chunk_bytes, m.total - m.offset);
       m.payloads.push_back(e.payload.slice(m.offset, bytes));
       asked.offset += bytes;
       if (asked.offset == m.total) {
@@ -82,7 +84,7 @@ bool serving::serve(const peer& p, range& asked) {
       }
       break;
     }
-    if (bytes > 0 && bytes + e.payload.size() > my_.settings.run_bytes) break;
+    if (bytes > 0 && bytes + e.payload.size() > my_.frame_bytes_for(p, my_.settings.run_bytes)) break;
     if (m.payloads.empty()) m.first = asked.next;
     bytes += e.payload.size();
     m.payloads.push_back(e.payload);

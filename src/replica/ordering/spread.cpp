@@ -96,7 +96,8 @@ void spread::handle(const peer& from, const resume& m, bool is_relayed) {
   if (m.of != my_.self) return;
   if (its.next == m.have + 1 && outbox_.keeps(its.next)) {
     const std::uint64_t bytes = outbox_.payload_of(its.next).size();
-    if (bytes > my_.settings.chunk_bytes && m.partial < bytes) its.offset = m.partial;
+    if (bytes > my_.frame_bytes_for(from, my_.settings.chunk_bytes) && m.partial < bytes)
+      its.offset = m.partial;
   }
   const auto begun = outbox_.begun().find(m.have + 1);
   if (m.partial != 0 && begun != outbox_.begun().end() && m.partial < begun->second.size())
@@ -228,7 +229,10 @@ bool spread::is_spread(sequence_t mine) const {
 
 void spread::pump_to(const std::vector<const peer*>& group) {
   cursor behind = cursors_[*group[0]];
-  data m = outbox_.make_data(behind.next, behind.offset, my_.settings.chunk_bytes, my_.settings.run_bytes);
+  const peer& farthest = **std::ranges::max_element(group, {}, [&](const peer* p) { return my_.is_far(*p); });
+  data m =
+      outbox_.make_data(behind.next, behind.offset, my_.frame_bytes_for(farthest, my_.settings.chunk_bytes),
+                        my_.frame_bytes_for(farthest, my_.settings.run_bytes));
   std::uint64_t bytes = frame_overhead_bytes;
   for (const base::buffer& payload : m.payloads) bytes += payload.size();
   std::vector<uuid> to;

@@ -175,6 +175,10 @@ struct member_state : role_state, log_state {
   [[nodiscard]] bool is_reachable(const peer& p) const { return p.is_up || !p.via.is_nil(); }
   /// In another segment.
   [[nodiscard]] bool is_far(const peer& p) const { return p.segment && p.segment != settings.segment; }
+  /// Of `chunk_bytes` or `run_bytes`. No beat overtakes a begun frame, and a line may be thin.
+  [[nodiscard]] std::uint32_t frame_bytes_for(const peer& p, std::uint32_t usual) const {
+    return is_far(p) ? std::min(usual, 64U << 10U) : usual;
+  }
   [[nodiscard]] std::vector<uuid> relayable() const;
 
   // ---- the log and what others hold of it ----

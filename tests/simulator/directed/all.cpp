@@ -8,7 +8,6 @@ namespace {
 template <std::size_t Machines>
 cast across_a_line(base::random& /*chance*/) {
   cast who = ordinary(Machines);
-  who.settings.chunk_bytes = who.settings.run_bytes = 32U << 10U;
   who.air.kernel_bytes = 64U << 10U;
   return who;
 }
@@ -291,6 +290,7 @@ constexpr scenario all[] = {
     {"forwarders_share_the_senders", forwarders_share_the_senders, across_a_line<7>},
     {"burst_crosses_a_thin_line_once", burst_crosses_a_thin_line_once, across_a_line<7>},
     {"far_members_set_the_pace", far_members_set_the_pace, across_a_line<7>},
+    {"quorum_needs_a_thin_line", quorum_needs_a_thin_line, across_a_line<2>},
     {"leader_forwards_in_its_segment", leader_forwards_in_its_segment, across_a_line<7>},
     {"joiner_fetches_in_its_segment", joiner_fetches_in_its_segment, across_a_line<7>},
     {"arbitrator_behind_a_thin_line", arbitrator_behind_a_thin_line, across_a_line<3>},

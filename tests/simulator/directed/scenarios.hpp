@@ -187,6 +187,7 @@ void forwarder_falls_behind(stage& s);
 void forwarders_share_the_senders(stage& s);
 void burst_crosses_a_thin_line_once(stage& s);
 void far_members_set_the_pace(stage& s);
+void quorum_needs_a_thin_line(stage& s);
 void leader_forwards_in_its_segment(stage& s);
 void joiner_fetches_in_its_segment(stage& s);
 void arbitrator_behind_a_thin_line(stage& s);

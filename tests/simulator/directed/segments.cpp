@@ -77,7 +77,9 @@ void lose_forwarder(stage& s, bool is_frozen) {
   const std::vector<duration> still = write_for(s, 900ms);
   demand_still(s, 0, still[0], 10ms);
   for (machine_index i = 4; i < s.count(); ++i) {
-    if (i != lost) demand_still(s, i, still[i], is_frozen ? s.suspect() * 4 / 5 : line_trip + 30ms);
+    if (i == lost) continue;
+    if (forwarder(s, 0, i) == lost) throw violation("liveness", "a lost forwarder is not replaced");
+    demand_still(s, i, still[i], is_frozen ? s.suspect() * 4 / 5 : line_trip + 30ms);
   }
   if (!is_frozen) demand_crossed(s, before, write_rate * 11 / 10);
   s.settle();
@@ -133,6 +135,18 @@ void far_members_set_the_pace(stage& s) {
   if (decided_number(s, 0) != view)
     throw violation("liveness", "a member behind a full line loses its weight");
   demand_crossed(s, 0, (s.delivered(0) - before) * 11 * write_bytes);
+  s.settle();
+}
+
+// One chunk of the usual size would take longer than a suspect timeout.
+void quorum_needs_a_thin_line(stage& s) {
+  lay_out(s, {0, 1});
+  s.form(2);
+  s.group().wires().set_rate(0, 1, write_rate);
+  s.arrive();
+  s.broadcast_some(0, 1, 2 * write_rate);
+  if (s.until([&] { return !s.status(0).primary; }, 5s))
+    throw violation("liveness", "a full line costs the quorum");
   s.settle();
 }
 
