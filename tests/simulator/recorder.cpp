@@ -169,7 +169,10 @@ void recorder::handle_step(witness& who, const replica::status& now, const repli
     count_step(who, *newest);
     who.proposed = newest->number;
   }
-  if (is_leader && (!proposed_ || newest->number > proposed_->number)) proposed_ = newest;
+  // Of two views with one number, the one that is committed counts.
+  const bool is_decided = now.committed == now.log_end;
+  if (is_leader && (!proposed_ || newest->number + (is_decided ? 1 : 0) > proposed_->number))
+    proposed_ = newest;
   if (now.as == replica::role::leader &&
       (who.status.as != replica::role::leader || now.epoch != who.status.epoch)) {
     sometimes_.reach(state::election_won);
