@@ -132,11 +132,12 @@ recovered_position machine::state() const {
   const witness& who = *process_->who;
   // Not the replica's: it may die in the step that founds a history, of which no application has heard.
   const uuid lived = who.history.is_nil() ? who.recovered.history : who.history;
-  // The chronicle has no name for what force has given up (seed 100133).
-  if (const chronicle& seen = around_.record.seen(); keeper_->has_id() && who.view &&
-                                                     seen.forced.contains(who.view->history) &&
-                                                     seen.is_void(who.view->history, who.delivered()))
-    return {who.view->history, who.delivered()};
+  // The chronicle has no name for what force has given up (seeds 100133, 631064).
+  const uuid had = who.view ? who.view->history : who.recovered.history;
+  const bool is_beyond = who.view || who.delivered() > around_.record.seen().newest();
+  if (const chronicle& seen = around_.record.seen();
+      keeper_->has_id() && is_beyond && seen.forced.contains(had) && seen.is_void(had, who.delivered()))
+    return {had, who.delivered()};
   // A joiner may follow a durable history that comes to nothing, also before its file has an id.
   const bool is_unseen =
       replica::wants_durability(protection_.known().text) && !around_.record.seen().histories.contains(lived);
