@@ -1,6 +1,8 @@
 # One test program per ring; tests/README.md says which ring a new test belongs to.
 find_package(GTest REQUIRED)
 include(GoogleTest)
+# The default of 5 s is too short for a sanitized program on a busy machine.
+set(HAUBERK_DISCOVERY DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 300)
 
 # hauberk_test(NAME LABEL sources...): nobody waits for a test's own code, so it needs little optimising.
 function(hauberk_test NAME LABEL)
@@ -9,7 +11,7 @@ function(hauberk_test NAME LABEL)
   target_include_directories(${NAME} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
   target_compile_options(${NAME} PRIVATE -O1)
   hauberk_unite(${NAME})
-  gtest_discover_tests(${NAME} TEST_PREFIX ${NAME}. PROPERTIES LABELS ${LABEL} DISCOVERY_MODE PRE_TEST)
+  gtest_discover_tests(${NAME} TEST_PREFIX ${NAME}. PROPERTIES LABELS ${LABEL} ${HAUBERK_DISCOVERY})
 endfunction()
 
 # unit: one program a room, mirroring src/.

@@ -39,7 +39,7 @@ set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 PR
 add_executable(simulator_determinism determinism_test.cpp)
 target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
 gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator
-  DISCOVERY_MODE PRE_TEST)
+  ${HAUBERK_DISCOVERY})
 
 # The provider's decisions on the same machines. What is listed here has no thread, file or clock.
 if(TARGET hauberk_wsrep)

@@ -7,7 +7,7 @@ add_test(NAME tidy COMMAND tidy ${PROJECT_SOURCE_DIR})
 add_executable(tidy_rules rules_test.cpp parts.cpp rules.cpp scan.cpp)
 target_include_directories(tidy_rules PRIVATE ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(tidy_rules PRIVATE hauberk_warnings hauberk_paths GTest::gtest_main)
-gtest_discover_tests(tidy_rules TEST_PREFIX tidy_rules. PROPERTIES LABELS house DISCOVERY_MODE PRE_TEST)
+gtest_discover_tests(tidy_rules TEST_PREFIX tidy_rules. PROPERTIES LABELS house ${HAUBERK_DISCOVERY})
 
 set(table "")
 foreach(room IN LISTS HAUBERK_ROOMS)
