@@ -359,10 +359,10 @@ abi::status provider::wait_for(const abi::gtid* upto, int seconds, abi::gtid* at
 // An applier that waits for ballots needs the reader: then this waits in its place.
 abi::seqno provider::pause() {
   for (;;) {
+    node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
     node_.turn.acquire();
     const position_t last = node_.last;
     gate::end end = gate::end::timed_out;
-    node_.schema.begin_pause();
     while (end == gate::end::timed_out && !node_.errors.is_waited_for())
       end = node_.applied.wait(last, nullptr, gate::clock::now() + 100ms);
     node_.schema.end_pause();

@@ -50,5 +50,18 @@ TEST_F(ProviderDonors, a_joiner_waits_for_the_only_server_that_it_names) {
   EXPECT_EQ(at(1).copies_given, 1);
 }
 
+// The change waits for the backup, the backup for the reader, and the reader for room behind the change.
+TEST_F(ProviderDonors, a_backup_can_pause_a_donor_whose_queue_is_full_behind_a_schema_change) {
+  start_two();
+  at(1).before_pause = [&] {
+    EXPECT_EQ(at(0).run_alone("create t"), abi::ok);
+    for (int i = 0; i < 1500; ++i) EXPECT_EQ(add_surely(at(0), 1, 1), 0);
+  };
+  all_.push_back(make(2));
+  at(2).sst_method = "mariabackup";
+  ASSERT_TRUE(at(2).start(address(), false, nullptr, "n2"));
+  expect_equal();
+}
+
 }  // namespace
 }  // namespace hauberk::test

@@ -74,7 +74,8 @@ void played_server::load(const abi::gtid* recovered) {
     return static_cast<played_server*>(server)->show(*now);
   };
   from.request_copy = [](void* server, void** request, std::size_t* size) {
-    const std::string text = std::string("played") + '\0' + static_cast<played_server*>(server)->name;
+    const auto& self = *static_cast<played_server*>(server);
+    const std::string text = self.sst_method + '\0' + self.name;
     *size = text.size();
     *request = std::malloc(text.size());
     std::memcpy(*request, text.data(), text.size());
@@ -446,6 +447,7 @@ void played_server::give_copy(const std::string& joiner, const abi::gtid& at) {
   const std::lock_guard hold(mutex_);
   ++copies_given;
   scripts_.emplace_back([this, joiner, at] {
+    if (before_pause) before_pause();
     EXPECT_GE(provider.pause(&provider), at.position);
     const contents copy = state();
     EXPECT_EQ(provider.resume(&provider), abi::ok);

@@ -78,7 +78,9 @@ class played_server {
 
   static constexpr std::uint32_t rows_max = 16;  // all of them are there from the beginning
   std::string name;
+  std::string sst_method = "played";
   abi::provider provider{};
+  std::function<void()> before_pause;            ///< called by a donor's script
   std::function<void(abi::seqno)> before_apply;  ///< called by appliers, without locks
   std::atomic<bool> refuses_rows{false};         ///< a whole transaction cannot be applied: a duplicate key
   std::atomic<int> copies_taken{0}, copies_given{0};
