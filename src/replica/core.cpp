@@ -241,7 +241,7 @@ void core::flush() {
   ordering_.pump();
   carry_out(fetching_.consider());
   serving_.pump();
-  commits_.announce_held();
+  commits_.announce_held(batching_);
   announce_stored();
   if (flow_.measure()) heartbeats_.beat_soon();
   fences_.ask_leader();

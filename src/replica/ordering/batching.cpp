@@ -30,9 +30,9 @@ void batching::release() {
 }
 
 void batching::choose(bool is_interrupted) {
-  const bool is_on = is_busy() && is_steady() && !is_interrupted;
-  if (is_on && my_.is_leader()) choose_followers();
-  is_deferred_ = is_on && my_.is_follower() && may_delivery_wait();
+  is_on_ = is_busy() && is_steady() && !is_interrupted;
+  if (is_on_ && my_.is_leader()) choose_followers();
+  is_deferred_ = is_on_ && my_.is_follower() && may_delivery_wait();
   if (!is_deferred_) delivered_upto_ = my_.progress.released();
 }
 
@@ -89,6 +89,7 @@ void batching::choose_followers() {
         (as->weight != 0 && !quick.is_quorum()) || (keepers.names(as->name) && !keepers.agreed(is_quick));
     quick.count(*as);
     ++chosen;
+    p->is_awaited_keeper = is_needed && keepers.is_on();
     if (next <= my_.log.end())
       p->is_news_deferred = p->is_deferred =
           defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
@@ -105,6 +106,13 @@ void batching::release_forwarders() {
     if (const peer* forwarder = my_.find_peer(forwarding_.forwarder_to(p)))
       listeners_[*forwarder].is_deferred = false;
   }
+}
+
+bool batching::defer_commit(const peer& p) {
+  listener& its = listeners_[p];
+  const bool gets_batch = its.batch_at == my_.now;
+  return is_on_ && my_.is_leader() && !its.is_awaited_keeper && !gets_batch && !p.lacks_a_link &&
+         defer(true, its.batch_at, its.active_at);
 }
 
 // What waits here must not look like a slow application.

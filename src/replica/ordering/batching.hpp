@@ -36,6 +36,8 @@ class batching {
   [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
   /// As leader: it hears what is stored together with its next entries.
   [[nodiscard]] bool is_news_deferred(const peer& p) const { return listeners_[p].is_news_deferred; }
+  /// As leader, after `choose`: whether it hears of a commit only with its next entries, or at the deadline.
+  [[nodiscard]] bool defer_commit(const peer& p);
   /// Up to here the application may have what is committed.
   [[nodiscard]] position_t deliverable() const {
     return is_deferred_ ? std::min(delivered_upto_, my_.progress.released()) : my_.progress.released();
@@ -45,8 +47,9 @@ class batching {
  private:
   struct listener {
     bool is_deferred = false, is_news_deferred = false;
-    time_point batch_at{};   ///< when it was last sent some
-    time_point active_at{};  ///< when it last broadcast or fenced
+    bool is_awaited_keeper = false;  ///< it writes to its file only what it knows to be committed
+    time_point batch_at{};           ///< when it was last sent some
+    time_point active_at{};          ///< when it last broadcast or fenced
     position_t helped_upto = 0;
   };
 
@@ -65,6 +68,7 @@ class batching {
   const forwarding& forwarding_;
 
   per_link<listener> listeners_;
+  bool is_on_ = false;
   time_point due_ = base::never;
   struct {
     time_point since{};

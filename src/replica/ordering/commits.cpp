@@ -96,10 +96,10 @@ held commits::holding_now() const {
   return {my_.matched(), upto, committed, is_stable_known ? std::min(committed, my_.progress.stable()) : 0};
 }
 
-// Members that wait for it are told at once. All others are told with my next beat, while a view is pending,
-// or when much was committed since. If all were told at once, n members would send n² messages about each
-// broadcast.
-void commits::announce_held() {
+// Members that wait for it are told at once, or with their batch. All others are told with my next beat,
+// while a view is pending, or when much was committed since. If all were told at once, n members would send
+// n² messages about each broadcast.
+void commits::announce_held(batching& batches) {
   if (!my_.in_history() || my_.is_joiner() || my_.matched() == 0) return;
   const bool is_turn = std::exchange(said_.is_turn, false);
   const held now = holding_now();
@@ -114,7 +114,11 @@ void commits::announce_held() {
   std::vector<uuid> to;
   for (const member& m : my_.views.newest->members) {
     const peer* p = m.seat == my_.self ? nullptr : my_.find_peer(m.seat.process);
-    if (p != nullptr && my_.is_reachable(*p) && waits_for(*p, m, now)) to.push_back(p->process);
+    if (p == nullptr || !my_.is_reachable(*p)) continue;
+    bool& is_owed = listeners_[*p].is_owed;
+    if (!is_owed && !waits_for(*p, m, now)) continue;
+    is_owed = batches.defer_commit(*p);
+    if (!is_owed) to.push_back(p->process);
   }
   said_.to_some = now;
   if (!to.empty()) out_.send_many(std::move(to), now, 0);

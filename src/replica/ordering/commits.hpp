@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "replica/ordering/batching.hpp"
 #include "replica/ordering/outbox.hpp"
 #include "replica/output.hpp"
 #include "replica/recovery/recorder.hpp"
@@ -41,7 +42,7 @@ class commits {
 
   [[nodiscard]] held holding_now() const;
   /// Tells the members that wait for it what is held here; with this member's beat, all members.
-  void announce_held();
+  void announce_held(batching& batches);
   void announce_in_turn() { said_.is_turn = true; }
   /// Says it again to all, since the epoch has changed, or the last message may be lost.
   void announce_again() { said_ = {}; }
@@ -65,6 +66,10 @@ class commits {
     std::uint64_t bytes = 0;  ///< committed here since everybody was told
     bool is_turn = false;     ///< it is time for my beat, and all hear this with it
   } said_;
+  struct listener {
+    bool is_owed = false;  ///< it has not heard `to_some`, which waits for its batch
+  };
+  per_link<listener> listeners_;
   position_t heard_committed_ = 0;
 };
 
