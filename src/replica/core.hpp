@@ -167,7 +167,7 @@ class core {
   void end_seat(const step::end_seat& how);
   [[nodiscard]] recovered_position drop_unstored();
   void take_new_seat();
-  void begin_catch_up(std::string text);
+  void begin_catch_up(step::catch_up how);
   // Of histories.
   void consider_reforming();
   void reform(const reform_plan& plan);

@@ -26,6 +26,7 @@ struct say_farewell {
 /// It lacks more than the others have in memory. `text` says so: the farewell, if nobody has a history file.
 struct catch_up {
   std::string text;
+  uuid leader{};  ///< nil if it is not known
 };
 /// Others are in a later epoch, whose leader is not known.
 struct enter_epoch {

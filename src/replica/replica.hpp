@@ -142,6 +142,7 @@ struct bring_history {
   recovered_position from;
   bool is_own = false;
   recovered_position upto{};  ///< with `is_own`, in a durable group: the end of the file
+  uuid leader{};              ///< nil if it is not known
 };
 /// Change the label of the history file, behind all that was handed to it, sync it, and say so by
 /// `handle_file`; also if that has failed.

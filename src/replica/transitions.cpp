@@ -21,7 +21,7 @@ void core::carry_out(next_step what) {
                  [&](const step::end_seat& how) { end_seat(how); },
                  [&](step::take_new_seat) { take_new_seat(); },
                  [&](step::say_farewell& how) { farewell(how.reason, std::move(how.text)); },
-                 [&](step::catch_up& how) { begin_catch_up(std::move(how.text)); },
+                 [&](step::catch_up& how) { begin_catch_up(std::move(how)); },
                  [&](const step::enter_epoch& how) { enter_epoch(how.epoch); },
                  [&](const step::stand& how) { stand(how.is_handover); },
                  [&](step::win) { win(); },
@@ -260,13 +260,13 @@ void core::take_new_seat() {
   heartbeats_.beat_all();
 }
 
-void core::begin_catch_up(std::string text) {
+void core::begin_catch_up(step::catch_up how) {
   if (catch_up_.is_under_way()) return;
   // An arbitrator needs nothing of what it missed: it begins anew.
   if (my_.identity.arbitrator && !my_.is_joiner() && !my_.is_leaving) return end_seat({});
-  if (!catch_up_.is_possible()) return farewell(errc::state_transfer_needed, std::move(text));
+  if (!catch_up_.is_possible()) return farewell(errc::state_transfer_needed, std::move(how.text));
   my_.is_joiner() ? take_new_seat() : end_seat({});
-  catch_up_.begin(std::move(text));
+  catch_up_.begin(std::move(how.text), how.leader);
 }
 
 void core::handle_past_end(const uuid& history) {

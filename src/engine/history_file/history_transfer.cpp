@@ -83,7 +83,8 @@ void member_source::reading::parse(portion& into) {
 }  // namespace
 
 void history_transfer::begin(const recovered_position& behind, const recovered_position& rather,
-                             past_source_ptr own) {
+                             past_source_ptr own, const uuid& leader) {
+  leader_ = leader;
   is_under_way_ = true;
   begun_at_ = at_ = filed_ = behind;
   rather_ = rather;
@@ -140,7 +141,7 @@ void history_transfer::ask_all(const recovered_position& behind) {
     const auto peer = strand_.mesh->find(name);
     const bool is_far =
         peer && strand_.mesh->segment_of(peer->process).value_or(0) != settings_.replication.segment;
-    linked.push_back({std::move(name), 0, is_far});
+    linked.push_back({std::move(name), 0, is_far, peer && peer->process == leader_});
   }
   left_ = in_order(std::move(linked), settings_.name, {}, {});
   std::ranges::reverse(left_);

@@ -24,7 +24,8 @@ class history_transfer {
 
   /// What follows `behind`. Asks first for what follows `rather`, and takes that when somebody has it: more
   /// than is needed; or less, where `own` has what lies between.
-  void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own = {});
+  void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own = {},
+             const uuid& leader = {});
   /// All that follows `behind` in the file of that node, stored or not (`replica::copy_file`).
   void begin_copy(const recovered_position& behind, const std::string& from);
   /// What `own` has, alone.
@@ -61,6 +62,7 @@ class history_transfer {
   recovered_position at_;        ///< up to there it has come, in the history of who brought it …
   recovered_position filed_;     ///< … and as a history file names that
   recovered_position rather_;
+  uuid leader_;
   std::string copied_from_;  ///< nobody else is asked; empty = all are
   past_source_ptr own_;
   base::time_point gives_up_at_{}, asks_again_at_ = base::never;

@@ -11,7 +11,8 @@ std::vector<std::string> in_order(std::vector<donor> all, const std::string& joi
                                   const std::set<std::string>& failed) {
   const auto rank = [&](const donor& one) {
     const auto at = std::ranges::find(preferred, one.name) - preferred.begin();
-    return std::tuple(failed.contains(one.name), at, one.is_far, one.backlog, one.name <= joiner, one.name);
+    return std::tuple(failed.contains(one.name), at, one.is_far, one.backlog, one.is_leader,
+                      one.name <= joiner, one.name);
   };
   std::ranges::sort(all, {}, rank);
   std::vector<std::string> names;

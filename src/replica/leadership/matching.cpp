@@ -41,7 +41,8 @@ matching::match matching::handle(const peer& from, const epoch_start& m) {
     if (leading != nullptr && leading->arbitrator) return {};
     // An arbitrator needs nothing of what it missed: it begins anew.
     if (my_.identity.arbitrator) return {.instead = step::end_seat{}};
-    return {.instead = step::catch_up{transfer_words("this member has", prefix, from.name, m.window_start)}};
+    return {.instead = step::catch_up{transfer_words("this member has", prefix, from.name, m.window_start),
+                                      from.process}};
   }
   if (!is_again) return {.prefix = prefix};
   if (m.window_start > prefix + 1 && is_left_behind()) return {.instead = step::end_seat{}};

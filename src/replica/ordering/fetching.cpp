@@ -117,7 +117,8 @@ next_step fetching::consider() {
   const auto [source, moved_on] = choose_donor();
   if (source == nullptr && moved_on != nullptr)
     return step::catch_up{
-        transfer_words("this member has", my_.progress.held(), moved_on->name, gone_.at(moved_on->process))};
+        transfer_words("this member has", my_.progress.held(), moved_on->name, gone_.at(moved_on->process)),
+        my_.leader()};
   if (source == nullptr) return {};
   if (my_.is_far(*source) && is_crossing(at, may_still_come)) return {};
   // The sender brings it as soon as anybody can, however slow the link. If it were asked for, it would come

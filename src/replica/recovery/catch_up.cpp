@@ -23,13 +23,13 @@ bool catch_up::is_possible() const {
   return my_.identity.catches_up && !my_.identity.arbitrator && !my_.is_leaving && is_of_messages;
 }
 
-void catch_up::begin(std::string text) {
+void catch_up::begin(std::string text, const uuid& leader) {
   joining_.stop();
   is_under_way_ = true;
   is_stored_ = true;
   text_ = std::move(text);
   known_ = my_.views.committed;
-  out_.emit(bring_history{joining_.recovered()});
+  out_.emit(bring_history{.from = joining_.recovered(), .leader = leader});
 }
 
 bool catch_up::has_room() const { return my_.progress.backlog_bytes() < my_.settings.window_bytes / 2; }

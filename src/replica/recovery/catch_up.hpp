@@ -28,7 +28,7 @@ class catch_up {
   /// A history file of another member could help this one.
   [[nodiscard]] bool is_possible() const;
   /// A joiner lacks more than the others have in memory. `text` says so: the farewell, if nobody has a file.
-  void begin(std::string text);
+  void begin(std::string text, const uuid& leader = {});
 
   [[nodiscard]] bool is_under_way() const { return is_under_way_; }
   [[nodiscard]] bool is_here() const { return is_under_way_ && text_.empty(); }

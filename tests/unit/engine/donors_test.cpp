@@ -30,5 +30,10 @@ TEST(Donors, TheOwnSegmentComesAfterThePreferredAndBeforeTheMostAdvanced) {
   EXPECT_THAT(in_order(all, "db0", {}, {"db2"}), ElementsAre("db1", "db3", "db2"));
 }
 
+TEST(Donors, TheLeaderIsTheLastOfItsSegment) {
+  const std::vector<donor> all{{.name = "db1", .is_leader = true}, {.name = "db2", .is_far = true}, {"db3"}};
+  EXPECT_THAT(in_order(all, "db0", {}, {}), ElementsAre("db3", "db1", "db2"));
+}
+
 }  // namespace
 }  // namespace hauberk::engine
