@@ -23,6 +23,9 @@ set_tests_properties(simulator.durable simulator.segments PROPERTIES LABELS simu
 add_test(NAME simulator.seed_33000387 COMMAND sh -c "$<TARGET_FILE:hauberk_sim> --seed 33000387 --trace |
   grep -c -e 'back to a branch that was left' -e '^1 seeds, 0 violations' | grep -qx 2")
 set_tests_properties(simulator.seed_33000387 PROPERTIES LABELS simulator)
+# A founder dies as it founds, and is back without its application's state.
+add_test(NAME simulator.segments_169737 COMMAND hauberk_sim --segments --seed 169737)
+set_tests_properties(simulator.segments_169737 PROPERTIES LABELS simulator)
 file(STRINGS rare_durable_seeds rare_seeds REGEX "^[0-9]+$")
 foreach(seed ${rare_seeds})
   add_test(NAME simulator.durable_${seed} COMMAND hauberk_sim --durable --seed ${seed})

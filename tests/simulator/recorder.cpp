@@ -270,10 +270,12 @@ void recorder::handle_founded(const witness& by, const replica::view& first) {
         proposed_ && proposed_->history == before->history && proposed_->number > before->number;
     const replica::member* next = is_next ? proposed_->find_name(each.name) : nullptr;
     if (is_next && (next == nullptr || next->weight == 0)) continue;
-    // Nor on who is out of reach, when there was such a view that only a file knows: whoever made it died in
-    // the same step.
+    // Nor on who is out of reach, when there was such a view, or a founder's, that only a file knows: whoever
+    // made it died in the same step.
     const std::uint64_t newest = std::max(before->number, is_next ? proposed_->number : 0);
-    if (first.number > newest + 1 && is_out_of_reach(each, by)) continue;
+    const bool is_unheard_of = !first.forks.empty() && last == founded_.end() &&
+                               !chronicle_.histories.contains(first.forks.back().history);
+    if ((first.number > newest + 1 || is_unheard_of) && is_out_of_reach(each, by)) continue;
     ended_[before->history].promised.insert(each.id);
     if (each.delivered() <= shared) continue;
     const bool is_new = each.status.history.is_nil();
