@@ -292,6 +292,11 @@
   M(segment_never_rests, "a forwarder that has fallen behind goes on")                                      \
   M(segment_chain, "a forwarder takes a forwarder itself")                                                  \
   M(segment_fetches_early, "fetches across the line what is on its way")                                    \
+  M(segment_forwarder_batched, "a forwarder gets batches although a writer waits behind it")                \
+  M(segment_each_commit_told, "a member that gets batches hears of each commit at once")                    \
+  M(segment_commit_untold, "a commit that waited for a batch is not told")                                  \
+  M(segment_forwarded_uncounted, "a large payload waits for a quorum of direct receivers")                  \
+  M(segment_far_file, "a founder copies from another segment what the own one has")                         \
   M(segment_far_donor, "fetches from another segment what the own one has")                                 \
   M(segment_arbitrator_awaited, "all wait for an arbitrator behind a thin line")                            \
   /* around the replica */                                                                                  \

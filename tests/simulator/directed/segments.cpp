@@ -162,6 +162,55 @@ void leader_forwards_in_its_segment(stage& s) {
   s.settle();
 }
 
+// The forwarder itself only listens, so it would get batches.
+void far_writer_waits_for_no_batch(stage& s) {
+  form_four_and_three(s);
+  const machine_index writer = forwarder(s, 0, 4) == 4 ? 5 : 4;
+  write_for(s, 1s);
+  s.broadcast_some(writer, 1);
+  write_for(s, 200ms);
+  s.arrive();
+  demand_still(s, writer, write_for(s, 500ms)[writer], s.group().settings().batch_delay / 4);
+  s.settle();
+}
+
+// The quorum needs one far member. So commits go on for a round trip after the last order.
+void listeners_hear_of_commits_in_batches(stage& s) {
+  lay_out(s, {0, 0, 0, 1, 1, 1});
+  s.form(s.count());
+  write_for(s, 2s);
+  s.expect([&] { return s.leads(0); });
+  s.arrive();
+  constexpr int writes = 300;
+  std::vector<position_t> known(s.count());
+  int notices = 0;
+  for (int i = 0; i < writes; ++i) {
+    write_for(s, write_gap);
+    for (machine_index far = 3; far < s.count(); ++far)
+      notices += std::exchange(known[far], s.status(far).committed) != s.status(far).committed ? 1 : 0;
+  }
+  if (notices > writes * 3 / 2)
+    throw violation("crossing", std::to_string(notices) + " commit notices cross");
+  s.demand([&] { return s.at(0).who()->open == 0; }, "the writes commit");
+  for (machine_index i = 1; i < 3; ++i)
+    s.demand([&] { return s.status(i).committed == s.status(0).committed; },
+             "the last commit is told in time", s.group().settings().batch_delay + 5ms);
+  s.settle();
+}
+
+// A forwarder and the member behind it complete the quorum. The third segment has a thin line.
+void large_payload_waits_for_no_thin_line(stage& s) {
+  lay_out(s, {0, 1, 1, 2});
+  s.form(s.count());
+  s.wait(s.suspect());
+  s.expect([&] { return s.leads(0); });
+  s.group().wires().set_rate(0, 3, write_rate);
+  s.arrive();
+  s.broadcast_some(0, 1, 2 * write_rate);
+  s.demand([&] { return s.at(0).who()->open == 0; }, "it commits without the third segment", 1500ms);
+  s.settle();
+}
+
 void joiner_fetches_in_its_segment(stage& s) {
   form_four_and_three(s);
   const machine_index away = 4 + s.chance().below(3);

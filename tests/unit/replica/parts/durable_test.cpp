@@ -158,8 +158,9 @@ class one_keeper : public one_member {
     my_.now += 1min;
   }
   /// That node has no data to found from.
-  void hear(char name, file_state file) {
+  void hear(char name, file_state file, std::uint8_t segment = 0) {
     peer& from = my_.peers.link_up(process_of(name), std::string(1, name), my_.now);
+    from.segment = segment;
     heartbeats_.note_link_up(from);
     claim said;
     said.version = ++versions_;
@@ -297,6 +298,20 @@ TEST_F(one_keeper, copies_a_higher_file_before_it_asks_for_promises) {
   EXPECT_FALSE(founds());
   EXPECT_EQ(asked<copy_file>().value_or(copy_file{}).from, "b");
   EXPECT_FALSE(storing_.is_busy());
+}
+
+TEST_F(one_keeper, copies_a_file_of_its_own_segment_only_if_that_is_as_high) {
+  restart();
+  const auto source = [&](char near, position_t near_has, char far) {
+    my_.now += 1min;
+    hear(near, file_of(near, near_has));
+    hear(far, file_of(far, 12), 1);
+    EXPECT_FALSE(founds());
+    return asked<copy_file>().value_or(copy_file{}).from;
+  };
+  EXPECT_EQ(source('b', 12, 'c'), "b");
+  EXPECT_EQ(source('c', 12, 'b'), "c");
+  EXPECT_EQ(source('c', 11, 'b'), "b");
 }
 
 }  // namespace
