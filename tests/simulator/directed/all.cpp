@@ -19,6 +19,12 @@ cast batches_across_a_line(base::random& chance) {
   return who;
 }
 
+cast chunks_across_a_line(base::random& chance) {
+  cast who = across_a_line<4>(chance);
+  who.settings.chunk_bytes = 256U << 10U;
+  return who;
+}
+
 template <std::size_t machines>
 cast plain(base::random& /*chance*/) {
   return ordinary(machines);
@@ -301,7 +307,7 @@ constexpr scenario all[] = {
     {"leader_forwards_in_its_segment", leader_forwards_in_its_segment, across_a_line<7>},
     {"far_writer_waits_for_no_batch", far_writer_waits_for_no_batch, batches_across_a_line<7>},
     {"listeners_hear_of_commits_in_batches", listeners_hear_of_commits_in_batches, batches_across_a_line<6>},
-    {"large_payload_waits_for_no_thin_line", large_payload_waits_for_no_thin_line, across_a_line<4>},
+    {"large_payload_waits_for_no_thin_line", large_payload_waits_for_no_thin_line, chunks_across_a_line},
     {"joiner_fetches_in_its_segment", joiner_fetches_in_its_segment, across_a_line<7>},
     {"arbitrator_behind_a_thin_line", arbitrator_behind_a_thin_line, across_a_line<3>},
     {"leader_moves_to_a_far_writer", leader_moves_to_a_far_writer, across_a_line<7>},

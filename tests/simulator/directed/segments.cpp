@@ -1,6 +1,7 @@
 // Groups in several segments (src/replica/segments.md). Machine 0 leads and writes, unless a scenario says
 // otherwise.
 #include <algorithm>
+#include <set>
 
 #include "simulator/directed/scenarios.hpp"
 
@@ -181,20 +182,21 @@ void listeners_hear_of_commits_in_batches(stage& s) {
   write_for(s, 2s);
   s.expect([&] { return s.leads(0); });
   s.arrive();
-  constexpr int writes = 300;
-  std::vector<position_t> known(s.count());
-  int notices = 0;
-  for (int i = 0; i < writes; ++i) {
-    write_for(s, write_gap);
-    for (machine_index far = 3; far < s.count(); ++far)
-      notices += std::exchange(known[far], s.status(far).committed) != s.status(far).committed ? 1 : 0;
-  }
-  if (notices > writes * 3 / 2)
-    throw violation("crossing", std::to_string(notices) + " commit notices cross");
-  s.demand([&] { return s.at(0).who()->open == 0; }, "the writes commit");
-  for (machine_index i = 1; i < 3; ++i)
-    s.demand([&] { return s.status(i).committed == s.status(0).committed; },
+  for (int burst = 0; burst < 5; ++burst) {
+    write_for(s, 500ms + s.chance().below(duration(100ms)));
+    s.demand([&] { return s.status(1).committed + 3 >= s.status(0).committed; }, "orders bring the commits",
+             0s);
+    std::set<position_t> heard;
+    const auto is_committed = [&] {
+      heard.insert(s.status(1).committed);
+      return s.at(0).who()->open == 0;
+    };
+    s.demand(is_committed, "the writes commit");
+    if (heard.size() > line_trip / write_gap / 4)
+      throw violation("bounds", "a listener hears of each commit");
+    s.demand([&] { return s.status(1).committed == s.status(0).committed; },
              "the last commit is told in time", s.group().settings().batch_delay + 5ms);
+  }
   s.settle();
 }
 
@@ -207,7 +209,7 @@ void large_payload_waits_for_no_thin_line(stage& s) {
   s.group().wires().set_rate(0, 3, write_rate);
   s.arrive();
   s.broadcast_some(0, 1, 2 * write_rate);
-  s.demand([&] { return s.at(0).who()->open == 0; }, "it commits without the third segment", 1500ms);
+  s.demand([&] { return s.at(0).who()->open == 0; }, "it commits without the third segment", 900ms);
   s.settle();
 }
 
