@@ -244,15 +244,20 @@ def lost_creation(site: Site) -> None:
            not third.query("SHOW TABLES FROM hauberk LIKE 'ghost'"))
 
 
+def force_third_apart(site: Site) -> None:
+    first, _, third = site.servers
+    site.network.unplug(third.name)
+    put(first, 1)
+    wait("n3 is not primary",
+         lambda: third.status()["cluster_status"] != "Primary", 15)
+    third.query("SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'")
+    third.wait_synced(1)
+
+
 def overruled(site: Site) -> None:
-    first, second, third = site.servers
+    first, second, _ = site.servers
     with step("n3 is cut off and forced, while the others commit"):
-        site.network.unplug(third.name)
-        put(first, 1)
-        wait("n3 is not primary",
-             lambda: third.status()["cluster_status"] != "Primary", 15)
-        third.query("SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'")
-        third.wait_synced(1)
+        force_third_apart(site)
     with step("they meet: the others keep their data, and say why"):
         site.network.heal()
         for one in (first, second):
@@ -266,14 +271,9 @@ def overruled(site: Site) -> None:
 
 
 def overruled_alone(site: Site) -> None:
-    first, second, third = site.servers
+    first, second, _ = site.servers
     with step("n3 is cut off and forced; the others commit, and n2 dies"):
-        site.network.unplug(third.name)
-        put(first, 1)
-        wait("n3 is not primary",
-             lambda: third.status()["cluster_status"] != "Primary", 15)
-        third.query("SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'")
-        third.wait_synced(1)
+        force_third_apart(site)
         second.clear_away()
         wait("n1 is not primary",
              lambda: first.status()["cluster_status"] != "Primary", 15)

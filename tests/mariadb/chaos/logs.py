@@ -32,6 +32,12 @@ class Logs:
         return [one for one, text in self.texts().items()
                 if "--role 'joiner'" in text]
 
+    def exit_reasons(self) -> list[str]:
+        """The first error of each member that has ended by itself."""
+        return [f"{one.name} ended by itself ("
+                + next(iter(re.findall(r"\[ERROR\] (.*)", text)), "no error") + ")"
+                for one, text in self.texts().items() if one.own_exits]
+
     def findings(self) -> list[Finding]:
         return [Finding(kind, f"{one.name}: {match[0]}")
                 for one, text in self.texts().items()

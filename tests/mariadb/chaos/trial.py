@@ -69,9 +69,10 @@ class Trial:
         found = [one for one in found if one not in self.reported]
         self.reported.update(found)
         self.returns += stage.returns
+        story = stage.story + logs.exit_reasons()
         counts = self.counts() + stage.counts
         counts["copies"] = len(logs.donors())
-        return stage.story, found, counts
+        return story, found, counts
 
     def counts(self) -> collections.Counter:
         """Since the last call."""
