@@ -26,7 +26,8 @@ void core::advance() {
 
 void core::fill_gap(const recovered_position& behind) {
   const std::string& from = past_.own.copied_from();
-  from.empty() ? past_.to_file.begin(behind, behind) : past_.to_file.begin_copy(behind, from);
+  from.empty() ? past_.to_file.begin(behind, behind, nullptr, strand_.replica->current().leader)
+               : past_.to_file.begin_copy(behind, from);
 }
 
 bool core::drain_mesh() {

@@ -22,10 +22,10 @@ class history_transfer {
                    past_sink to)
       : settings_(settings), strand_(strand), kept_(kept), streams_(streams), to_(std::move(to)) {}
 
-  /// What follows `behind`. Asks first for what follows `rather`, and takes that when somebody has it: more
-  /// than is needed; or less, where `own` has what lies between.
-  void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own = {},
-             const uuid& leader = {});
+  /// What follows `behind`. Asks first for what follows `rather`, where `own` has what lies between.
+  /// The `leader` is asked last in its segment.
+  void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own,
+             const uuid& leader);
   /// All that follows `behind` in the file of that node, stored or not (`replica::copy_file`).
   void begin_copy(const recovered_position& behind, const std::string& from);
   /// What `own` has, alone.
