@@ -116,6 +116,7 @@ class core {
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;
+  [[nodiscard]] std::string standing_warning() const { return out_.standing_warning(); }
   [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
   [[nodiscard]] fence_lease lease_on_fences() const { return pledges_.lease(); }
   [[nodiscard]] view_ptr current_view() const { return my_.views.committed; }

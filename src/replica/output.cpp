@@ -90,11 +90,14 @@ void output::say_late(const std::string& line) {
 }
 
 void output::say_often(const std::string& line) {
+  warned_until_ = my_.now + my_.settings.suspect_timeout;
   const duration rest = std::chrono::seconds(line == often_.text ? 10 : 1);
   if (!often_.text.empty() && my_.now < often_.since + rest) return;
   often_ = {line, my_.now};
   say(base::level::warning, line);
 }
+
+std::string output::standing_warning() const { return my_.now < warned_until_ ? often_.text : ""; }
 
 std::optional<effect> output::next_effect() {
   if (effects_.empty()) return std::nullopt;

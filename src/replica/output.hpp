@@ -47,6 +47,8 @@ class output {
   void say_once(const std::string& line);
   void say_late(const std::string& line);   ///< once, if it is still so after `inactive_timeout`
   void say_often(const std::string& line);  ///< as a warning, and again every ten seconds while it is so
+  /// What `say_often` was given within the last `suspect_timeout`; otherwise empty.
+  [[nodiscard]] std::string standing_warning() const;
 
   // The owner takes it from here.
   std::optional<effect> next_effect();
@@ -72,6 +74,7 @@ class output {
     std::string text;
     time_point since{};
   } late_, often_;  ///< for `say_late` and `say_often`
+  time_point warned_until_{};
   std::uint64_t refused_ = 0;
 };
 

@@ -123,6 +123,7 @@ std::optional<event> replica::next_answer() { return core_->next_answer(); }
 time_point replica::next_deadline() const { return core_->next_deadline(); }
 status replica::current() const { return core_->current(); }
 std::vector<member_status> replica::member_statuses() const { return core_->member_statuses(); }
+std::string replica::standing_warning() const { return core_->standing_warning(); }
 const std::optional<farewell_event>& replica::end() const { return core_->end(); }
 fence_lease replica::lease_on_fences() const { return core_->lease_on_fences(); }
 view_ptr replica::current_view() const { return core_->current_view(); }

@@ -393,6 +393,8 @@ class replica {
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const;
   /// Of the members of `current_view`, in that order.
   [[nodiscard]] std::vector<member_status> member_statuses() const;
+  /// What the log repeats at present, such as the nodes that this one waits for. May be empty.
+  [[nodiscard]] std::string standing_warning() const;
   /// The farewell, as soon as it is certain.
   [[nodiscard]] const std::optional<farewell_event>& end() const;
   /// An effect may end it at once, so read it before the effects are carried out. Compare it with a clock

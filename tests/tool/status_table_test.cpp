@@ -81,6 +81,10 @@ TEST(StatusTable, NamesAbsentPeersOnlyAsFarAsItIsCertain) {
               HasSubstr("lacks the configured peer [::1]:5004\n"));
   EXPECT_THAT(last_line({"db1:4567", "db2:4567", "127.0.0.1:5003", "127.0.0.1:5004"}),
               HasSubstr("lacks 1 of the configured peers 127.0.0.1:5003, 127.0.0.1:5004\n"));
+  said.members[2].state->is_arbitrator = true;
+  EXPECT_EQ(last_line({"db1:4567", "db2:4567", "[0::1]:5003"}), "all well\n");
+  EXPECT_THAT(last_line({"db1:4567", "db2:4567", "127.0.0.1:5004"}),
+              HasSubstr("lacks the configured peer 127.0.0.1:5004\n"));
 }
 
 TEST(StatusTable, AnOlderMemberLeavesFieldsUnknown) {

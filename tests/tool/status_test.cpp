@@ -95,6 +95,19 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
   EXPECT_THAT(alone.out, AllOf(HasSubstr("the group has no quorum here"), HasSubstr("n2: does not answer")));
 }
 
+TEST_F(Status, ARestartedKeeperNamesThoseThatItNeeds) {
+  more_ = "pc.durable=yes\ngcache.size=16M\n";
+  start_all();
+  ASSERT_TRUE(eventually([&] { return status(0, {"--members", "3"}).code == 0; }));
+  for (const auto& node : nodes_) node->send_signal(SIGSTOP);
+  for (const std::size_t i : {0U, 1U, 2U}) kill(i);
+  start(1);
+  said alone;
+  EXPECT_TRUE(eventually([&] { return (alone = status(1)).out.find("it needs") != std::string::npos; }));
+  EXPECT_THAT(alone.out, AllOf(HasSubstr("n1"), HasSubstr("is lost then")));
+  EXPECT_EQ(alone.code, 8);
+}
+
 TEST_F(Status, ANodeThatIsInNoGroupYet) {
   write_config(1);
   start(1);

@@ -116,7 +116,11 @@ void visitors::ask_group(net::connection_id id, const changes::maker_t& make) {
 // As this node knows it now. Each member is a frame of its own: all of them would not fit into one.
 void visitors::tell_matrix(net::connection_id id) {
   const auto view = strand_.replica->current_view();
-  if (!view) return answer(id, error(errc::not_primary, settings_.name + " is in no view of the group yet"));
+  if (!view) {
+    const std::string why = strand_.replica->standing_warning();
+    return answer(id, error(errc::not_primary, settings_.name + " is in no view of the group yet" +
+                                                   (why.empty() ? "" : ": " + why)));
+  }
   const link_knowledge_ptr known = matrix_.known();
   const replica::status now = strand_.replica->current();
   const auto statuses = strand_.replica->member_statuses();

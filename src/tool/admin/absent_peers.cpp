@@ -24,6 +24,9 @@ absent_peers find_absent_peers(const config::values& node, const std::string& as
   if (said.members.empty()) return {};
   std::vector<std::string> peers = node.peers;
   std::vector<bool> is_found(said.members.size());
+  // Servers seldom list an arbitrator, so it must not stand in for one of them.
+  for (std::size_t i = 0; i < said.members.size(); ++i)
+    is_found[i] = said.members[i].state.value_or(mesh::member_state{}).is_arbitrator;
   // Drops the peers that are members. A member that no peer names may still be one of the rest.
   const auto match = [&](const auto& is_member_at) {
     for (std::size_t i = 0; i < said.members.size(); ++i)

@@ -12,7 +12,7 @@ namespace hauberk::tool {
 
 struct absent_peers {
   std::vector<std::string> addresses;  ///< no member is known by one of these
-  /// So many of them are certainly absent. The others may be further addresses of members.
+  /// So many of them are absent. The others may be further addresses of members with data.
   std::size_t count = 0;
 };
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/format.hpp"
+#include "base/limits.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
@@ -115,7 +116,7 @@ class group_report {
 
   void judge(std::size_t members_least) {
     if (is_in_no_view()) {
-      problems_.push_back(fit(said_.last.text));
+      problems_.push_back(link::printable(said_.last.text, base::limits::reason_bytes_max));
       return;
     }
     if (!said_.last.group)
