@@ -50,6 +50,20 @@ def commit_ms(cluster: SiteCluster, writer: int, seconds: float, pause: float = 
     return statistics.median(times)
 
 
+def unreplicated_ms(cluster: SiteCluster, writer: int, seconds: float) -> float:
+    """The server's own share of `commit_ms`. It idles for a round trip, so its caches are as cold."""
+    times, end = [], time.monotonic() + seconds
+    with cluster.servers[writer].connect(database="sbtest") as client:
+        client.query("SET SESSION wsrep_on = OFF")
+        while time.monotonic() < end:
+            for step in ("+ 1", "- 1"):  # the row ends as the other servers have it
+                time.sleep(cluster.line.quorum_ms[writer] / 1000)
+                began = time.monotonic()
+                client.query(f"UPDATE sbtest1 SET k = k {step} WHERE id = 1")
+                times.append(1000 * (time.monotonic() - began))
+    return statistics.median(times)
+
+
 def await_lead(cluster: SiteCluster, writer: int) -> None:
     end = time.monotonic() + LEAD_PATIENCE
     while cluster.leader() != writer and time.monotonic() < end:
@@ -62,6 +76,7 @@ def commit(given: argparse.Namespace, layout: str, clusters: Clusters) -> Iterat
         await_lead(ours, writer)
         values = in_turns(clusters, given.rounds,
                           lambda cluster: commit_ms(cluster, writer, given.seconds / 2))
+        values["not replicated"] = [unreplicated_ms(ours, writer, given.seconds / 2)]
         yield commit_row("MariaDB: commit at the only writer", layout, writer, ours.line.quorum_ms[writer],
                          values, ours.leader() == writer)
 
