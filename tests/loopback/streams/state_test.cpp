@@ -454,6 +454,8 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   enter("db2", {});
   enter("db3", {});
   ASSERT_TRUE(has_keepers(3));
+  // A donor keeps its file for a joiner until it sees that one caught up. It looks twice a second.
+  std::this_thread::sleep_for(1500ms);
   const ledger old = crash_last();
   ASSERT_TRUE(eventually([&] {
     for (int i = 0; i < 20; ++i) send(std::string(20'000, 'a'));

@@ -33,9 +33,9 @@ class Logs:
                 if "--role 'joiner'" in text]
 
     def exit_reasons(self) -> list[str]:
-        """The first error of each member that has ended by itself."""
+        """The first replication error of each member that has ended by itself."""
         return [f"{one.name} ended by itself ("
-                + next(iter(re.findall(r"\[ERROR\] (.*)", text)), "no error") + ")"
+                + next(iter(re.findall(r"\[ERROR\] WSREP\w*: (.*)", text)), "no error") + ")"
                 for one, text in self.texts().items() if one.own_exits]
 
     def findings(self) -> list[Finding]:
