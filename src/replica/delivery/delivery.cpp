@@ -8,8 +8,20 @@ namespace hauberk::replica {
 
 std::optional<event> delivery::next() {
   if (auto told = out_.next_event()) return told;
+  if (my_.identity.arbitrator) pass_repeated();
   if (!has_entry()) return std::nullopt;
-  return deliver(my_.progress.delivered() + 1);
+  told_at_ = my_.progress.delivered() + 1;
+  return deliver(told_at_);
+}
+
+// The log of an arbitrator begins anew with each seat, in a durable group perhaps before what its application
+// has. The view that admits it lies there only if the group has gone on from less.
+void delivery::pass_repeated() {
+  while (my_.progress.delivered() < told_at_ && has_entry()) {
+    const position_t at = my_.progress.delivered() + 1;
+    if (my_.log.at(at).what == kind::view && my_.log.view_at(at)->find(my_.self) != nullptr) return;
+    log_.deliver_upto(at, my_.log.bytes_at(at));
+  }
 }
 
 void delivery::next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into) {

@@ -32,6 +32,7 @@ class delivery {
 
  private:
   [[nodiscard]] bool has_entry() const;
+  void pass_repeated();
   [[nodiscard]] std::uint64_t ticket_of(const entry& message);
   [[nodiscard]] event deliver(position_t at);
 
@@ -42,6 +43,8 @@ class delivery {
   primacy& primacy_;
   const batching& batching_;
   const founding& founding_;
+
+  position_t told_at_ = 0;  ///< of the last entry that `next` has returned
 };
 
 }  // namespace hauberk::replica
