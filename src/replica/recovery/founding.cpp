@@ -141,7 +141,9 @@ bool founding::is_holding_back() const {
   return my_.is_leader() && !awaited_.empty() && my_.now < founded_since_ + my_.settings.inactive_timeout;
 }
 
+// A view that was pending when this member founded is committed with the first one. It has the old seats.
 void founding::note_committed(const view& v) {
+  if (v.history != my_.history.id) return;
   std::erase_if(awaited_, [&](const std::string& name) {
     const member* m = v.find_name(name);
     return m != nullptr && !m->catching_up;
