@@ -46,6 +46,8 @@
   M(commit_by_two, "two holders are enough to commit")                                                      \
   M(commit_by_new_view, "a pending view commits without the one before it")                                 \
   M(commit_by_old_view, "a pending view commits by the one before it alone")                                \
+  M(arbitrator_by_new_view, "a view that admits an arbitrator commits without the one before it")           \
+  M(tail_goes_with_the_seat, "delivers what it only holds when its seat ends")                              \
   M(commit_old_epoch, "commits entries of earlier epochs by count")                                         \
   M(epochs_mixed, "counts holdings of any epoch")                                                           \
   M(commit_hearsay, "believes what is committed in an epoch that it has not matched")                       \
@@ -106,6 +108,7 @@
   M(founder_keeps_its_own, "a founder takes only the policy that it started with")                          \
   /* re-forming and force */                                                                                \
   M(founder_at_once, "a founder commits before the others are in")                                          \
+  M(old_view_ends_the_wait, "a founder takes a view of the old history to say that the others are in")      \
   M(founder_with_nothing, "founds without its state beside one who has it")                                 \
   M(few_files_do, "takes who lost its file for proof that its predecessor is dead")                         \
   M(lost_file_silent, "who has lost its file keeps its group from re-forming")                              \
@@ -124,6 +127,11 @@
   M(restored_file_awaited, "waits for a member that is back with a restored file")                          \
   M(strays_counted, "takes a view of another group for the newest of its own")                              \
   M(founder_in_haste, "founds without its state before the others can be heard of")                         \
+  M(founder_gives_up, "re-forms without a needed member that it has waited for in vain")                    \
+  M(left_branch_founds, "takes the highest position for the newest, also beyond a fork")                    \
+  M(fork_has_nothing, "counts data that go beyond a fork as none")                                          \
+  M(founder_doubted, "waits for a founder that is back with its file and its data")                         \
+  M(follows_nobody, "promises to follow where no node can found")                                           \
   M(barred_unheard, "half of a group waits for one that can vote for nobody")                               \
   M(decided_unheard, "only those count as barred whose view is decided for all")                            \
   M(founder_waits, "who was to found waits for ever when others have gone on")                              \
@@ -213,8 +221,6 @@
   M(provider_arbitrator_stays, "an arbitrator keeps its seat when all databases have ended")                \
   M(provider_start_unsynced, "names its recovered position before the disk has the tables")                 \
   M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
-  M(provider_fork_has_nothing, "counts data that go beyond a fork as none")                                 \
-  M(provider_founder_doubted, "waits for a founder that is back with its file and its data")                \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
   M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
   M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \
@@ -242,8 +248,11 @@
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
   M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \
-  M(durable_follows_nobody, "promises to follow where no node can found")                                   \
   M(durable_seat_comes_back, "keeps a seat that an earlier history had admitted")                           \
+  M(durable_removal_overlooked, "keeps a seat that an earlier history had removed")                         \
+  M(durable_only_keepers_know, "believes only a keeper that durability has begun")                          \
+  M(durable_arbitrator_repeats, "an arbitrator that joins again delivers positions once more")              \
+  M(durable_fence_at_seat_end, "answers its fences with what is committed when its seat ends")              \
   M(durable_last_stays, "the last member with data waits for a view to leave")                              \
   M(durable_batch_needed, "a keeper gets batches although the leader's disk hangs")                         \
   M(durable_serves_dropped, "serves from a log that it has dropped with its seat")                          \

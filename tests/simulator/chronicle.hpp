@@ -88,6 +88,11 @@ struct chronicle {
   std::set<seat_id> succeeded;
   std::map<std::pair<uuid, uuid>, time_point> parted;  ///< when the last link of two processes went down
 
+  /// Views that some process knew to be committed, delivered or not: by history and position.
+  std::map<uuid, std::map<position_t, replica::view_ptr>> committed_views;
+  /// Histories that a founder has re-formed in memory, and how much of each it kept.
+  std::map<uuid, position_t> founded_upon;
+
   std::set<std::pair<std::string, std::uint64_t>> proposals;  ///< policies that were asked for: text and base
   std::set<std::pair<seat_id, std::string>> proofs;           ///< who told its leader that it can, and what
 

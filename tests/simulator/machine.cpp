@@ -153,6 +153,7 @@ void machine::end_process(bool is_silent) {
   durable_ = state();
   lose_newest(is_silent);
   lose_writes();
+  around_.record.handle_views(who, process_->core, process_->core.current());
   around_.record.handle_crash(who, process_->core.current());
   ++generation_;
   process_.reset();
@@ -347,6 +348,7 @@ void machine::finish_step(time_point now) {
   process_->who->is_paused = false;
   const replica::status status = process_->core.current();
   show_moments(status);
+  around_.record.handle_views(*process_->who, process_->core, status);
   around_.record.handle_step(*process_->who, status, process_->core.newest_view());
   if (farewell_) {
     end_process(false);

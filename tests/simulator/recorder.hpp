@@ -27,6 +27,8 @@ class recorder {
                  const std::vector<seat_id>& succeeds, bool is_arbitrator);
   /// `last` is what it was when it died, perhaps in the middle of a step.
   void handle_crash(witness& who, const replica::status& last);
+  /// The views that a process has in its log, after a step or as it dies.
+  void handle_views(const witness& who, const replica::replica& core, const replica::status& now);
   void handle_accepted(witness& who, std::uint64_t first_ticket, const std::vector<base::buffer>& payloads);
   void handle_asked(witness& who, std::uint64_t id, const replica::change& what);
   void handle_fence_asked(witness& who, std::uint64_t id);
@@ -61,10 +63,18 @@ class recorder {
   [[nodiscard]] bool is_being_lifted(const std::string& name) const;
   /// `by` came back, gave it the time that it has to, and there was no link.
   [[nodiscard]] bool is_out_of_reach(const witness& who, const witness& by) const;
-  /// The same, when it is delivered: the history shares everything up to `shared` with the one before.
+  /// Some leader made a view without weight for `who` that lies between these two, and may have committed.
+  [[nodiscard]] bool was_left_out(const witness& who, const replica::view& before,
+                                  const replica::view& first) const;
+  /// `first` continues the state of `by`, which lies where an earlier history went on without it.
+  [[nodiscard]] bool goes_back(const witness& by, const replica::view& first) const;
+  /// The same as `handle_founded`, when it is delivered: the history shares everything up to `shared` with
+  /// the one before.
   void fork(const witness& by, position_t shared, const replica::view& first);
+  /// The same if it `goes_back`: all is lost that came since the two branches parted.
+  void fork_back(const witness& by, const replica::view& first);
   /// `by` gives up all that the newest history has behind `common`.
-  void judge_going_back(const witness& by, position_t common);
+  void judge_going_back(const witness& by, position_t common) const;
   void begin(position_t shared, const replica::view& first);
   /// Finds which broadcast of its sender a message is, or says that it is none.
   void identify(entry& message, position_t where);
@@ -86,6 +96,7 @@ class recorder {
   duration inactive_timeout_;  ///< what a founder waits for those who may have more
   bool is_lenient_ = false;
   replica::view_ptr proposed_;             ///< the newest that any leader made
+  std::set<replica::view_ptr> led_;        ///< all that were the newest of a leader, also as it died
   uuid prepared_by_;                       ///< the leader that made the newest step that prepares
   std::map<uuid, replica::view> founded_;  ///< first views, by history, delivered or not
   struct ending {

@@ -246,4 +246,31 @@ void leaver_alone_has_the_data(stage& s) {
   s.settle();
 }
 
+// No application takes anything, so the arbitrator is the first to deliver the view that admits it, and
+// passes over what stands before. That view also removes two of five, and at first only two others get it.
+void arbitrator_is_first_to_deliver(stage& s) {
+  const machine_index leader = 0, late = 2, newcomer = 5;
+  s.form(5);
+  s.expect([&] { return s.leads(leader); });
+  for (machine_index i = 0; i < 5; ++i) s.at(i).set_appetite(1, 60s);
+  s.broadcast_some(leader, 3);
+  s.wait(50ms);
+  s.crash(3, true);
+  s.crash(4, true);
+  start_mode how;
+  how.is_arbitrator = true;
+  s.at(newcomer).start(how);
+  const std::uint64_t before = newest_number(s, leader);
+  s.expect([&] { return newest_number(s, leader) > before; });
+  s.hold({leader}, {late});
+  if (s.weight_in_log(newcomer, leader) != 0 || s.at(leader).core()->newest_view()->lost.size() != 2)
+    throw missed();
+  s.wait(s.suspect() / 4);
+  s.release({leader}, {late});
+  s.expect([&] { return s.at(newcomer).who()->view != nullptr; });
+  if (s.delivered(leader) + 1 >= s.delivered(newcomer)) throw missed();
+  s.arrive();
+  s.settle();
+}
+
 }  // namespace hauberk::simulator::directed

@@ -1,5 +1,7 @@
 // Groups of databases (`identity::needs_copy`) that die while some applications lag: none goes on from older
 // data while newer data may be at a machine.
+#include <algorithm>
+
 #include "simulator/directed/scenarios.hpp"
 
 namespace hauberk::simulator::directed {
@@ -238,6 +240,49 @@ void departed_is_given_up(stage& s) {
   const recovered_position forced = s.at(rest[0]).state();
   crash_and_restart(s, rest, forced);
   demand_kept(s, forced);
+}
+
+// The group has gone on from less than A had. Then the others fall back behind that fork, and A is back with
+// its data from beyond it: as a member, or as one that had left.
+void data_beyond_a_fork_count(stage& s) {
+  const recovered_position old = form_databases(s);
+  const some_machines who = shuffled(s), rest{who[1], who[2]};
+  const recovered_position shared = acknowledge_some(s, who[0]), beyond = acknowledge_some(s, who[0]);
+  crash_and_restart(s, who, shared);
+  demand_kept(s, shared);
+  if (s.at(rest[0]).core()->current_view()->continues(beyond)) throw missed();
+  if (s.chance().percent(50)) depart(s, who[0], who[1]);
+  crash_and_restart(s, rest, old);
+  crash_and_restart(s, {who[0]}, beyond);
+  s.arrive();
+  demand_kept(s, shared);
+}
+
+// A former member has a copy of a history that its file does not know, and has most. It dies when the others
+// have promised to follow it. Its file would show it if it had founded, so they need not wait for a person.
+void founder_is_back_with_a_copy(stage& s) {
+  const recovered_position first = form_databases(s);
+  const some_machines who = shuffled(s), rest{who[1], who[2]};
+  const machine_index f = who[0];
+  depart(s, f, who[1]);
+  crash_and_restart(s, rest, s.at(rest[0]).state());
+  demand_kept(s, first);
+  const recovered_position old = s.at(rest[0]).state(), copy = acknowledge_some(s, rest[0]);
+  for (const machine_index i : rest) s.crash(i);
+  start_database(s, f, copy);
+  s.wait(s.suspect() * 2);
+  for (const machine_index i : rest) start_database(s, i, old);
+  const auto has_promised = [&](machine_index i) {
+    const replica::record& file = s.at(i).file();
+    return std::ranges::any_of(file.departures, [&](const replica::departure& one) {
+      return one.may_have(*file.newest()) == replica::departure::unbounded;
+    });
+  };
+  s.expect([&] { return std::ranges::any_of(rest, has_promised); });
+  if (s.leads(f)) throw missed();
+  crash_and_restart(s, {f}, copy);
+  s.arrive();
+  demand_kept(s, copy);
 }
 
 }  // namespace hauberk::simulator::directed

@@ -18,14 +18,24 @@ void configure_durable(stage& s) {
   s.group().set_disks({2ms, 0});
 }
 
+void start_arbitrator(stage& s, machine_index which, std::uint8_t weight) {
+  start_mode how;
+  how.is_arbitrator = true;
+  how.weight = weight;
+  s.at(which).start(how);
+}
+
+void await_keepers(stage& s, std::size_t count) {
+  s.expect([&] {
+    return s.at(0).core()->current_view()->keepers.now.size() == count && !s.status(0).are_keepers_changing;
+  });
+}
+
 /// Returns the machines, in an order that the seed draws.
 machine_list form_durable(stage& s) {
   configure_durable(s);
   s.form(s.count());
-  s.expect([&] {
-    return s.at(0).core()->current_view()->keepers.now.size() == s.count() &&
-           !s.status(0).are_keepers_changing;
-  });
+  await_keepers(s, s.count());
   s.broadcast_some(0, 5);
   s.settle();
   return shuffled(s);
@@ -35,13 +45,13 @@ machine_list form_durable(stage& s) {
 void form_with_heavy_arbitrator(stage& s) {
   configure_durable(s);
   s.form(1);
-  start_mode heavy;
-  heavy.is_arbitrator = true;
-  heavy.weight = 3;
-  s.at(1).start(heavy);
-  s.expect([&] {
-    return s.at(0).core()->current_view()->keepers.now.size() == 2 && !s.status(0).are_keepers_changing;
-  });
+  start_arbitrator(s, 1, 3);
+  await_keepers(s, 2);
+}
+
+void switch_on(stage& s, machine_index at) {
+  const std::uint64_t base = s.at(at).core()->newest_view()->policy.number;
+  s.at(at).ask(replica::policy_change{std::string("new") + durable_line, base, false});
 }
 
 void cut_power(stage& s, const machine_list& all) {
@@ -57,8 +67,8 @@ void demand_primary(stage& s, const machine_list& all) {
   s.demand([&] { return std::ranges::all_of(all, is_primary); }, "a quorum of keepers goes on", 30s);
 }
 
-void write(stage& s, machine_index at, std::size_t count) {
-  s.broadcast_some(at, count);
+void write(stage& s, machine_index at, std::size_t count, std::size_t bytes = 16) {
+  s.broadcast_some(at, count, bytes);
   s.demand([&] { return s.at(at).who()->open == 0; }, "a quorum of keepers stores what is broadcast");
 }
 
@@ -393,6 +403,182 @@ void overruled_keepers_know_it(stage& s) {
   s.demand([&] { return !s.at(all[1]).is_running(); }, "who has more than the forced one ends");
   if (const auto& last = s.at(all[1]).farewell(); !last || !last->is_overruled)
     throw violation("force", "a member does not know that it was overruled, and would give up its data");
+}
+
+// A and B lose power, and the arbitrator lives on. A is back with less than that had delivered, and cannot
+// know it to be stored before the arbitrator is in again.
+void arbitrator_joins_before_what_it_had(stage& s) {
+  const machine_index a = 0, b = 1, arbitrator = 2;
+  configure_durable(s);
+  s.form(2);
+  start_arbitrator(s, arbitrator, 1);
+  await_keepers(s, 3);
+  const recovered_position saved = s.at(a).state();
+  write(s, a, 5 + s.chance().below(20));
+  s.wait(s.suspect());
+  const position_t had = s.delivered(arbitrator);
+  cut_power(s, {a, b});
+  s.restart(a, saved);
+  s.expect([&] { return s.leads(a); }, 30s);
+  s.expect([&] { return s.status(arbitrator).history == s.status(a).history; });
+  if (s.status(arbitrator).log_start > had) throw missed();
+  s.arrive();
+  s.settle();
+}
+
+// A's fence is answered, and its application takes the answer only after A's seat has ended. A second fence
+// is open by then, and what A knows to be committed is on no disk but its own.
+void fence_outlives_its_seat(stage& s) {
+  const machine_list all = form_durable(s), others{all[1], all[2]};
+  const machine_index a = all[0];
+  s.at(a).set_appetite(1, 60s);
+  s.broadcast_some(a, 3);
+  s.wait(50ms);
+  s.at(a).fence();
+  s.wait(50ms);
+  for (const machine_index i : others) s.at(i).hang_history();
+  s.broadcast_some(others[0], 3);
+  s.wait(s.suspect());
+  s.at(a).fence();
+  s.split({a}, others);
+  s.expect([&] { return s.weight(a, others[0]) < 0 && s.weight(a, others[1]) < 0; });
+  s.group().heal();
+  s.expect([&] { return s.status(a).history.is_nil(); });
+  if (s.at(a).who()->fences.size() != 2) throw missed();
+  s.at(a).set_appetite(0, 0us);
+  s.expect([&] { return s.at(a).who()->fences.size() < 2 && s.status(a).history.is_nil(); }, 100us);
+  s.arrive();
+  cut_power(s, all);
+  bring_back(s, all);
+  s.settle();
+}
+
+// F fetches from D what is not stored, over a link that stalls. D's seat ends, and with it that part of its
+// log. Then the link has room again.
+void donor_loses_its_seat(stage& s) {
+  machine_list all = form_durable(s);
+  std::iter_swap(all.begin(), std::ranges::find(all, s.leader()));
+  const machine_index leader = all[0], sender = all[1], d = all[2], f = all[3];
+  for (const machine_index i : all) s.at(i).hang_history();
+  s.hold({sender}, {f});
+  s.at(f).pause();
+  s.broadcast_some(sender, 40, 2000);
+  s.expect([&] { return s.at(sender).who()->status.in_flight == 0; });
+  s.wait(s.suspect() / 2);
+  const position_t before = s.status(f).held;
+  s.at(f).resume();
+  s.hold({leader}, {f});
+  s.expect([&] { return s.status(f).held > before; });  // only D can have brought that
+  s.hold({d}, {f});
+  if (s.status(f).held + 30 > s.status(d).held) throw missed();
+  const seat_id seat = s.status(d).self;
+  s.split({d}, {leader, sender});
+  s.release({leader, sender}, {f});
+  s.expect([&] { return s.weight(d, leader) < 0; });
+  s.release({d, leader}, {d, leader});
+  s.expect([&] { return s.status(d).self != seat; });
+  if (s.status(d).log_end > before) throw missed();
+  s.arrive();
+  s.release({d}, {f});
+  s.wait(s.suspect());
+  cut_power(s, all);
+  bring_back(s, all);
+  s.settle();
+}
+
+// A's file has the view that admits B, and B never hears of it. B asks A's next history with that seat, and
+// finds that view in its log. An arbitrator, whose log begins later, finds only the view that has removed it.
+void seat_of_an_earlier_history(stage& s) {
+  const machine_index a = 0, b = 1;
+  configure_durable(s);
+  s.form(1);
+  await_keepers(s, 1);
+  s.settle();
+  const recovered_position saved = s.at(a).state();
+  const bool is_arbitrator = s.chance().percent(50);
+  is_arbitrator ? start_arbitrator(s, b, 1) : s.restart(b, saved);
+  s.expect([&] { return s.weight_in_log(b, a) == 0; });
+  s.hold({a}, {b});
+  if (is_arbitrator) s.expect([&] { return s.weight_in_log(b, a) < 0; });
+  const position_t view_at = s.status(a).log_end;
+  s.wait(50ms);
+  const seat_id seat = s.status(b).self;
+  if (s.status(b).as != replica::role::joiner || seat.number != 1) throw missed();
+  cut_power(s, {a});
+  s.group().wires().reset(a, b);
+  s.restart(a, {saved.history, view_at - 1});
+  s.group().watch([&s](machine_index at, moment what) {
+    // Behind its promise, so that the first view of its next history is not stored.
+    if (at == a && what == moment::label)
+      s.group().time().after(0us, [&s] { s.at(a).stall_history(s.suspect() * 2); });
+  });
+  s.group().heal();
+  s.expect([&] { return s.leads(a) && s.weight_in_log(b, a) == 0; });
+  s.group().watch({});
+  const replica::status now = s.status(a);
+  if (s.status(b).self != seat || now.log_start != view_at || now.released >= view_at) throw missed();
+  s.arrive();
+  s.demand([&] { return s.status(b).self != seat; }, "a seat never comes back");
+  s.hold({a}, {b});
+  s.wait(50ms);
+  s.demand([&] { return !s.at(b).file().decided; }, "it was no member with that seat", 0s);
+  s.settle();
+}
+
+// B's file hangs, so A is to be the only keeper. Only B knows that the view which says so is committed when
+// both crash. A would wait for B's promise to re-form the group in memory, and B for that of A's file.
+void only_a_member_without_a_file_knows(stage& s) {
+  const machine_index a = 0, b = 1;
+  s.group().set_disks({2ms, 0});
+  s.form(2);
+  s.expect([&] { return s.leads(a); });
+  s.at(b).hang_history();
+  const auto is_binding = [](const replica::view_ptr& v) { return v && v->keepers.is_binding(); };
+  switch_on(s, a);
+  s.expect([&] { return is_binding(s.at(a).core()->newest_view()); });
+  s.hold({b}, {a});
+  s.expect([&] { return is_binding(s.at(b).file().decided); }, s.suspect() / 2);
+  if (is_binding(s.at(a).file().decided) || s.at(b).file().decided->keepers.names(s.at(b).name()))
+    throw missed();
+  cut_power(s, {a, b});
+  s.arrive();
+  s.group().heal();
+  bring_back(s, {a, b});
+  demand_primary(s, {a, b});
+  s.settle();
+}
+
+// Durability is being switched on, so a founder's file serves others while it holds back. A founds with a
+// view that only it had, and waits for C. B lacks more than A's window has, and delivers that view from A's
+// file.
+void founders_tail_is_read_from_its_file(stage& s) {
+  const machine_index a = 0;
+  const machine_list rest{1, 2};
+  s.at(a).perfect_history_file();
+  s.bootstrap(a);
+  s.expect([&] { return s.status(a).primary; });
+  const recovered_position saved = s.at(a).state();
+  for (const machine_index i : rest) s.start(i);
+  s.settle();
+  for (int i = 0; i < 20; ++i) write(s, a, 1, 20000);
+  switch_on(s, a);
+  s.expect([&] { return s.leads(a) && s.at(a).core()->newest_view()->keepers.is_on(); });
+  s.hold({a}, rest);
+  const position_t tail = s.status(a).log_end;
+  for (const machine_index i : rest) {
+    s.crash(i);
+    s.at(i).lose_history();
+  }
+  s.expect([&] { return !s.status(a).is_committing; });
+  s.group().heal();
+  s.restart(rest[0], saved);
+  s.restart(rest[1], s.at(rest[1]).durable());
+  s.expect([&] { return s.status(a).history != saved.history; });
+  s.hold({a}, {rest[1]});
+  s.expect([&] { return s.group().seen().newest() >= tail; });
+  if (s.group().seen().history != saved.history || s.delivered(a) >= tail) throw missed();
+  s.arrive();
+  s.settle();
 }
 
 }  // namespace hauberk::simulator::directed

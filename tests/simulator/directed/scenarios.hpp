@@ -60,6 +60,12 @@ void overruled_keepers_know_it(stage& s);
 void dropped_keeper_counts_again(stage& s);
 void all_evict_themselves(stage& s);
 void needed_keeper_is_to_be_evicted(stage& s);
+void arbitrator_joins_before_what_it_had(stage& s);
+void fence_outlives_its_seat(stage& s);
+void donor_loses_its_seat(stage& s);
+void seat_of_an_earlier_history(stage& s);
+void only_a_member_without_a_file_knows(stage& s);
+void founders_tail_is_read_from_its_file(stage& s);
 
 // lost_files.cpp
 void few_files_are_lost(stage& s);
@@ -79,6 +85,8 @@ void living_founder_dies_with_less(stage& s);
 void position_is_not_known(stage& s);
 void only_member_has_no_position(stage& s);
 void departed_is_given_up(stage& s);
+void data_beyond_a_fork_count(stage& s);
+void founder_is_back_with_a_copy(stage& s);
 
 // members.cpp
 void one_of_two_restarts_often(stage& s);
@@ -109,11 +117,19 @@ void arbitrator_in_a_tiny_window(stage& s);
 void arbitrator_lags_behind_a_new_leader(stage& s);
 void arbitrator_begins_after_what_one_lacks(stage& s);
 void leaver_alone_has_the_data(stage& s);
+void arbitrator_is_first_to_deliver(stage& s);
 
 // histories.cpp
 void tail_from_two_epochs_ago(stage& s);
 void newer_state_beside_an_old_file(stage& s);
 void heavy_one_comes_back_with_less(stage& s);
+void member_with_most_is_out_of_reach(stage& s);
+void founder_dies_as_it_founds(stage& s);
+void founder_goes_back_to_a_branch(stage& s);
+void backup_from_a_branch_that_was_left(stage& s);
+void nobody_can_found(stage& s);
+void founder_with_a_pending_view_holds_back(stage& s);
+void removed_one_is_first_to_deliver(stage& s);
 
 // parting.cpp
 void leader_leaves_before_its_heir_counts(stage& s);

@@ -2,6 +2,7 @@
 // never be committed: whoever waits for that would wait for ever.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "simulator/oracles/oracle.hpp"
 
@@ -25,15 +26,28 @@ class fences final : public oracle {
     told_[who.id] = std::max(told_[who.id], told.position);
   }
 
+  void handle_crash(const witness& /*who*/, const replica::status& last) override { note(last); }
+
   // What it knows itself is in its status when the step is over.
   void handle_step(const witness& who, const replica::status& now) override {
-    const auto told = told_.find(who.id);
-    if (told == told_.end()) return;
-    const position_t where = told->second;
-    told_.erase(told);
-    // Its seat may have ended in this step, and with it what it knew of its history.
+    note(now);
+    std::set<uuid>& asked_in = asked_in_[who.id];
+    if (auto told = told_.extract(who.id)) {
+      now.history.is_nil() ? judge_stored(who, told.mapped(), asked_in)
+                           : judge_committed(who, told.mapped(), now);
+    }
+    if (who.fences.empty() && !asked_in.empty()) asked_in.clear();
+    if (!who.fences.empty()) asked_in.insert({who.status.history, now.history});
+  }
+
+ private:
+  void note(const replica::status& now) {
+    if (!now.history.is_nil()) released_[now.history] = std::max(released_[now.history], now.released);
+  }
+
+  void judge_committed(const witness& who, position_t where, const replica::status& now) const {
     const auto knows = [&](const witness& one) {
-      return (one.status.history == now.history || now.history.is_nil()) && one.status.committed >= where;
+      return one.status.history == now.history && one.status.committed >= where;
     };
     if (now.committed < where && std::ranges::none_of(seen_.processes, knows)) {
       fail(who.name + "'s fence is answered with " + std::to_string(where) +
@@ -41,8 +55,21 @@ class fences final : public oracle {
     }
   }
 
- private:
-  std::map<uuid, position_t> told_;  ///< in the step that is not over
+  // Its seat in a durable group has ended since the answer, and it has dropped all that it has not delivered.
+  void judge_stored(const witness& who, position_t where, const std::set<uuid>& asked_in) const {
+    const auto has_it = [&](const uuid& history) {
+      const auto stored = released_.find(history);
+      return stored != released_.end() && stored->second >= where;
+    };
+    if (!has_it(who.status.history) && std::ranges::none_of(asked_in, has_it)) {
+      fail(who.name + "'s fence is answered with " + std::to_string(where) +
+           ", which nobody knows to be stored");
+    }
+  }
+
+  std::map<uuid, position_t> told_;          ///< in the step that is not over
+  std::map<uuid, std::set<uuid>> asked_in_;  ///< the histories of a process since it has had open fences
+  std::map<uuid, position_t> released_;      ///< the most at any process, by history
 };
 
 }  // namespace

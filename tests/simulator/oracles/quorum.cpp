@@ -2,6 +2,7 @@
 // view in force hold it; for a view entry, of the new view as well. A plain comparison of what is delivered
 // finds an early commit only when the few who hold it are lost: this one finds it at once.
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 #include "simulator/oracles/oracle.hpp"
@@ -18,22 +19,27 @@ class quorum final : public oracle {
 
   void handle_fork(position_t /*shared*/) override {
     in_force_.reset();
-    founded_upon_ = 0;
+    in_force_at_ = 0;
+    newest_ = seen_.newest();
   }
 
   void handle_crash(const witness& /*who*/, const replica::status& last) override { note(last); }
 
   void handle_delivered(const witness& who, position_t where, const entry& what, const entry& /*known*/,
                         bool is_first) override {
-    if (where > newest_ + 1) in_force_.reset();  // an arbitrator has passed over what may be a view
+    if (where > newest_ + 1) {  // an arbitrator has passed over what may be a view
+      in_force_ = committed_before(where);
+      in_force_at_ = where;
+    }
     newest_ = seen_.newest();
     // What the founder of a new history holds is committed by that alone, and so is its first view.
     if (!is_first || who.history != seen_.history) return;
     if (what.view && what.view->history != seen_.history) return;
-    if (who.status.as == replica::role::joiner && where <= founded_upon_) return;  // from that founder's file
+    if (who.status.as == replica::role::joiner && is_founded_upon(where)) return;  // from that founder's file
     // An arbitrator may be the first to deliver, and others later what stands before that.
-    const bool is_late = in_force_ && in_force_->history == seen_.history && where < in_force_at_;
-    if (in_force_ && !is_late) judge(*in_force_, who, where);
+    const bool is_late = where < in_force_at_;
+    if (const replica::view_ptr before = is_late ? committed_before(where) : in_force_)
+      judge(*before, who, where);
     if (!what.view) return;
     judge(*what.view, who, where);
     if (is_late) return;
@@ -42,10 +48,25 @@ class quorum final : public oracle {
   }
 
  private:
+  // Only re-forming in memory commits anything: a history file has nothing that was not committed before.
+  [[nodiscard]] bool is_founded_upon(position_t where) const {
+    const auto fork = seen_.founded_upon.find(seen_.history);
+    return fork != seen_.founded_upon.end() && where <= fork->second;
+  }
+
+  // Null before the first view of the history. A leader that is a quorum by itself may commit two views in
+  // one step, of which only the second is seen. That one asks for no more than the first.
+  [[nodiscard]] replica::view_ptr committed_before(position_t where) const {
+    const auto all = seen_.committed_views.find(seen_.history);
+    if (all == seen_.committed_views.end()) return nullptr;
+    const auto next = all->second.lower_bound(where);
+    if (next == all->second.begin()) return nullptr;
+    const replica::view_ptr& last = std::prev(next)->second;
+    return next == all->second.end() || next->second->number == last->number + 1 ? last : next->second;
+  }
+
   // A seat of a durable group drops what is not stored when it ends.
   void note(const replica::status& now) {
-    if (now.as == replica::role::leader && !seen_.histories.contains(now.history))
-      founded_upon_ = std::max(founded_upon_, now.committed);
     position_t& held = held_[now.self];
     held = now.as == replica::role::gone && now.history.is_nil() ? std::max(held, now.held) : now.held;
   }
@@ -73,7 +94,6 @@ class quorum final : public oracle {
   std::map<seat_id, position_t> held_;
   replica::view_ptr in_force_;
   position_t in_force_at_ = 0, newest_ = 0;
-  position_t founded_upon_ = 0;  ///< committed by the founder of a history that no application has seen yet
 };
 
 }  // namespace
