@@ -4,6 +4,7 @@
 # it, where, and at what price. Exit 1 if one goes unnoticed.
 #   tests/mutants.sh [NAME…]        all, or these
 #   tests/mutants.sh --quick        those that are noticed within seconds, by hand; tests/nightly.sh runs all
+#   tests/mutants.sh --share K/N    the K-th of N even shares: every N-th mutant, beginning with the K-th
 #   tests/mutants.sh --tree         only makes the copy, build/mutants: to change the bugs in it, and then
 #   tests/mutants.sh --save         writes what differs there into tests/mutants/mutants.patch
 #   tests/mutants.sh --check        whether each bug still has its place in the sources
@@ -46,13 +47,25 @@ case ${1:-} in
     trap 'rm -rf "$clean"' EXIT
     sources "$clean/a"
     ln -s "$PWD/$tree" "$clean/b"
-    { (cd "$clean" && diff -r -U1 -x "*.md" a/src b/src; diff -r -U1 a/tests/simulator b/tests/simulator) || [ $? -eq 1 ]; } |
+    { (cd "$clean" && for part in src tests/simulator; do diff -r -U1 -x "*.md" "a/$part" "b/$part"; done) ||
+      [ $? -eq 1 ]; } |
       grep -vE '^(diff|Only in) ' | sed -E 's/^(---|\+\+\+) ([^\t]*)\t.*/\1 \2/' >"$patch"
     exit ;;
 esac
 
-is_quick=false
-if [ "${1:-}" = --quick ]; then is_quick=true; shift; fi
+is_quick=false share=1 shares=1
+while [[ ${1:-} == -* ]]; do
+  if [ "$1" = --quick ]; then
+    is_quick=true
+  elif [[ $1 == --share && ${2:-} =~ ^([1-9][0-9]{0,3})/([1-9][0-9]{0,3})$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])); then
+    share=${BASH_REMATCH[1]} shares=${BASH_REMATCH[2]}
+    shift
+  else
+    echo "usage: tests/mutants.sh [--quick] [--share K/N] [NAME…] | --tree | --save | --check; 1 <= K <= N" >&2
+    exit 2
+  fi
+  shift
+done
 seeds=${HAUBERK_MUTANT_SEEDS:-1000}
 seconds=${HAUBERK_MUTANT_SECONDS:-300}
 timings=25  # of each directed scenario
@@ -78,6 +91,9 @@ mapfile -t durable < <(scenarios_of durable)
 mapfile -t segments < <(scenarios_of segments)
 names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
+# Neighbours in the list cost about the same, so they go to different shares.
+mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n "$share~${shares}p")
+built_at=$SECONDS
 
 # Without a bug nothing may be noticed, or the table below says nothing.
 { "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 100 && "$parts"; } >"$log" ||
@@ -106,16 +122,17 @@ look() {
 
 look_at_rare() {  # FILE COMMAND…
   local seed
-  while read -r seed; do
+  while read -r seed _; do
     look "${@:2}" --from "$seed" --seeds 1 && return
   done < <(grep -v '^#' "$1")
   return 1
 }
 
 printf '%-26s %-40s %-36s %6s\n' mutant "noticed by" at "CPU s"
-unnoticed=()
+unnoticed=() tried=0
 for name in "${names[@]}"; do
   if $is_quick && [[ $late == *" $name "* ]]; then continue; fi
+  tried=$((tried + 1))
   oracle=NOBODY where="$seeds seeds, $timings timings each" cpu=0
   if [[ $name == provider_durable_* ]]; then
     look "$provider" --durable --mutant "$name" --from 1 --seeds $((3 * seeds)) ||
@@ -139,7 +156,6 @@ for name in "${names[@]}"; do
     look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||
       look env HAUBERK_MUTANT="$name" "$files" ||
-      look_at_rare tests/simulator/rare_durable_seeds "$sim" --durable --mutant "$name" ||
       look "$sim" --durable --mutant "$name" --from 201 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
   else
     look "$sim" --mutant "$name" --from 1 --seeds 10 --jobs 2 ||
@@ -150,4 +166,5 @@ for name in "${names[@]}"; do
   fi
   printf '%-26s %-40.40s %-36s %6.1f\n' "$name" "$oracle" "$where" "$cpu"
 done
+echo "mutants: $tried tried (share $share/$shares) in $SECONDS s of wall time, $built_at s of it for the build"
 [ ${#unnoticed[@]} -eq 0 ] || { echo "mutants: unnoticed: ${unnoticed[*]}"; exit 1; }

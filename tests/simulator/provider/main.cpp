@@ -2,6 +2,7 @@
 //   hauberk_provider_sim --from N --seeds K [--mutant NAME]
 //   hauberk_provider_sim --seed N --trace
 // With --no-replay no server recovers from its history file. With --durable the group has pc.durable=yes.
+// With --meets SITUATION it names the seeds that meet that situation (site.hpp), and fails if none does.
 #include <unistd.h>
 
 #include <algorithm>
@@ -31,6 +32,7 @@ struct command {
   bool is_traced = false;
   provider::trial_kind kind = provider::trial_kind::usual;
   std::string_view flag;  ///< that has chosen it
+  std::optional<provider::situation> wanted;
 };
 
 std::optional<command> parse(const std::vector<std::string_view>& words) {
@@ -46,6 +48,10 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
       return std::nullopt;
     } else if (key == "--mutant") {
       if (!choose_mutant(*word)) return std::nullopt;
+    } else if (key == "--meets") {
+      const auto* const name = std::ranges::find(provider::situation_names, *word);
+      if (name == provider::situation_names.end()) return std::nullopt;
+      made.wanted = static_cast<provider::situation>(name - provider::situation_names.begin());
     } else {
       if (key != "--seed" && key != "--from" && key != "--seeds") return std::nullopt;
       const auto read =
@@ -79,7 +85,7 @@ int main(int count, char** words) {
   const auto how = parse({words + 1, words + count});
   if (!how) {
     std::cerr << "usage: hauberk_provider_sim --from N --seeds K [--mutant NAME] | --seed N --trace; "
-                 "[--no-replay | --durable]\n";
+                 "[--no-replay | --durable] [--meets SITUATION]\n";
     return 2;
   }
   std::cout << std::unitbuf;
@@ -87,6 +93,7 @@ int main(int count, char** words) {
   const world::listener trace = [](const std::string& line) { std::cout << line + '\n'; };
   provider::moment_counts reached{};
   std::uint64_t violations = 0;
+  bool is_unmet = how->wanted.has_value();
   for (std::uint64_t seed = how->from; seed < how->from + how->seeds; ++seed) {
     last_words() = "seed " + std::to_string(seed) + ": the process ends with signal 6\n";
     const provider::trial_result result =
@@ -95,6 +102,10 @@ int main(int count, char** words) {
     if (seed == how->from && provider::run_trial(seed, how->kind).hash != result.hash) {
       std::cout << "seed " << seed << ": determinism: the same seed runs in another way\n";
       return 1;
+    }
+    if (how->wanted && result.met.contains(*how->wanted)) {
+      is_unmet = false;
+      std::cout << "seed " << seed << " meets the situation\n";
     }
     if (result.violation.empty()) continue;
     ++violations;
@@ -108,5 +119,6 @@ int main(int count, char** words) {
   const bool has_missed =
       !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(reached, how->kind);
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
-  return violations != 0 || has_missed ? 1 : 0;
+  if (is_unmet) std::cout << "the situation was not met: look for another seed with more --seeds\n";
+  return violations != 0 || has_missed || is_unmet ? 1 : 0;
 }

@@ -40,6 +40,9 @@ void server::start(bool founds) {
   const folder& has = disk_.now;
   const bool is_asked =
       !has.data.at.history.is_nil() && (!has.file || !has.file->position || chance_.percent(50));
+  if (std::exchange(was_cut_behind_start_, false) && !is_asked)
+    around_.met.insert(situation::cut_behind_start);
+  cached_at_ = disk_.is_cached() ? std::optional(has.data.at.position) : std::nullopt;
   state_.emplace(disk_, has.file, is_asked ? std::optional(has.data.at) : std::nullopt);
   if (state_->is_apart()) around_.reach(moment::started_in_doubt, index_);
   if (state_->cut_in()) around_.reach(moment::started_in_change, index_);
@@ -132,6 +135,7 @@ void server::stand_in() {
 void server::take_copy(machine_index from) {
   const bool is_marked = state_->begin_copy();
   HAUBERK_ASSERT(is_marked, "a simulated disk has refused");
+  has_left_for_copy_ = false;
   disk_.now.data.writers.fill(0);  // files of both, in any mix
   disk_.now.data.content = 0;
   disk_.sync_tables();
@@ -169,6 +173,8 @@ void server::read() {
     return std::holds_alternative<replica::view_event>(one);
   };
   if (!stay_ && std::ranges::any_of(events_, is_view)) {
+    const bool has_founded = home_.is_running() && home_.core()->current().as == replica::role::leader;
+    if (std::exchange(has_left_for_copy_, false) && has_founded) around_.met.insert(situation::asker_founds);
     stay_ = std::make_unique<stay>(around_, index_, disk_, *state_, here_, is_copy_,
                                    std::exchange(index_at_start_, std::nullopt));
   } else if (!stay_ && !events_.empty() && is_last(events_.back())) {
@@ -198,6 +204,7 @@ void server::work() {
   if (stay_->ending() == stay::end::takes_copy) {
     stay_.reset();
     here_ = state_->here();
+    has_left_for_copy_ = true;
     return ask_for_copy(time_.now() + alive_within);
   }
   if (stay_->ending() == stay::end::none) {
@@ -233,6 +240,8 @@ void server::stop() {
 void server::kill() { end(false); }
 
 void server::cut_power() {
+  if (stay_ && cached_at_ && disk_.now.file && disk_.now.file->position == cached_at_)
+    was_cut_behind_start_ = true;
   end(true);
   disk_.lose_power(chance_);
 }

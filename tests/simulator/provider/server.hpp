@@ -71,8 +71,11 @@ class server {
   std::optional<wsrep::rebuilt_index> index_at_start_;
   time_point stalled_until_{};
   bool is_copy_ = false, is_paused_ = false, is_due_ = false;
-  bool is_refused_ = false;  // the group has sent it for a copy
-  bool stands_in_ = false;   // as an arbitrator, while it waits for that
+  std::optional<position_t> cached_at_;  // where its tables were at its start, if only the cache had that
+  bool was_cut_behind_start_ = false;
+  bool has_left_for_copy_ = false;  // and has neither begun one nor been in a group since
+  bool is_refused_ = false;         // the group has sent it for a copy
+  bool stands_in_ = false;          // as an arbitrator, while it waits for that
 };
 
 }  // namespace hauberk::simulator::provider

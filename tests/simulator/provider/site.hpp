@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <set>
 #include <string_view>
 
 #include "simulator/provider/ledger.hpp"
@@ -69,6 +70,20 @@ inline constexpr auto moment_names = std::to_array<std::string_view>({"acknowled
                                                                       "stood_in"});
 using moment_counts = std::array<std::uint64_t, moment_names.size()>;
 
+/// What one seed in thousands comes to, and a seed in `rare_seeds` is kept for. No fault is aimed at these.
+enum class situation : std::uint8_t {
+  /// The power failed just behind a start from tables that were only in the system's cache, and the next
+  /// start
+  /// believes grastate.dat.
+  cut_behind_start,
+  /// A member leaves for the newer data of a server that is no member and asks for a copy itself.
+  asker_has_more,
+  /// A server has left for a copy and got none. The group then goes on from its data.
+  asker_founds,
+};
+inline constexpr auto situation_names =
+    std::to_array<std::string_view>({"cut_behind_start", "asker_has_more", "asker_founds"});
+
 class server;
 
 struct site {
@@ -83,6 +98,7 @@ struct site {
   wsrep::index_limits index{};
   wsrep::checkpoint_interval checkpoints{};
   std::function<void(moment, machine_index)> reach{};
+  std::set<situation> met{};
 };
 
 }  // namespace hauberk::simulator::provider

@@ -290,6 +290,12 @@ void stay::set_apart(bool is_so) {
 
 void stay::need_copy(const std::string& why) {
   around_.group.time().say(home_.name(), why);
+  const replica::view_ptr now = home_.is_running() ? home_.core()->current_view() : nullptr;
+  for (machine_index i = 0; now && i < around_.group.count(); ++i) {
+    const std::string& name = around_.group.at(i).name();
+    if (why.ends_with(name + " has newer data") && now->find_name(name) == nullptr)
+      around_.met.insert(situation::asker_has_more);
+  }
   wanted_ = is_held_ ? end::takes_copy : end::restarts;
   if (!is_held_) keep(state_.set_apart(true));
   reach(is_held_ ? moment::left_for_copy : moment::ended_for_copy);

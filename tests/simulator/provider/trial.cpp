@@ -89,6 +89,7 @@ class trial {
   }
 
   world& time() { return group_.time(); }
+  [[nodiscard]] const std::set<situation>& met() const { return site_.met; }
 
   void play() {
     servers_.front().start(true);
@@ -325,6 +326,7 @@ trial_result run_trial(std::uint64_t seed, trial_kind kind, const world::listene
   } catch (const violation& broken) {
     result.violation = broken.what();
   }
+  result.met = one.met();
   result.hash = one.time().hash();
   return result;
 }

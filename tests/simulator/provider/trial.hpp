@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 
 #include "simulator/provider/site.hpp"
@@ -18,6 +19,7 @@ enum class trial_kind : std::uint8_t {
 struct trial_result {
   std::string violation;  ///< empty: all promises were kept
   moment_counts reached{};
+  std::set<situation> met;
   std::uint64_t hash = 0;
 };
 

@@ -40,6 +40,9 @@ class volume final : public wsrep::folder_disk {
   }
   void save(const wsrep::wire::Checkpoint& checkpoint) { now.checkpoint = on_disk_.checkpoint = checkpoint; }
 
+  /// A power cut may take back commits.
+  [[nodiscard]] bool is_cached() const { return now.data.content != on_disk_.data.content; }
+
   /// The system writes what it likes before the power fails.
   void lose_power(base::random& chance) {
     if (chance.percent(30)) on_disk_.page = now.page;
