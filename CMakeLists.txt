@@ -16,7 +16,6 @@ option(HAUBERK_TOOL "Build the hauberk command-line tool" ${PROJECT_IS_TOP_LEVEL
 option(HAUBERK_WSREP "Build the provider for MariaDB" ${PROJECT_IS_TOP_LEVEL})
 option(HAUBERK_SHARED "Build the shared library beside the static one" ${PROJECT_IS_TOP_LEVEL})
 option(HAUBERK_FUZZ "Build the libFuzzer targets (needs clang++)" OFF)
-option(HAUBERK_UNITY "Compile rooms and test programs as one unit each: several times as fast" ON)
 set(HAUBERK_SANITIZE "" CACHE STRING "Sanitizers, e.g. address,undefined or thread")
 
 set(CMAKE_CXX_STANDARD 20)
@@ -28,6 +27,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include(GNUInstallDirs)
 include(cmake/warnings.cmake)
 include(cmake/sanitizers.cmake)
+include(cmake/compile_time.cmake)
 include(cmake/rooms.cmake)
 
 find_package(Threads REQUIRED)
@@ -57,6 +57,7 @@ target_compile_definitions(hauberk_capi PRIVATE HAUBERK_VERSION="${PROJECT_VERSI
 # Beside the library: for the tool, the tests and the benches.
 hauberk_room(authority TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
 hauberk_room(inspection TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
+hauberk_optimise_less(-O1 hauberk_authority hauberk_inspection)
 
 hauberk_library()
 include(cmake/install.cmake)

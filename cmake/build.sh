@@ -25,6 +25,7 @@ for target in "${@:-all}"; do
     *) parts+=(tests) ;;
   esac
 done
+[ "$name" != dev ] || parts+=(mold)
 cmake/install-deps.sh --only "${parts[@]}"
 
 # A part whose packages are missing is left out of this build. The preset turns it on again in a later one.
@@ -33,9 +34,10 @@ for part in tool bench tests; do
   [ -z "$(missing_packages $part)" ] || settings+=("-DHAUBERK_${part^^}=OFF")
 done
 if command -v ccache >/dev/null; then
-  # Builds in different folders share what they can.
-  export CCACHE_BASEDIR=$PWD CCACHE_NOHASHDIR=1
-  settings+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache -DCMAKE_C_COMPILER_LAUNCHER=ccache)
+  # Builds in different folders share what they can. CMake reads the launchers only for a new folder, so installing
+  # ccache does not make an existing one compile again.
+  export CCACHE_BASEDIR=$PWD CCACHE_NOHASHDIR=1 CCACHE_SLOPPINESS=pch_defines,time_macros
+  export CMAKE_CXX_COMPILER_LAUNCHER=ccache CMAKE_C_COMPILER_LAUNCHER=ccache
 fi
 preset=release
 [[ $(cmake --list-presets) != *"\"$name\""* ]] || preset=$name

@@ -18,12 +18,3 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     target_compile_options(hauberk_warnings INTERFACE -Wno-array-bounds)
   endif()
 endif()
-
-# hauberk_unite(TARGET): its files are compiled as one unit, so what they include is read once. Two of them cannot have
-# something of the same name for themselves then. HAUBERK_UNITY=OFF finds a file that only compiles behind another one.
-function(hauberk_unite TARGET)
-  if(HAUBERK_UNITY)
-    set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-    target_compile_options(${TARGET} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-  endif()
-endfunction()

@@ -2,16 +2,37 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 # The default of 5 s is too short for a sanitized program on a busy machine.
-set(HAUBERK_DISCOVERY DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 300)
+set(HAUBERK_DISCOVERY DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 300 NO_PRETTY_VALUES)
 
-# hauberk_test(NAME LABEL sources...): nobody waits for a test's own code, so it needs little optimising.
+# A test's PROCESSORS are quarters of a core (ctest.sh). One that waits for sockets and clocks has ctest's default of 1.
+set(HAUBERK_COMPUTES PROCESSORS 4)
+set(HAUBERK_COMPUTES_LONG ${HAUBERK_COMPUTES} COST 100)  # these start first
+set(HAUBERK_WAITS PROCESSORS 1)
+if(HAUBERK_SANITIZE OR NOT CMAKE_BUILD_TYPE MATCHES "^Rel")
+  set(HAUBERK_WAITS PROCESSORS 2)
+endif()
+
+# What all test programs include is compiled once, for this one.
+file(CONFIGURE OUTPUT test_headers.cpp CONTENT "int main() {}\n")
+add_executable(test_headers ${CMAKE_CURRENT_BINARY_DIR}/test_headers.cpp)
+target_link_libraries(test_headers PRIVATE hauberk_rooms GTest::gmock)
+target_precompile_headers(test_headers PRIVATE <gmock/gmock.h> <gtest/gtest.h> <chrono> <condition_variable> <deque>
+  <filesystem> <fstream> <future> <random> <span> <thread>)
+hauberk_optimise_less(-O0 test_headers)
+
+# hauberk_test(NAME LABEL sources...): optimising a test's own code would take longer than running it.
 function(hauberk_test NAME LABEL)
   add_executable(${NAME} ${ARGN})
   target_link_libraries(${NAME} PRIVATE hauberk_rooms GTest::gtest GTest::gmock GTest::gtest_main)
   target_include_directories(${NAME} PRIVATE ${PROJECT_SOURCE_DIR}/tests)
-  target_compile_options(${NAME} PRIVATE -O1)
+  target_precompile_headers(${NAME} REUSE_FROM test_headers)
+  hauberk_optimise_less(-O0 ${NAME})
   hauberk_unite(${NAME})
-  gtest_discover_tests(${NAME} TEST_PREFIX ${NAME}. PROPERTIES LABELS ${LABEL} ${HAUBERK_DISCOVERY})
+  set(weight ${HAUBERK_COMPUTES})
+  if(LABEL MATCHES "loopback|tool")
+    set(weight ${HAUBERK_WAITS})
+  endif()
+  gtest_discover_tests(${NAME} TEST_PREFIX ${NAME}. PROPERTIES LABELS ${LABEL} ${weight} ${HAUBERK_DISCOVERY})
 endfunction()
 
 # unit: one program a room, mirroring src/.

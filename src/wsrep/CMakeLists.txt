@@ -1,14 +1,17 @@
 # The provider that database servers load: one file, which sees only the public headers and base/format.hpp, and
 # exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-add_library(hauberk_wsrep MODULE ${sources})
-target_include_directories(hauberk_wsrep PRIVATE ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
-target_compile_definitions(hauberk_wsrep PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
-target_link_libraries(hauberk_wsrep PRIVATE hauberk_static hauberk_warnings hauberk_paths)
-hauberk_proto(hauberk_wsrep wsrep)
-hauberk_unite(hauberk_wsrep)
-set_target_properties(hauberk_wsrep PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON
-  LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
+add_library(hauberk_wsrep_parts OBJECT ${sources})  # tests/wsrep looks at them one by one
+target_include_directories(hauberk_wsrep_parts PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
+target_compile_definitions(hauberk_wsrep_parts PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
+target_link_libraries(hauberk_wsrep_parts PRIVATE hauberk_warnings hauberk_paths)
+set_target_properties(hauberk_wsrep_parts PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
+hauberk_proto(hauberk_wsrep_parts wsrep)
+hauberk_unite(hauberk_wsrep_parts)
+
+add_library(hauberk_wsrep MODULE)
+target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_proto_wsrep hauberk_static)
+set_target_properties(hauberk_wsrep PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 # nodelete: OpenSSL's state outlives a dlclose.
 target_link_options(hauberk_wsrep PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map
   -Wl,-z,nodelete)

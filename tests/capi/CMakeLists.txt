@@ -22,6 +22,7 @@ if(TARGET hauberk_shared)
     add_executable(hello_coroutines ${PROJECT_SOURCE_DIR}/examples/hello_coroutines.cpp)
     target_link_libraries(hello_coroutines PRIVATE hauberk::shared hauberk_warnings Boost::headers)
   endif()
+  hauberk_optimise_less(-O0 hello_group ${hello_coroutines})
 
   hauberk_test(capi_programs tool programs_test.cpp ${PROJECT_SOURCE_DIR}/tests/tool/process.cpp)
   target_compile_definitions(capi_programs PRIVATE HAUBERK_BINARY="/usr/bin/env" SOURCE="${PROJECT_SOURCE_DIR}"

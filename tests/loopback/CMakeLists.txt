@@ -2,7 +2,6 @@
 file(GLOB sources CONFIGURE_DEPENDS group_*.cpp)
 if(sources)
   hauberk_test(loopback_group loopback ${sources} net/raw_socket.cpp ../support/slow_disk.cpp)  # whole groups, through the public face
-  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/alone.cmake)
 endif()
 
 file(GLOB sources CONFIGURE_DEPENDS net/*.cpp)
@@ -19,3 +18,5 @@ hauberk_test(loopback_asio loopback ${sources})  # programs on Boost.Asio
 
 file(GLOB sources CONFIGURE_DEPENDS process/*.cpp)
 hauberk_test(loopback_process loopback ${sources} net/raw_socket.cpp)  # a program that forks or ends with groups open
+
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/weights.cmake)

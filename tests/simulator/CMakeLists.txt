@@ -9,27 +9,30 @@ target_link_libraries(hauberk_simulator PUBLIC hauberk_base hauberk_replica haub
 target_include_directories(hauberk_simulator PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 
 hauberk_unite(hauberk_simulator)
+hauberk_optimise_less(-O1 hauberk_simulator)
 
 add_executable(hauberk_sim main.cpp)
 target_link_libraries(hauberk_sim PRIVATE hauberk_simulator hauberk_warnings)
 add_test(NAME simulator.seeds COMMAND sh -c
-  "exec $<TARGET_FILE:hauberk_sim> --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600} --jobs 2")
+  "exec $<TARGET_FILE:hauberk_sim> --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
 add_test(NAME simulator.durable COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 2))")
 add_test(NAME simulator.segments COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --segments --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
-set_tests_properties(simulator.durable simulator.segments PROPERTIES LABELS simulator TIMEOUT 1800)
+set_tests_properties(simulator.durable simulator.segments PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 add_executable(hauberk_directed ${directed})
 target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
 hauberk_unite(hauberk_directed)
+hauberk_optimise_less(-O1 hauberk_sim hauberk_directed)
 add_test(NAME simulator.directed COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_directed> --seeds \${HAUBERK_SIM_TIMINGS:-10}")
-set_tests_properties(simulator.directed PROPERTIES LABELS simulator TIMEOUT 1800)
-set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 PROCESSORS 2)
+set_tests_properties(simulator.directed PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
+set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 
 add_executable(simulator_determinism determinism_test.cpp)
 target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
-gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator
+hauberk_optimise_less(-O1 simulator_determinism)
+gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator ${HAUBERK_COMPUTES}
   ${HAUBERK_DISCOVERY})
 
 # The provider's decisions on the same machines. What is listed here has no thread, file or clock.
@@ -42,11 +45,12 @@ if(TARGET hauberk_wsrep)
   target_include_directories(hauberk_provider_sim PRIVATE ${PROJECT_SOURCE_DIR}/src)
   target_link_libraries(hauberk_provider_sim PRIVATE hauberk_simulator hauberk_rooms hauberk_proto_wsrep)
   hauberk_unite(hauberk_provider_sim)
+  hauberk_optimise_less(-O1 hauberk_provider_sim)
   add_test(NAME simulator.provider COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
   add_test(NAME simulator.provider_durable COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
-  set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800)
+  set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
   file(STRINGS provider/rare_seeds rare_seeds REGEX "^[0-9]")
   foreach(line ${rare_seeds})
     string(REPLACE " " ";--meets;" words "${line}")

@@ -15,7 +15,7 @@ if(HAUBERK_TOOL)
   add_dependencies(tool_processes hauberk_tool)
 
   add_test(NAME scan COMMAND ${PROJECT_SOURCE_DIR}/tests/scan.sh quick)
-  set_tests_properties(scan PROPERTIES LABELS tool TIMEOUT 120 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>"
+  set_tests_properties(scan PROPERTIES LABELS tool TIMEOUT 120 COST 100 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>"
     PASS_REGULAR_EXPRESSION "scan: all as it should be" SKIP_REGULAR_EXPRESSION "scan: SKIPPED")
 
   foreach(check outage own_name paths)

@@ -25,5 +25,4 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp PROPERTIE
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 add_library(hauberk_monitor STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 target_link_libraries(hauberk_monitor PUBLIC hauberk_tool_parts)
-target_compile_options(hauberk_monitor PRIVATE $<$<NOT:$<CONFIG:Debug>>:-O1>)  # it mostly waits
 hauberk_unite(hauberk_monitor)

@@ -1,0 +1,21 @@
+# What keeps a build short. docs/contributing.md says where the compiler's time goes.
+option(HAUBERK_UNITY "Compile the files of a target together: several times as fast" ON)
+set(HAUBERK_UNITY_FILES 0 CACHE STRING "How many files are compiled together; 0 is all of a target")
+
+# hauberk_unite(TARGET): its files are compiled as one unit, so what they include is read once. Two of them cannot have
+# something of the same name for themselves then. HAUBERK_UNITY=OFF finds a file that only compiles behind another one.
+function(hauberk_unite TARGET)
+  if(HAUBERK_UNITY)
+    set_target_properties(${TARGET} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE ${HAUBERK_UNITY_FILES})
+    target_compile_options(${TARGET} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  endif()
+endfunction()
+
+# hauberk_optimise_less(LEVEL TARGET…): for code that mostly waits. A build that does not optimise stays as it is.
+function(hauberk_optimise_less LEVEL)
+  if(NOT HAUBERK_SANITIZE)
+    foreach(target IN LISTS ARGN)
+      target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${LEVEL}>)
+    endforeach()
+  endif()
+endfunction()
