@@ -52,8 +52,6 @@ class GroupDurable : public GroupTest {
     for (const std::string& name : names) nodes_[name] = start(name, options_of(name));
     for (const std::string& name : names)
       ASSERT_TRUE(at(name).log().wait_members(names) && at(name).log().wait_settled());
-    // A keeper backs a follower only once it has echoed a heartbeat of that one.
-    std::this_thread::sleep_for(400ms);
   }
   /// Returns all messages that this node has got.
   std::vector<seen_message> write(const std::string& name, std::size_t count, std::size_t bytes = 100) {

@@ -246,14 +246,12 @@ class Interrupted : public GroupOptions {
     hooks.stop = stop_.get_token();
     return group::join(*config::parse(text), std::nullopt, std::move(hooks));
   }
-  /// What `wait` ends with when the program is told to stop in the middle of it: a little after the log has
-  /// `line`.
-  template <typename Wait>
-  error stopped(Wait wait, const std::string& line = {}) {
+  /// What `wait` ends with when the program is told to stop in the middle of it.
+  template <typename Wait, typename Condition>
+  error stopped(Wait wait, Condition has_begun) {
     auto answer = std::async(std::launch::async, wait);
-    EXPECT_TRUE(eventually([&] { return words_.said().find(line) != std::string::npos; })) << words_.said();
+    EXPECT_TRUE(eventually(has_begun)) << words_.said();
     const auto began = std::chrono::steady_clock::now();
-    std::this_thread::sleep_for(200ms);
     stop_.request_stop();
     const auto end = answer.get();
     EXPECT_LT(std::chrono::steady_clock::now() - began, 5s);
@@ -265,7 +263,9 @@ class Interrupted : public GroupOptions {
 
 TEST_F(Interrupted, JoinThatWaitsForAPrimary) {
   peers_ = "127.0.0.1:1";
-  const error why = stopped([&] { return join_stoppable(options("db1")); }, "no link to 127.0.0.1:1");
+  const error why =
+      stopped([&] { return join_stoppable(options("db1")); },
+              [&] { return words_.said().find("no link to 127.0.0.1:1") != std::string::npos; });
   EXPECT_EQ(why.code, errc::interrupted) << why.text;
   EXPECT_THAT(why.text, AllOf(HasSubstr("no primary view of group test yet"), HasSubstr("127.0.0.1:1")));
   EXPECT_EQ(join_stoppable(options("db1")).error().code, errc::interrupted) << "it stays so";
@@ -277,7 +277,9 @@ TEST_F(Interrupted, WaitsOfAMember) {
   ASSERT_TRUE(made) << made.error().text;
   node db2(std::move(*made));
   ASSERT_TRUE(db2.log().wait_members({"db1", "db2"}));
-  const error why = stopped([&] { return db2->open_stream("db1", "copy", patience); });
+  std::optional<stream> offered;
+  const error why = stopped([&] { return db2->open_stream("db1", "copy", patience); },
+                            [&] { return (offered = db1->log().take_stream()).has_value(); });
   EXPECT_EQ(why.code, errc::interrupted) << why.text;
   EXPECT_EQ(db2->open_stream("db1", "copy", patience).error().code, errc::interrupted) << "it stays so";
   const auto left = db2->leave(patience);
@@ -291,7 +293,11 @@ TEST_F(Interrupted, LeaveUnderWay) {
   node db2(std::move(*made));
   ASSERT_TRUE(db2.log().wait_members({"db1", "db2"}));
   db1.reset();  // without whom nobody can let it go
-  const error why = stopped([&] { return db2->leave(patience); });
+  const error why = stopped([&] { return db2->leave(patience); },
+                            [&] {
+                              const auto sent = db2->broadcast("still here");
+                              return !sent && sent.error().code == errc::closed;
+                            });
   EXPECT_EQ(why.code, errc::interrupted) << why.text;
   EXPECT_TRUE(db2.log().wait_farewell());
 }

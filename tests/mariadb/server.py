@@ -1,5 +1,5 @@
 # One MariaDB server of a test's cluster: its configuration, its process, its position after a crash, what it says.
-import os, pathlib, re, shutil, signal, subprocess, time
+import json, os, pathlib, re, shutil, signal, subprocess, time
 
 from client import Client, Lost, SqlError
 from steps import demand, wait
@@ -157,6 +157,16 @@ class Server:
             return (self.folder / "error.log").read_text(errors="replace")
         except FileNotFoundError:
             return ""
+
+    def wait_on_file(self, position):
+        """Until its history file reaches that far, if it has one of ours."""
+        path = self.folder / "data/hauberk.galera.cache"
+
+        def last():
+            said = subprocess.run([self.cluster.tool, "log", "--json", path], stdout=subprocess.PIPE).stdout
+            return json.loads(said)["last"]
+        if path.exists():
+            wait(f"the history file of {self.name} has position {position}", lambda: last() >= position)
 
     def saved_state(self):
         """What `grastate.dat` says, which a starting server goes by."""

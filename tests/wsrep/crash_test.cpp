@@ -5,8 +5,11 @@
 #include <fstream>
 #include <latch>
 #include <thread>
+#include <utility>
 
 #include "cluster.hpp"
+#include "engine/history_file/history_disk.hpp"
+#include "history/ring.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -15,9 +18,14 @@ class ProviderCrash : public ClusterTest {
  protected:
   using copying = std::filesystem::copy_options;
 
-  /// What the disks have once the history files are written.
-  void keep_files() {
-    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  /// What the disks have once the history files reach that far.
+  void keep_files(abi::seqno upto) {
+    for (std::size_t i = 0; i < all_.size(); ++i) {
+      EXPECT_TRUE(eventually([&] {
+        const auto file = engine::history_disk::open_to_read(folder(i) + "/hauberk.galera.cache");
+        return file && std::cmp_greater_equal(history::ring(**file).last(), upto);
+      })) << at(i).name;
+    }
     std::filesystem::remove_all(kept());
     std::filesystem::copy(folder_.path(), kept(), copying::recursive);
   }
@@ -77,7 +85,7 @@ TEST_F(ProviderCrash, all_go_on_through_their_history_files) {
     tables.push_back(at(0).state());
   }
   add_everywhere(20);
-  keep_files();
+  keep_files(at(0).state().last);
   crash({tables[1], tables[2], tables[0]});
   ASSERT_TRUE(start_again());
   expect_equal();
@@ -96,7 +104,7 @@ TEST_F(ProviderCrash, what_one_has_judged_holds_for_all) {
     late.provider.pause(&late.provider);
     EXPECT_GE(add_surely(quick, 1, 1), 0);
     const std::int64_t sum = quick.row(1);
-    keep_files();
+    keep_files(quick.state().last);
     std::vector<contents> tables{before, before};
     tables[1 - slow] = quick.state();
     late.provider.resume(&late.provider);
@@ -120,12 +128,13 @@ TEST_F(ProviderCrash, what_is_on_file_alone_is_applied_alike) {
     return eventually(
         [&] { return at(0).stat("local_recv_queue") >= count && at(1).stat("local_recv_queue") >= count; });
   };
-  for (auto& one : all_) one->provider.pause(&one->provider);
+  abi::seqno paused_at = 0;
+  for (auto& one : all_) paused_at = std::max(paused_at, one->provider.pause(&one->provider));
   std::thread client([&] { EXPECT_GE(add_surely(at(0), 1, 1), 0); });
   EXPECT_TRUE(is_ordered(1));
   std::thread other([&] { at(1).run_alone("create t"); });
   EXPECT_TRUE(is_ordered(2));
-  keep_files();
+  keep_files(paused_at + 2);
   for (auto& one : all_) one->provider.resume(&one->provider);
   client.join();
   other.join();
@@ -149,7 +158,7 @@ TEST_F(ProviderCrash, a_server_that_is_made_the_first_goes_on_from_its_checkpoin
   add_everywhere(5);
   const std::vector<contents> tables{at(0).state(), at(1).state()};
   add_everywhere(5);
-  keep_files();
+  keep_files(at(0).state().last);
   crash(tables);
   std::ofstream(folder(0) + "/grastate.dat", std::ios::app) << "safe_to_bootstrap: 1\n";
   for (const std::size_t one : {0U, 1U}) {
@@ -176,16 +185,16 @@ TEST_F(ProviderCrash, in_a_change_of_the_schema_all_go_on_from_one_of_them) {
       if (std::exchange(is_first, false)) wait();
     };
   abi::provider& first = at(0).provider;
+  abi::meta about{};
   std::thread client([&] {
     const abi::buffer statement{"add 100", 7};
-    abi::meta about{};
     EXPECT_EQ(first.to_execute_start(&first, 1, nullptr, 0, &statement, 1, abi::begins | abi::ends, &about),
               abi::ok);
     wait();
     first.to_execute_end(&first, 1, nullptr);
   });
   begun.wait();
-  keep_files();
+  keep_files(about.at.position);
   kept.count_down();
   client.join();
   for (const std::size_t one : {0U, 2U})

@@ -192,6 +192,14 @@ synced storing::said_by(const member& m) const {
   return its.seat == m.seat.number && its.history == my_.history.id ? its.what : synced{};
 }
 
+// A new link is not enough: without an echo it could not stand in for another keeper in my lease.
+bool storing::answers(const member& m) const {
+  if (m.seat == my_.self) return true;
+  const peer* p = my_.find_peer(m.seat.process);
+  return p != nullptr && p->echo != 0 && my_.now < p->echoed_at + my_.settings.suspect_timeout &&
+         !my_.is_suspected(m.seat);
+}
+
 std::vector<keeper_status> storing::statuses() const {
   std::vector<keeper_status> made;
   if (!is_in_durable_view()) return made;
@@ -200,7 +208,7 @@ std::vector<keeper_status> storing::statuses() const {
     for (const keeper& one : *side) {
       if (std::ranges::find(made, one.name, &keeper_status::name) != made.end()) continue;
       const member* m = my_.views.committed->find_name(one.name);
-      const bool is_here = m != nullptr && !my_.is_suspected(m->seat) && said_by(*m).id == one.id;
+      const bool is_here = m != nullptr && said_by(*m).id == one.id && answers(*m);
       made.push_back({one.name, is_here, is_here ? said_by(*m).upto : 0});
     }
   }

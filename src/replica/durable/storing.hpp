@@ -45,6 +45,7 @@ class storing {
   [[nodiscard]] view_ptr view_for_file() const;
   /// What that member's file has for this group; its id is nil if it does not count.
   [[nodiscard]] synced said_by(const member& m) const;
+  [[nodiscard]] bool answers(const member& m) const;
   /// Each keeper of the committed view, and what it has. Also each member that should be one, as not present.
   [[nodiscard]] std::vector<keeper_status> statuses() const;
 

@@ -437,6 +437,12 @@ class DurableGroupState : public GroupState {
              *(**all_[0]).metric("hauberk_durable_changing") == 0;
     });
   }
+  [[nodiscard]] bool overwrite_file_behind(position_t position) {
+    return eventually([&] {
+      for (int i = 0; i < 20; ++i) send(std::string(20'000, 'a'));
+      return (**writer_).metrics().history_file_start > position;
+    });
+  }
   ledger crash_last() {
     all_.back()->stop();
     const ledger had = all_.back()->kept();
@@ -454,13 +460,10 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   enter("db2", {});
   enter("db3", {});
   ASSERT_TRUE(has_keepers(3));
-  // A donor keeps its file for a joiner until it sees that one caught up. It looks twice a second.
-  std::this_thread::sleep_for(1500ms);
+  // A donor keeps its file for a joiner until it sees that one caught up.
+  ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed));
   const ledger old = crash_last();
-  ASSERT_TRUE(eventually([&] {
-    for (int i = 0; i < 20; ++i) send(std::string(20'000, 'a'));
-    return *(**writer_).metric("hauberk_history_file_start") > static_cast<double>(old.at.position + 100);
-  }));
+  ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed + 100));
   ASSERT_TRUE(eventually([&] { return writer_->messages == sent_; }));
   (void)crash_last();
   ASSERT_TRUE(eventually([&] { return !(**writer_).current_view()->primary; }));

@@ -188,7 +188,8 @@ def lonely_ddl(site: Site) -> None:
     wait("both have a vote", lambda: first.status()["cluster_weight"] == "2")
     with step("DDL is not sent while no other server is in reach"):
         second.clear_away()
-        time.sleep(0.2)
+        wait("n1 has lost the link",
+             lambda: "TLS" not in first.status()["hauberk_links"])
         with contextlib.suppress(SqlError):
             first.query("SET STATEMENT lock_wait_timeout=1 FOR"
                         " CREATE TABLE hauberk.lonely (a INT)")

@@ -36,6 +36,12 @@ def crash(site: Site, members: Sequence[Service],
         one.clear_away()
 
 
+def wait_end_of_ddl(site: Site) -> None:
+    for one in site.servers:
+        one.query("DO 0", sync=True)
+        wait(f"{one.name} is not in doubt", lambda: not one.is_in_doubt())
+
+
 @contextlib.contextmanager
 def writing(servers: Sequence[Database],
             seconds: float = 0.5) -> Iterator[list[Writer]]:
@@ -160,7 +166,7 @@ def prepared_out_of_order(site: Site) -> None:
     first.query("CREATE TABLE hauberk.held (a INT PRIMARY KEY, b INT)")
     first.query("INSERT INTO hauberk.held VALUES (0, 0)")
     second.query("SET GLOBAL innodb_flush_log_at_timeout=60", sync=True)
-    time.sleep(3)  # the DDL is over
+    wait_end_of_ddl(site)
     with step("n2's redo log reaches the disk with the later of two prepared"):
         with second.connect() as holder:
             holder.query("SET SESSION wsrep_on=OFF")  # appliers wait for it
@@ -187,7 +193,7 @@ def miss_much(site: Site) -> None:
         first.query("CREATE TABLE hauberk.large"
                     " (a INT PRIMARY KEY, b LONGBLOB)")
         first.query("INSERT INTO hauberk.large VALUES (0, '')")
-        time.sleep(3)  # the DDL is over
+        wait_end_of_ddl(site)
         crash(site, [third])
         missed = int(first.status()["last_committed"]) + 10
 

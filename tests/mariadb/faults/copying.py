@@ -353,7 +353,10 @@ def captured(cluster):
     try:
         demand("tcpdump listens", any(b"listening on" in line for line in tcpdump.stderr))
         yield path
-        time.sleep(1)
+        last = os.urandom(16)
+        with socket.socket(type=socket.SOCK_DGRAM) as sender:
+            sender.sendto(last, ("127.0.0.1", cluster.servers[0].ports.group))
+        wait("tcpdump has written all", lambda: last in path.read_bytes(), every=0.2)
     finally:
         tcpdump.terminate()
         tcpdump.wait()

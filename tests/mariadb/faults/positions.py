@@ -103,7 +103,8 @@ def lazy_flush(cluster, given):
                 streaming.query(f"INSERT INTO hauberk.plain VALUES ({2 * turn + 1}, '')")
                 streaming.query("COMMIT")
             hits, last = rows.sum(), int(second.status()["last_committed"])
-            time.sleep(0.3)  # for the history files
+            for one in cluster.servers:
+                one.wait_on_file(last)
             for one in cluster.servers:
                 one.freeze()
             for one in cluster.servers:
@@ -277,7 +278,9 @@ def older_folders(cluster, given):
         with writer.Writer(first) as rows:
             rows.wait_more()
         with step("all are killed" if is_crash else "all stop"):
-            time.sleep(0.2)  # the history files are written behind the commits
+            last = int(first.status()["last_committed"])
+            for one in cluster.servers:  # these files are written behind the commits
+                one.wait_on_file(last)
             for one in reversed(cluster.servers):
                 one.freeze() if is_crash else one.stop()
             for one in cluster.running():

@@ -138,10 +138,9 @@ def true_states(cluster, given):
         third.query("SET GLOBAL wsrep_provider_options='gmcast.isolate=0'")
         expect_true_states(now)
     with step("the notifications are of views that n3 is in, and name each member") as now:
-        time.sleep(1)
+        wait("the last one has all three", lambda: notes.read_text().splitlines()[-1].count("/n") == 3)
         lines = notes.read_text().splitlines()
         now.note(f"{len(lines)} of them")
-        demand("the last one has all three", lines[-1].count("/n") == 3)
         for line in lines:
             members = line.partition("--members ")[2].split(",")
             demand(f"all have names: {line}", all(one.split("/")[1] for one in members))
