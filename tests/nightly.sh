@@ -1,220 +1,258 @@
 #!/usr/bin/env bash
-# The long checks. Each step goes on when another failed; the last lines sum up, exit 1 if any failed.
-#   tests/nightly.sh [STEP…]     steps: simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos segments power (default: all)
-# HAUBERK_SIM_MINUTES (60), HAUBERK_CHAOS_MINUTES (60) and HAUBERK_FUZZ_MINUTES (5, each fuzzer) say for how long.
+# The long checks, in steps of at most 20 minutes on two cores, once build/release is built.
+#   tests/nightly.sh               all steps that have not passed on this commit
+#   tests/nightly.sh STEP…         these; `mariadb` stands for all whose names begin with `mariadb-`
+#   tests/nightly.sh --status      lists the steps, each with the commit on which it last passed
+# A step that fails does not stop the others. The last lines sum up, and the exit code is 1 if any failed.
+# HAUBERK_SIM_SEEDS (10000), HAUBERK_CHAOS_MINUTES (15) and HAUBERK_FUZZ_MINUTES (2, each fuzzer) make steps longer.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exec </dev/null
 export HAUBERK_WERROR=ON
 
-cores=$(nproc)
-results=()
+passed=${XDG_STATE_HOME:-$HOME/.local/state}/hauberk/nightly  # a file for each step: commit, date, seconds
+tool=build/release/bin/hauberk provider=build/release/libhauberk_wsrep.so
+clang=(-DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++)
+skipped=77
 
-# Fresh seeds until the time is up, every frame through the codec. In runs of 10,000, which take a quarter of an hour
-# on two cores: so many have to reach every sometimes-state. A violation is printed with its seed by hauberk_sim.
-step_simulator() {
-  local program from until log
-  cmake/build.sh release
-  program=$(find build/release -name hauberk_sim -type f -perm -u+x | head -n 1)
-  [ -n "$program" ] || { echo "no hauberk_sim was built"; return 1; }
-  log=$(mktemp)
-  from=$(($(date +%s) * 1000))
-  until=$((SECONDS + 60 * ${HAUBERK_SIM_MINUTES:-60}))
-  while [ $SECONDS -lt $until ]; do
-    "$program" --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
-    tail -n 1 "$log"
-    "$program" --durable --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
-    tail -n 1 "$log"
-    "$program" --segments --from "$from" --seeds 10000 --jobs "$cores" --wire >"$log" || { cat "$log"; return 1; }
-    tail -n 1 "$log"
-    "${program%_sim}_provider_sim" --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
-    tail -n 1 "$log"
-    "${program%_sim}_provider_sim" --durable --from "$from" --seeds 10000 >"$log" || { cat "$log"; return 1; }
-    tail -n 1 "$log"
-    from=$((from + 10000))
-  done
-  rm "$log"
+# ---- what steps do ----
+
+need() { cmake/install-deps.sh --only "$@"; }
+release() { cmake/build.sh release -- "$@"; }
+with_tool() { release hauberk_tool; HAUBERK=$tool "$@"; }
+servers() {  # COMMAND [ARGUMENT…]
+  release hauberk_wsrep hauberk_tool
+  tests/mariadb/run.sh "$1" $provider "${@:2}"
+}
+share_of() { sed -n "${1/\//\~}p"; }  # K/N: each Nth line, from the Kth on
+
+# Fresh seeds. 10,000 have to reach every sometimes-state.
+seeds() {  # PROGRAM [ARGUMENT…]
+  release "$1"
+  "build/release/tests/simulator/$1" --from $(($(date +%s) * 1000)) --seeds "${HAUBERK_SIM_SEEDS:-10000}" "${@:2}"
 }
 
-# Every bug made on purpose, until something notices it.
-step_mutants() { tests/mutants.sh; }
-
-# The protocol's core and its durable layer as models, in every order of their steps; seeded bugs that must be found.
-step_model() { tests/model/check.sh; }
-
-# The history file on a disk that tears and loses unsynced sectors, with more seeds than CI.
-step_history() {
-  cmake/build.sh release -- unit_history
+# The history file on a disk that tears and loses unsynced sectors.
+torn_history() {
+  release unit_history
   HAUBERK_RING_SEEDS=5000 build/release/tests/unit_history --gtest_filter='labelled_ring.*'
 }
 
 # A thousand reloads, during which links are made anew again and again, 300 changes of the group's policy,
 # and members killed and frozen in the middle of forty more, on three nodes under load.
-step_rotation() {
-  cmake/build.sh release
-  HAUBERK_ROTATIONS=300 HAUBERK_RELOADS=1000 HAUBERK_BROKEN_ROTATIONS=40 ctest --test-dir build/release \
-    --output-on-failure --no-tests=error -R 'GroupReload|Rotat'
+rotation() {
+  HAUBERK_ROTATIONS=300 HAUBERK_RELOADS=1000 HAUBERK_BROKEN_ROTATIONS=40 tests/run.sh -R 'GroupReload|Rotat'
 }
-
-# One payload of 2 GiB - 1 through three nodes: 10 GiB of memory.
-step_largest() {
-  cmake/build.sh release
-  HAUBERK_LARGEST_PAYLOAD=1 ctest --test-dir build/release --output-on-failure --no-tests=error -R TheLargestPayload
-}
-
-# Whole, with more seeds than CI; ThreadSanitizer only here.
-step_sanitizers() {
-  HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address
-  tests/sanitized.sh thread
-}
-
-# Hauberk as a subfolder of another project, with the newest Boost of Debian 12.
-step_embed() { tests/consumer/embed.sh && tests/consumer/fresh.sh; }
-
-# Newer compilers, OpenSSL, Boost, CLI11 and MariaDB.
-step_debian13() { tests/debian13.sh; }
 
 # The other compiler, and its opinion of every test.
-step_clang() {
-  cmake/build.sh clang -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++ -DHAUBERK_UNITY=OFF
-  ctest --test-dir build/clang --output-on-failure --no-tests=error --parallel "$cores"
+other_compiler() {
+  need clang
+  cmake/build.sh clang "${clang[@]}"
+  tests/ctest.sh build/clang
 }
 
-step_lint() {
-  cmake/build.sh clang -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++
+# Finds a file that compiles only behind another one.
+file_by_file() {  # K/N
+  local objects
+  need tests clang
+  cmake -S . -B build/files -G Ninja "${clang[@]}" -DCMAKE_BUILD_TYPE=None -DHAUBERK_UNITY=OFF -DHAUBERK_WERROR=ON \
+    -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
+  mapfile -t objects < <(ninja -C build/files -t targets all | grep -oP '^[^:]+\.cpp\.o(?=:)' | sort | share_of "$1")
+  ninja -C build/files "${objects[@]}"
+}
+
+lint() {  # K/N
+  local files
+  mapfile -t files < <(git ls-files '*.cpp' | share_of "$1")
+  tests/tidy/lint.py --all "${files[@]}"
+}
+
+style() {
+  need clang-format doxygen
   tests/tidy/format.sh
   cmake/reference.sh build/reference
-  tests/tidy/lint.py --all
 }
 
-step_valgrind() {
-  local program failed=0 how=(--quiet --error-exitcode=9 --leak-check=full --show-leak-kinds=definite --errors-for-leak-kinds=definite)
-  cmake/build.sh valgrind -DCMAKE_BUILD_TYPE=RelWithDebInfo -DHAUBERK_BENCH=OFF
-  while read -r program; do
+under_valgrind() {
+  local program programs failed=0
+  local how=(--quiet --error-exitcode=9 --leak-check=full --show-leak-kinds=definite --errors-for-leak-kinds=definite)
+  need valgrind
+  release
+  mapfile -t programs < <(find build/release/tests -maxdepth 1 -name 'unit_*' -type f -perm -u+x | sort)
+  for program in "${programs[@]}"; do
     echo "valgrind $program"
     valgrind "${how[@]}" "$program" --gtest_brief=1 || failed=1
-  done < <(find build/valgrind/tests -maxdepth 1 -name 'unit_*' -type f -perm -u+x | sort)
-  valgrind "${how[@]}" --trace-children=yes build/valgrind/tests/capi/capi_programs --gtest_filter='*C99*' || failed=1
+  done
+  valgrind "${how[@]}" --trace-children=yes build/release/tests/capi/capi_programs --gtest_filter='*C99*' || failed=1
   return $failed
 }
 
 # Each fuzzer goes on from the corpus kept in tests/fuzz/corpus/NAME; what it finds stays in build/fuzz/found.
-step_fuzz() {
-  local program name seconds=$((60 * ${HAUBERK_FUZZ_MINUTES:-5})) failed=0 count=0
-  cmake/build.sh fuzz -DHAUBERK_FUZZ=ON -DHAUBERK_BENCH=OFF -DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++
-  while read -r program; do
-    name=$(basename "$program" _fuzz)
-    count=$((count + 1))
-    mkdir -p "build/fuzz/corpus/$name" "build/fuzz/found/$name"
-    echo "fuzz $name for $seconds s"
-    "$program" -max_total_time="$seconds" -timeout=20 -rss_limit_mb=2048 -print_final_stats=1 \
-      -artifact_prefix="build/fuzz/found/$name/" "build/fuzz/corpus/$name" \
-      $([ -d "tests/fuzz/corpus/$name" ] && echo "tests/fuzz/corpus/$name") 2>&1 | tail -n 25 || failed=1
-  done < <(find build/fuzz/tests -name '*_fuzz' -type f -perm -u+x | sort)
-  [ $count -gt 0 ] || { echo "no fuzzer was built"; return 1; }
-  return $failed
+fuzz() {
+  local fuzzers
+  need clang libclang-rt-14-dev
+  mapfile -t fuzzers < <(basename --suffix=.cpp tests/fuzz/*_fuzz.cpp)
+  cmake/build.sh fuzz -DHAUBERK_FUZZ=ON -DCMAKE_BUILD_TYPE=None -DCMAKE_CXX_FLAGS=-O1 "${clang[@]}" -- "${fuzzers[@]}"
+  export -f fuzz_one
+  # shellcheck disable=SC2016  # the inner shell's
+  printf '%s\n' "${fuzzers[@]%_fuzz}" | xargs -n 1 -P "$(nproc)" bash -c 'fuzz_one "$0"'
 }
-
-# What testssl and sslscan find at a running node, and what a capture shows.
-step_scan() {
-  cmake/build.sh release
-  HAUBERK=build/release/bin/hauberk tests/scan.sh
+fuzz_one() {  # NAME
+  local found=build/fuzz/found/$1 corpora=("build/fuzz/corpus/$1")
+  mkdir -p "$found" "${corpora[0]}"
+  [ ! -d "tests/fuzz/corpus/$1" ] || corpora+=("tests/fuzz/corpus/$1")
+  "build/fuzz/tests/fuzz/$1_fuzz" -max_total_time=$((60 * ${HAUBERK_FUZZ_MINUTES:-2})) -timeout=20 -rss_limit_mb=2048 \
+    -artifact_prefix="$found/" "${corpora[@]}" 2>"$found.log" || { tail -n 40 "$found.log"; return 1; }
+  echo "fuzz $1: $(tail -n 1 "$found.log")"
 }
 
 # The page of bench/report.sh from a short run, and what a browser makes of it on a screen and on a telephone.
-step_report() {
-  cmake/build.sh release
+report() {
+  need chromium fonts-dejavu-core
+  release
   python3 -B bench/report/check.py --programs build/release/bench --overlap
 }
 
-# A real Prometheus server scrapes three nodes.
-step_prometheus() {
-  cmake/build.sh release -- hauberk_tool
-  HAUBERK=build/release/bin/hauberk tests/prometheus.sh
-}
-
 # The monitor's alert rules, and its page in a browser while a group suffers. One group runs an older commit.
-step_monitor() {
-  local tool=build/release/bin/hauberk old=build/older-tool
-  cmake/build.sh release -- hauberk_tool
-  rm -rf $old && mkdir -p $old && git archive 1f13ede | tar -x -C $old
-  $old/cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool
-  HAUBERK=$tool HAUBERK_OLDER=$PWD/$old/$tool tests/monitor/run.sh
+monitor() {
+  local older
+  older=$(tests/older.sh 1f13ede)
+  HAUBERK_OLDER=$older/bin/hauberk with_tool tests/monitor/run.sh
 }
 
-# The version before this protocol's and this one in one group, up and down again under load.
-step_upgrade() {
-  cmake/build.sh release -- hauberk_tool
-  HAUBERK=build/release/bin/hauberk tests/upgrade.sh
+# Servers change from the provider of that commit to this one: in order, after crashes, and amid random faults.
+upgrade_servers() {  # COMMIT
+  local older name
+  older=$(tests/older.sh "$1")/libhauberk_wsrep.so
+  release hauberk_wsrep hauberk_tool
+  for name in mixed older-folders; do tests/mariadb/run.sh fault $name $provider --older "$older"; done
+  servers machines --only upgrade --older "$older"
+  servers chaos --older "$older" --rounds 12 --cluster-rounds 6
+  if git cat-file -e "$1:src/replica/durable" 2>/dev/null; then
+    servers chaos --older "$older" --rounds 12 --cluster-rounds 6 --durable
+  else
+    servers durable upgrade --older "$older"
+  fi
 }
 
-# With our provider: each fault with three servers, the change from Galera's and back, tools, options, and MariaDB's own
-# suites. The mixed clusters get the provider of an older commit. Each command runs even if another one failed.
-step_mariadb() {
-  local provider=build/release/libhauberk_wsrep.so commit=1f13ede old=build/older-provider older=() failed=()
-  try() { echo "--- $*"; "$@" || failed+=("$*"); }
-  build_older() {
-    rm -rf $old && mkdir -p $old && git archive $commit | tar -x -C $old &&
-      $old/cmake/build.sh release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_wsrep && older=(--older "$old/$provider")
-  }
-  cmake/build.sh release -- hauberk_wsrep hauberk_tool
-  try build_older
-  try tests/mariadb/run.sh fault all $provider "${older[@]}"
-  try tests/mariadb/run.sh chaos $provider --rounds 24 --cluster-rounds 6 "${older[@]}"
-  try tests/mariadb/run.sh cuts $provider
-  try tests/mariadb/run.sh durable $provider "${older[@]}"
-  try tests/mariadb/run.sh machines $provider "${older[@]}"
-  try tests/mariadb/run.sh switch $provider
-  try tests/mariadb/run.sh tools $provider
-  try tests/mariadb/run.sh options $provider
-  for suites in all three big; do try tests/mariadb/suites.sh $provider $suites; done
-  [ ${#failed[@]} -eq 0 ] || { printf 'FAILED: %s\n' "${failed[@]}"; return 1; }
+faults() {  # K/N
+  local name failed=()
+  release hauberk_wsrep hauberk_tool
+  for name in $(tests/mariadb/run.sh faults | cut -d ' ' -f 1 | grep -vxE 'mixed|older-folders' | share_of "$1"); do
+    tests/mariadb/run.sh fault "$name" $provider || failed+=("$name")
+  done
+  [ ${#failed[@]} -eq 0 ] || { echo "FAILED: ${failed[*]}"; return 1; }
 }
 
-# The packages, installed as the manual says on machines that run systemd.
-step_booted() {
-  local failed=0
-  for debian in 12 13; do tests/mariadb/run.sh booted $debian || failed=1; done
-  return $failed
+suites() { release hauberk_wsrep; tests/mariadb/suites.sh $provider "$@"; }
+cases() { release hauberk_shared hauberk_tool hauberk_wsrep; tests/cases.sh build/release "$@"; }
+
+# ---- the steps ----
+
+names=()
+declare -A command_of
+step() { names+=("$1"); command_of[$1]=$2; }  # NAME COMMAND
+shares() {  # NAME N COMMAND: N steps, whose commands get 1/N, 2/N and so on
+  local k
+  for k in $(seq "$2"); do step "$1-$k" "$3 $k/$2"; done
 }
 
-# Random faults on real servers, with a fresh seed.
-step_chaos() {
-  cmake/build.sh release -- hauberk_wsrep hauberk_tool
-  tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --minutes "${HAUBERK_CHAOS_MINUTES:-60}"
+step simulator-memory "seeds hauberk_sim --wire --jobs $(nproc)"
+step simulator-durable "seeds hauberk_sim --wire --jobs $(nproc) --durable"
+step simulator-segments "seeds hauberk_sim --wire --jobs $(nproc) --segments"
+step simulator-provider "seeds hauberk_provider_sim; seeds hauberk_provider_sim --durable"
+shares mutants 2 "tests/mutants.sh --share"
+step model "need spin; tests/model/check.sh"
+step history torn_history
+step rotation rotation
+step largest "HAUBERK_LARGEST_PAYLOAD=1 tests/run.sh -R TheLargestPayload"  # 2 GiB - 1, in 10 GiB of memory
+step sanitizers-address "HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address -L simulator"  # CI has the rest
+step sanitizers-thread "tests/sanitized.sh thread -L '^(unit|loopback)$'"  # the simulators have one thread
+step fuzz fuzz
+step valgrind under_valgrind
+step clang other_compiler
+shares files 2 file_by_file
+step lint-style style
+shares lint 16 lint
+step embed tests/consumer/embed.sh
+for part in g++ clang++ mariadb; do step debian13-$part "tests/debian13.sh $part"; done
+step scan "need testssl.sh; with_tool tests/scan.sh"
+step report report
+step prometheus "with_tool tests/prometheus.sh"
+step monitor monitor
+while read -r commit; do
+  step "upgrade-$commit-nodes" "with_tool tests/upgrade.sh $commit"
+  ! git cat-file -e "$commit:src/wsrep" 2>/dev/null || step "upgrade-$commit-servers" "upgrade_servers $commit"
+done < <(grep -v '^#' tests/released)
+shares mariadb-faults 6 faults
+for part in cuts durable machines switch tools options; do step mariadb-$part "servers $part"; done
+shares mariadb-suites-all 2 "suites all"
+step mariadb-suites-three "suites three"
+shares mariadb-suites-big 2 "suites big"
+for part in tool programs; do step cases-$part "cases $part"; done
+shares cases-servers 3 "cases servers"
+shares cases-machines 2 "cases machines"
+for debian in 12 13; do step booted-$debian "tests/mariadb/run.sh booted $debian"; done
+minutes="--minutes ${HAUBERK_CHAOS_MINUTES:-15}"
+step chaos "servers chaos $minutes"
+step segments "servers chaos $minutes --layout segments"
+step power-cuts "servers chaos $minutes --durable --cluster-rounds 10 --without ddl"
+step power-ddl "servers chaos $minutes --durable --cluster-rounds 10"
+step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
+
+# ---- running them ----
+
+# With a + if a file differs from it: such a run says nothing about the commit.
+commit_here() { echo "$(git rev-parse --short=8 HEAD)$([ -z "$(git status --porcelain)" ] || echo +)"; }
+
+show_status() {
+  local name commit date seconds
+  for name in "${names[@]}"; do
+    if [ -e "$passed/$name" ]; then
+      read -r commit date seconds <"$passed/$name"
+      printf '%-26s passed on %-9s at %s in %4s s, %s commits ago\n' "$name" "$commit" "$date" "$seconds" \
+        "$(git rev-list --count "${commit%+}..HEAD" 2>/dev/null || echo '?')"
+    else
+      printf '%-26s never passed here\n' "$name"
+    fi
+  done
 }
 
-# The same on six servers in two segments, with faults of the line and of the forwarders.
-step_segments() {
-  cmake/build.sh release -- hauberk_wsrep
-  tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --layout segments --minutes 20
-}
-
-# Durable clusters of real servers: 300 power cuts, 60 more amid DDL, and then all other faults.
-step_power() {
-  local failed=0 chaos=(tests/mariadb/run.sh chaos build/release/libhauberk_wsrep.so --durable --cluster-rounds 10)
-  cmake/build.sh release -- hauberk_wsrep hauberk_tool
-  "${chaos[@]}" --cuts 300 --without ddl || failed=1
-  "${chaos[@]}" --cuts 60 || failed=1
-  "${chaos[@]}" --minutes 10 --faults all || failed=1
-  return $failed
-}
-
-run() {  # STEP: in a shell of its own, so that `set -e` ends the step and not the night
-  local began=$SECONDS verdict=passed
+results=()
+run() {  # STEP
+  local began=$SECONDS commit code seconds verdict=FAILED
+  commit=$(commit_here)
   echo "=== $1"
-  bash -c "$(declare -p cores); $(declare -f "step_$1"); set -euo pipefail; step_$1" || verdict=FAILED
-  results+=("$1: $verdict in $((SECONDS - began)) s")
+  set +e
+  (set -e; eval "${command_of[$1]}")  # not in a condition, where bash would ignore -e
+  code=$? seconds=$((SECONDS - began))
+  set -e
+  if [ $code = 0 ]; then
+    verdict=passed
+    [ "$(commit_here)" = "$commit" ] || commit=${commit%+}+
+    mkdir -p "$passed"
+    echo "$commit $(date +%FT%R) $seconds" >"$passed/$1"
+  elif [ $code = $skipped ]; then
+    verdict=skipped
+  fi
+  results+=("$1: $verdict in $seconds s$([ $seconds -le 1200 ] || echo ', which is over 20 minutes')")
 }
 
-steps=("$@")
-[ ${#steps[@]} -gt 0 ] || steps=(simulator mutants model history rotation largest sanitizers embed debian13 clang lint valgrind fuzz scan report prometheus monitor upgrade mariadb booted chaos segments power)
-for step in "${steps[@]}"; do
-  declare -F "step_$step" >/dev/null || { echo "nightly: no step '$step'" >&2; exit 2; }
+[ "$*" != --status ] || { show_status; exit; }
+chosen=()
+for wanted in "$@"; do
+  count=${#chosen[@]}
+  for name in "${names[@]}"; do [[ $name- != "$wanted"-* ]] || chosen+=("$name"); done
+  [ ${#chosen[@]} -gt "$count" ] || { echo "nightly: no step '$wanted'; --status lists them" >&2; exit 2; }
 done
-cmake/install-deps.sh clang clang-tidy clang-format doxygen libclang-rt-14-dev valgrind spin testssl.sh chromium fonts-dejavu-core
-for step in "${steps[@]}"; do run "$step"; done
+if [ $# -eq 0 ]; then
+  here=$(commit_here)
+  for name in "${names[@]}"; do
+    [[ $here != *+ ]] && grep -qs "^$here " "$passed/$name" || chosen+=("$name")
+  done
+fi
+for name in "${chosen[@]}"; do run "$name"; done
 
 echo "=== nightly"
-printf '%s\n' "${results[@]}"
+printf '%s\n' "${results[@]:-all steps have passed on this commit}"
 [[ "${results[*]}" != *FAILED* ]]

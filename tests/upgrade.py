@@ -1,7 +1,7 @@
-# What tests/upgrade.sh does with its two programs: upgrade.py BEFORE NOW FOLDER
+# What tests/upgrade.sh does with its two programs: upgrade.py BEFORE PROTOCOL NOW PROTOCOL FOLDER OPTIONS
 import hashlib, json, os, signal, socket, subprocess, sys, time
 
-before, now, work = sys.argv[1:]
+before, protocol_before, now, protocol_now, work, more_options = sys.argv[1:]
 patience = 60  # seconds, for each thing that is waited for
 names = ["n1", "n2", "n3"]
 started = []
@@ -20,7 +20,8 @@ class Node:
             gcs.fc_policy=demote; socket.ssl_compression=lz4; socket.ssl_profile=strict
             gmcast.listen_addr=127.0.0.1:{ports[number]}; gmcast.peers={','.join(f'127.0.0.1:{one}' for one in ports)}
             socket.ssl_cert={work}/certs/{self.name}.pem; socket.ssl_key={work}/certs/{self.name}-key.pem
-            socket.ssl_ca={work}/certs/ca.pem; pc.bootstrap={'yes' if is_first else 'no'}"""
+            socket.ssl_ca={work}/certs/ca.pem; pc.bootstrap={'yes' if is_first else 'no'}
+            {more_options}"""
         load = ["--count", "1000000", "--rate", "300", "--size", "200"]
         with open(self.out, "wb") as out, open(self.log, "wb") as log:
             self.process = subprocess.Popen([program, "node", "--json", "--digest", *load, "--options", options],
@@ -121,7 +122,8 @@ try:
     up = [replace(number, now) for number in (0, 1, 2)]
     down = [replace(number, before) for number in (2, 1, 0)]
     demand(f"the newer protocol is spoken while all have it, and only then: {up + down}",
-           up[0] == up[1] == down[0] == down[1] and up[2] == up[0] + 1 and down[2] is None)
+           up[0] == up[1] == down[0] == down[1] == int(protocol_before)
+           and up[2] == int(protocol_now) and down[2] is None)
     for one in group: one.leave()
     check()
 finally:

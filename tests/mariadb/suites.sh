@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # MariaDB's own test suites for its clusters, with a provider of ours, compared with what Galera's gets on such a machine
 # (suites/reference.tsv: test, result, milliseconds).
-#   tests/mariadb/suites.sh PROVIDER quick | all | three | big | TEST…      for example  … galera.galera_bf_abort
+#   tests/mariadb/suites.sh PROVIDER quick | all [K/N] | three | big [K/N] | TEST…      for example  … galera.galera_bf_abort
 # `all`: those with two servers; `three`: with three or more; `big`: the long ones (suites/big.tsv).
+# K/N takes each Nth of the tests in the table, from the Kth on.
 # `quick` is what continuous integration runs: suites/quick.txt. Fails if a test fails that passes with Galera's,
 # unless suites/differs.tsv says why it has to.
 # The table is that of MariaDB 10.11. For another version set REFERENCE to Galera's provider: the tests then run with that one first.
@@ -22,6 +23,11 @@ case ${1:-all} in
     mapfile -t tests < <(echo --big-test; cut -f 1 "$reference" | cut -d @ -f 1 | sort -u) ;;
   *) tests=("$@") ;;
 esac
+if [[ ${2:-} == */* ]]; then
+  [ "$1" = big ] && flags=(--big-test) pattern=. || flags=() pattern='^galera(_sr)?\.'
+  mapfile -t tests < <(grep -E "$pattern" "$reference" | cut -f 1 | cut -d @ -f 1 | sort -u | sed -n "${2/\//\~}p")
+  tests=("${flags[@]}" "${tests[@]}")
+fi
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -4,7 +4,7 @@
 # before the last one.
 #
 #   tests/tidy/lint.py [--minutes N] [--since COMMIT]
-#   tests/tidy/lint.py --all | FILE...
+#   tests/tidy/lint.py --all [FILE...] | FILE...
 #
 # After N minutes it begins nothing else: the next run goes on there. The changed files of a folder are looked at as one
 # source, in a sixth of the time; the few checks that look at a main file alone are left to --all.
@@ -83,7 +83,7 @@ def compile_commands():
     """Of each source, up to the file, from a build folder that is configured and not built."""
     subprocess.run(["cmake/install-deps.sh", "clang", "clang-tidy"], cwd=ROOT, check=True)
     output("cmake", "-S", ".", "-B", BUILD, "-G", "Ninja", "-DCMAKE_C_COMPILER=clang", "-DCMAKE_CXX_COMPILER=clang++",
-           "-DHAUBERK_UNITY=OFF")
+           "-DHAUBERK_UNITY=OFF", "-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON")
     output("ninja", "-C", BUILD, "generated/proto/hauberk.pb.h", "generated/proto/wsrep.pb.h")
     known = {}
     for entry in json.loads((BUILD / "compile_commands.json").read_text()):
@@ -145,7 +145,7 @@ def main():
     CACHE.mkdir(parents=True, exist_ok=True)
     rules, filters = ["--checks=-clang-analyzer-*"], []
     if asked.all:
-        rules, files = [], output("git", "ls-files", "*.cpp").split()
+        rules, files = [], asked.files or output("git", "ls-files", "*.cpp").split()
     elif asked.files:
         files = asked.files
     else:

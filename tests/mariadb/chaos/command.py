@@ -189,8 +189,6 @@ def main(given: argparse.Namespace) -> int:
     try:
         given.faults = faults_of(given)
         check_files(given)
-        if given.durable and given.older:
-            raise Broken("an older provider cannot be durable")
         if given.cuts and not {"power-cut", *CUTS}.intersection(given.faults):
             raise Broken("--cuts needs a fault that cuts the power")
         withdraw()
