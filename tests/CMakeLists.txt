@@ -43,6 +43,9 @@ foreach(room IN LISTS rooms)
     hauberk_test(unit_${room} unit ${sources})
   endif()
 endforeach()
+if(HAUBERK_SANITIZE STREQUAL "thread")  # it has an operator new of its own; the sanitizer still sees malloc
+  target_link_options(unit_tls PRIVATE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize-link-c++-runtime>)
+endif()
 
 foreach(ring simulator scenario loopback wsrep mariadb capi abi tool monitor examples fuzz tidy consumer)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${ring}/CMakeLists.txt)
