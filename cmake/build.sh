@@ -34,10 +34,10 @@ for part in tool bench tests; do
   [ -z "$(missing_packages $part)" ] || settings+=("-DHAUBERK_${part^^}=OFF")
 done
 if command -v ccache >/dev/null; then
-  # Builds in different folders share what they can. CMake reads the launchers only for a new folder, so installing
-  # ccache does not make an existing one compile again.
+  # Builds in different folders share what they can. A folder that began without ccache stays so, since it would
+  # compile everything again.
   export CCACHE_BASEDIR=$PWD CCACHE_NOHASHDIR=1 CCACHE_SLOPPINESS=pch_defines,time_macros
-  export CMAKE_CXX_COMPILER_LAUNCHER=ccache CMAKE_C_COMPILER_LAUNCHER=ccache
+  [ -e "build/$name/CMakeCache.txt" ] || settings+=(-DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache)
 fi
 preset=release
 [[ $(cmake --list-presets) != *"\"$name\""* ]] || preset=$name
