@@ -16,6 +16,7 @@ folder=$cases/$kind programs=("$build/bin/hauberk")
 [ "$kind" != tool ] || folder=$cases
 [[ $kind != @(servers|machines) ]] || programs+=("$build/libhauberk_wsrep.so")
 mapfile -t scripts < <(printf '%s\n' "$folder"/*.sh | grep -vE '/(run|lib|[^/]*-lib)\.sh$' | sed -n "${share/\//\~}p")
+[ ${#scripts[@]} -gt 0 ] || { echo "cases: share $share of $folder has no case" >&2; exit 2; }
 
 surprises=()
 for script in "${scripts[@]}"; do

@@ -13,11 +13,10 @@ export HAUBERK_WERROR=ON
 passed=${XDG_STATE_HOME:-$HOME/.local/state}/hauberk/nightly  # a file for each step: commit, date, seconds
 tool=build/release/bin/hauberk provider=build/release/libhauberk_wsrep.so
 clang=(-DCMAKE_C_COMPILER=clang -DCMAKE_CXX_COMPILER=clang++)
-skipped=77
 
 # ---- what steps do ----
 
-need() { cmake/install-deps.sh --only "$@"; }
+need() { cmake/install-deps.sh "$@"; }
 release() { cmake/build.sh release -- "$@"; }
 with_tool() { release hauberk_tool; HAUBERK=$tool "$@"; }
 servers() {  # COMMAND [ARGUMENT…]
@@ -54,7 +53,7 @@ other_compiler() {
 # Finds a file that compiles only behind another one.
 file_by_file() {  # K/N
   local objects
-  need tests clang
+  need clang
   cmake -S . -B build/files -G Ninja "${clang[@]}" -DCMAKE_BUILD_TYPE=None -DHAUBERK_UNITY=OFF -DHAUBERK_WERROR=ON \
     -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
   mapfile -t objects < <(ninja -C build/files -t targets all | grep -oP '^[^:]+\.cpp\.o(?=:)' | sort | share_of "$1")
@@ -77,13 +76,15 @@ under_valgrind() {
   local program programs failed=0
   local how=(--quiet --error-exitcode=9 --leak-check=full --show-leak-kinds=definite --errors-for-leak-kinds=definite)
   need valgrind
-  release
-  mapfile -t programs < <(find build/release/tests -maxdepth 1 -name 'unit_*' -type f -perm -u+x | sort)
+  programs=(tests/unit/*)
+  programs=("${programs[@]/tests\/unit\//unit_}")
+  cmake/build.sh valgrind -DCMAKE_BUILD_TYPE=RelWithDebInfo -DCMAKE_CXX_FLAGS_RELWITHDEBINFO='-O1 -g1' -- \
+    "${programs[@]}" capi_programs
   for program in "${programs[@]}"; do
     echo "valgrind $program"
-    valgrind "${how[@]}" "$program" --gtest_brief=1 || failed=1
+    valgrind "${how[@]}" "build/valgrind/tests/$program" --gtest_brief=1 || failed=1
   done
-  valgrind "${how[@]}" --trace-children=yes build/release/tests/capi/capi_programs --gtest_filter='*C99*' || failed=1
+  valgrind "${how[@]}" --trace-children=yes build/valgrind/tests/capi/capi_programs --gtest_filter='*C99*' || failed=1
   return $failed
 }
 
@@ -136,9 +137,10 @@ upgrade_servers() {  # COMMIT
 }
 
 faults() {  # K/N
-  local name failed=()
+  local name chosen failed=()
   release hauberk_wsrep hauberk_tool
-  for name in $(tests/mariadb/run.sh faults | cut -d ' ' -f 1 | grep -vxE 'mixed|older-folders' | share_of "$1"); do
+  chosen=$(python3 -B tests/mariadb/main.py faults | cut -d ' ' -f 1 | grep -vxE 'mixed|older-folders' | share_of "$1")
+  for name in $chosen; do
     tests/mariadb/run.sh fault "$name" $provider || failed+=("$name")
   done
   [ ${#failed[@]} -eq 0 ] || { echo "FAILED: ${failed[*]}"; return 1; }
@@ -174,9 +176,9 @@ step clang other_compiler
 shares files 2 file_by_file
 step lint-style style
 shares lint 16 lint
-step embed tests/consumer/embed.sh
+step embed "need; tests/consumer/embed.sh"
 for part in g++ clang++ mariadb; do step debian13-$part "tests/debian13.sh $part"; done
-step scan "need testssl.sh; with_tool tests/scan.sh"
+step scan "need testssl.sh; release shared_folder; with_tool tests/scan.sh"
 step report report
 step prometheus "with_tool tests/prometheus.sh"
 step monitor monitor
@@ -196,8 +198,8 @@ for debian in 12 13; do step booted-$debian "tests/mariadb/run.sh booted $debian
 minutes="--minutes ${HAUBERK_CHAOS_MINUTES:-15}"
 step chaos "servers chaos $minutes"
 step segments "servers chaos $minutes --layout segments"
-step power-cuts "servers chaos $minutes --durable --cluster-rounds 10 --without ddl"
-step power-ddl "servers chaos $minutes --durable --cluster-rounds 10"
+for k in 1 2 3; do step power-cuts-$k "servers chaos --cuts 100 --durable --cluster-rounds 10 --without ddl"; done
+step power-ddl "servers chaos --cuts 60 --durable --cluster-rounds 10"
 step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
 
 # ---- running them ----
@@ -215,6 +217,7 @@ show_status() {
     else
       printf '%-26s never passed here\n' "$name"
     fi
+    [ ! -e "$passed/$name.failed" ] || printf '%-26s and its last run FAILED, on %s\n' "" "$(cat "$passed/$name.failed")"
   done
 }
 
@@ -223,6 +226,7 @@ run() {  # STEP
   local began=$SECONDS commit code seconds verdict=FAILED
   commit=$(commit_here)
   echo "=== $1"
+  mkdir -p "$passed"
   set +e
   (set -e; eval "${command_of[$1]}")  # not in a condition, where bash would ignore -e
   code=$? seconds=$((SECONDS - began))
@@ -230,10 +234,12 @@ run() {  # STEP
   if [ $code = 0 ]; then
     verdict=passed
     [ "$(commit_here)" = "$commit" ] || commit=${commit%+}+
-    mkdir -p "$passed"
     echo "$commit $(date +%FT%R) $seconds" >"$passed/$1"
-  elif [ $code = $skipped ]; then
+    rm -f "$passed/$1.failed"
+  elif [[ $1 == cases-* && $code == 77 ]]; then
     verdict=skipped
+  else
+    echo "$commit" >"$passed/$1.failed"
   fi
   results+=("$1: $verdict in $seconds s$([ $seconds -le 1200 ] || echo ', which is over 20 minutes')")
 }
@@ -248,7 +254,7 @@ done
 if [ $# -eq 0 ]; then
   here=$(commit_here)
   for name in "${names[@]}"; do
-    [[ $here != *+ ]] && grep -qs "^$here " "$passed/$name" || chosen+=("$name")
+    [[ $here != *+ && ! -e $passed/$name.failed ]] && grep -qs "^$here " "$passed/$name" || chosen+=("$name")
   done
 fi
 for name in "${chosen[@]}"; do run "$name"; done

@@ -24,6 +24,7 @@ case ${1:-all} in
   *) tests=("$@") ;;
 esac
 if [[ ${2:-} == */* ]]; then
+  [[ $1 == @(all|big) && $2 =~ ^[1-9]/[1-9]$ ]] || { echo "suites: only all and big take a share, such as 1/2" >&2; exit 2; }
   [ "$1" = big ] && flags=(--big-test) pattern=. || flags=() pattern='^galera(_sr)?\.'
   mapfile -t tests < <(grep -E "$pattern" "$reference" | cut -f 1 | cut -d @ -f 1 | sort -u | sed -n "${2/\//\~}p")
   tests=("${flags[@]}" "${tests[@]}")

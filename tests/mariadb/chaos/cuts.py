@@ -363,10 +363,13 @@ def larger_half(site: Site) -> None:
         site.network.cut((one.name, other.name) for one in site.servers
                          for other in site.servers
                          if (one.number < 3) != (other.number < 3))
-        time.sleep(12)
-        demand(f"three are primary: {describe(site)}",
-               [one.is_synced() for one in site.servers]
-               == [False] * 2 + [True] * 3)
+
+        def are_three_primary() -> bool:
+            return ([one.is_synced() for one in site.servers]
+                    == [False] * 2 + [True] * 3)
+        wait("three are primary", are_three_primary)
+        time.sleep(12)  # in which the two must not go on
+        demand(f"it stays so: {describe(site)}", are_three_primary())
 
 
 SPLIT = "pc.ignore_sb=true"
