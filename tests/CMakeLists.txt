@@ -39,13 +39,13 @@ endfunction()
 file(GLOB rooms RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/unit CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/*)
 foreach(room IN LISTS rooms)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS unit/${room}/*.cpp)
+  if(HAUBERK_SANITIZE STREQUAL "thread")  # whose operator new cannot be replaced; that test has one thread
+    list(FILTER sources EXCLUDE REGEX "/allocation_test\\.cpp$")
+  endif()
   if(sources)
     hauberk_test(unit_${room} unit ${sources})
   endif()
 endforeach()
-if(HAUBERK_SANITIZE STREQUAL "thread")  # it has an operator new of its own; the sanitizer still sees malloc
-  target_link_options(unit_tls PRIVATE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize-link-c++-runtime>)
-endif()
 
 foreach(ring simulator scenario loopback wsrep mariadb capi abi tool monitor examples fuzz tidy consumer)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${ring}/CMakeLists.txt)
