@@ -63,7 +63,16 @@ void node::lose_rollbacks() {
 bool node::end_rollback(std::uint64_t transaction) {
   const std::lock_guard hold(mutex_);
   const auto found = rollbacks_.extract(transaction);
+  rollback_ended_.notify_all();
   return !found.empty() && found.mapped().is_known;
+}
+
+bool node::await_rollbacks(gate::clock::time_point until) {
+  std::shared_lock hold(mutex_);
+  const auto open = rollbacks_;
+  return rollback_ended_.wait_until(hold, until, [&] {
+    return std::ranges::none_of(open, [&](const auto& one) { return rollbacks_.contains(one.first); });
+  });
 }
 
 bool node::begin_change(position_t at) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <atomic>
+#include <condition_variable>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -136,6 +137,8 @@ struct node {
   void lose_rollbacks();                    ///< those on their way may never come
   /// All were told. True: this server has to roll back, too.
   bool end_rollback(std::uint64_t transaction);
+  /// Waits until those that are on their way now have come back. False: one has not by that time.
+  [[nodiscard]] bool await_rollbacks(gate::clock::time_point until);
   /// It is on its way back into the primary component.
   void note_joined();
   /// Has the server told that it is synced, as soon as it has nearly caught up.
@@ -193,6 +196,7 @@ struct node {
     bool is_sent = false;
   };
   std::map<std::uint64_t, rollback> rollbacks_;
+  std::condition_variable_any rollback_ended_;
   std::mutex rollbacks_mutex_;  // held while they are sent
 };
 

@@ -30,6 +30,20 @@ class ProviderParts : public ClusterTest {
   static inline std::uint32_t next_row = 0;
 };
 
+TEST_F(ProviderParts, a_read_that_waits_comes_after_their_rollback) {
+  start(3);
+  for (std::size_t i = 0; i < 60; ++i) {
+    played_server& server = at(i % 3);
+    session one(server);
+    ASSERT_TRUE(one.add(1 + static_cast<std::uint32_t>(i % 3), 5) && one.send_part());
+    const abi::seqno last_sent = server.stat("last_committed");
+    one.roll_back();
+    abi::gtid read{};
+    ASSERT_EQ(server.provider.sync_wait(&server.provider, nullptr, -1, &read), abi::ok);
+    ASSERT_GT(read.position, last_sent) << server.name << " in round " << i;
+  }
+}
+
 TEST_F(ProviderParts, outlive_a_server_that_joins) {
   start(2);
   session one(at(0));

@@ -340,6 +340,8 @@ abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds t
     const auto group = of_.out.to();
     if (!group) return abi::connection_failed;
     ++of_.counted.causal_reads;
+    // ROLLBACK does not wait for the group, and a fence covers only what is committed.
+    if (of_.has_quorum && !of_.await_rollbacks(until)) return abi::connection_failed;
     auto fence = group->fence(timeout);
     for (const auto since = hiccup::clock::now(); !fence && fence.error().code == errc::not_primary &&
                                                   gate::clock::now() < until &&
