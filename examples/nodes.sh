@@ -31,7 +31,7 @@ prepare() {  # PROGRAM
   local root
   root=$(dirname "${BASH_SOURCE[0]}")/..
   if [ -z "${HAUBERK:-}" ] || [ -z "${PROGRAM:-}" ]; then
-    echo "== building build/demo (the first time takes about two minutes)"
+    echo "== building build/demo (the first time takes two to three minutes)"
     "$root/cmake/build.sh" demo -- hauberk_tool "$1"
   fi
   hauberk=$(realpath -e -- "${HAUBERK:-$root/build/demo/bin/hauberk}")

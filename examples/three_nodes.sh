@@ -92,7 +92,7 @@ fail() {
 # ---- the tool ----
 
 if [ -z "${HAUBERK:-}" ]; then
-  echo "== building build/demo (the first time takes about two minutes)"
+  echo "== building build/demo (the first time takes two to three minutes)"
   "$here/../cmake/install-deps.sh" --only tool openssl
   "$here/../cmake/build.sh" demo -- hauberk_tool
   HAUBERK=$here/../build/demo/bin/hauberk

@@ -1,7 +1,6 @@
 # Servers that apply nothing for long, for a backup or a copy: they stay members, and their states are true.
 import pathlib
 import re
-import time
 
 from faults import fault
 from faults.copying import fill
