@@ -19,4 +19,5 @@ hauberk_test(loopback_asio loopback ${sources})  # programs on Boost.Asio
 file(GLOB sources CONFIGURE_DEPENDS process/*.cpp)
 hauberk_test(loopback_process loopback ${sources} net/raw_socket.cpp)  # a program that forks or ends with groups open
 
-set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_SOURCE_DIR}/weights.cmake)
+configure_file(weights.cmake weights.cmake @ONLY)
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/weights.cmake)

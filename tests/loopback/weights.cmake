@@ -1,9 +1,9 @@
 # ctest reads this after it has found the tests.
 
-# These keep a group under load, and take about half a core.
+# These keep a group under load, and take about half a core. With a sanitizer every test has a whole one.
 set(loaded ${loopback_group_TESTS} ${loopback_hostile_TESTS} ${loopback_streams_TESTS})
 list(FILTER loaded INCLUDE REGEX "Group(Reload|Anchors|Packing|Rotation)|Floods|LoadedStream")
-if(loaded)
+if(loaded AND "@HAUBERK_SANITIZE@" STREQUAL "")
   set_tests_properties(${loaded} PROPERTIES PROCESSORS 2)
 endif()
 
