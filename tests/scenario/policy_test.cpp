@@ -131,5 +131,21 @@ TEST(scenario, policy_changes) {
   s.check();
 }
 
+TEST(scenario, proposals_delay_no_removal) {
+  script s("proposals_delay_no_removal", 3);
+  s.found(3);
+  s.note("n3 is cut off. n2 asks for a policy again and again, which n3 cannot prove");
+  s.cut({3}, {1, 2});
+  const replica::settings how = ordinary();
+  const duration pace = how.suspect_timeout / 2;
+  for (duration past{}; past < how.inactive_timeout + how.suspect_timeout + 2 * pace; past += pace) {
+    s.propose(2, "new");
+    s.run(pace);
+  }
+  EXPECT_EQ(s.core(1).current_view()->members.size(), 2U);
+  EXPECT_EQ(s.core(1).current_view()->policy.text, "new");
+  s.check();
+}
+
 }  // namespace
 }  // namespace hauberk::scenario

@@ -122,8 +122,7 @@ bool admission::takes_its_name(candidate& c, view& next) {
     return false;
   }
   const bool is_certain = is_down && my_.is_silent(old->seat, my_.settings.surely_silent_after());
-  const time_point gate =
-      std::max(my_.removal_gate(old->seat), my_.views.committed_since + my_.settings.lease_max());
+  const time_point gate = my_.proposal_gate(old->seat);
   if (!is_proven && !(is_certain && gate <= my_.now)) return false;
   next.lost.push_back(*old);
   next.members.erase(old);

@@ -96,8 +96,7 @@ void evictions::apply(const eviction& c, view& next) {
       next.evicted.push_back(*at);
     } else if (notice_.to == c.seat && is_mute) {
       if (p != nullptr && p->seat == c.seat.number) heartbeats_.condemn(*p, true);
-      if (std::max(my_.removal_gate(c.seat), my_.views.committed_since + my_.settings.lease_max()) > my_.now)
-        return;
+      if (my_.proposal_gate(c.seat) > my_.now) return;
       next.lost.push_back(*at);
     } else {
       return;

@@ -167,9 +167,7 @@ void membership::judge_member(const member& m, view& next) {
   const bool is_lost = my_.is_silent(m.seat, patience);
   if (p != nullptr && p->seat == m.seat.number) heartbeats_.condemn(*p, is_lost);  // one-sided is down, too
   if (is_lost) {
-    // Every lease from the view before the last one must have run out, whoever granted it.
-    const time_point gate =
-        std::max(my_.removal_gate(m.seat), my_.views.committed_since + my_.settings.lease_max());
+    const time_point gate = my_.proposal_gate(m.seat);
     if (gate > my_.now) return;
     next.lost.push_back(m);
     next.members.erase(at);

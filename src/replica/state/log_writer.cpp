@@ -152,7 +152,9 @@ void log_writer::put_in_force(position_t at) {
   own_.views.committed = v;
   own_.views.committed_at = at;
   own_.views.committed_since = my_.now;
-  if (v->policy.step == policy_step::none || my_.views.shown == 0) own_.views.shown = v->number;
+  if (v->policy.step != policy_step::none && my_.views.shown != 0) return;
+  own_.views.shown = v->number;
+  own_.views.shown_since = my_.now;
 }
 
 void log_writer::apply_past() {

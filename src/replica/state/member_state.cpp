@@ -125,6 +125,12 @@ time_point member_state::removal_gate(const seat_id& whose) const {
   return p->second.last_counted_beat_at + settings.lease_max();
 }
 
+// Every lease from a view with other members or weights must have run out, whoever granted it. The steps of a
+// policy repeat both, so they delay no removal.
+time_point member_state::proposal_gate(const seat_id& whose) const {
+  return std::max(removal_gate(whose), views.shown_since + settings.lease_max());
+}
+
 // A link whose beats do not come back for this long is replaced by a way over a third member. It is tried
 // again with every beat. Beats and echoes wait for the next turn at each end, hence several periods.
 duration member_state::stale_after() const {

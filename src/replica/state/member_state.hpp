@@ -25,6 +25,7 @@ struct known_views {
   position_t newest_at = 0, committed_at = 0;
   time_point committed_since{};
   std::uint64_t shown = 0;  ///< number of the last committed view of members
+  time_point shown_since{};
 };
 
 /// The log, and what follows from its entries.
@@ -168,6 +169,8 @@ struct member_state : role_state, log_state {
   [[nodiscard]] bool is_led_by_live() const;
   /// When my echoes no longer let that seat believe that it is primary.
   [[nodiscard]] time_point removal_gate(const seat_id& whose) const;
+  /// When a leader may propose a view without that seat.
+  [[nodiscard]] time_point proposal_gate(const seat_id& whose) const;
 
   // ---- links ----
   [[nodiscard]] duration stale_after() const;
