@@ -14,7 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr base::duration rest_least = 1ms, looks_again = 100ms;
-constexpr std::uint64_t batch_bytes = 1U << 20U, batch_bytes_max = 8U << 20U;
+constexpr std::uint64_t batch_bytes_max = 8U << 20U;
 /// On the way to a disk that is slow. What does not fit stays in the window; what leaves that is brought out
 /// of other members' files.
 constexpr std::uint64_t waiting_bytes_max = 32U << 20U;
@@ -29,10 +29,6 @@ std::uint64_t bytes_of(const replica::past& what) {
 }
 
 }  // namespace
-
-std::string range_text(position_t first, position_t last) {
-  return first == 0 ? "nothing yet" : "positions " + std::to_string(first) + " to " + std::to_string(last);
-}
 
 result<replica::past> history_range::next(const history::ring* all) {
   if (all == nullptr) return error(errc::bad_file, "the history file cannot be used any more");
@@ -81,7 +77,7 @@ class history_file::own_source final : public past_source {
 
 bool history_file::open(replica::view_ptr decided, std::optional<position_t> end) {
   std::error_code unknown;
-  delivered_ = settings_.recovered ? settings_.recovered->position : 0;
+  writer_.note_delivered(settings_.recovered ? settings_.recovered->position : 0);
   if (settings_.arbitrator && !std::filesystem::exists(settings_.history_file, unknown))
     return false;  // it needs one only in a durable group
   return open_now(std::move(decided), end);
@@ -89,55 +85,32 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
 
 bool history_file::open_now(replica::view_ptr decided, std::optional<position_t> end) {
   if (settings_.history_file.empty() || (settings_.is_guest && !settings_.stands_in)) return false;
-  auto disk = open_history(settings_);
-  if (!disk) {
-    settings_.log(
-        base::level::warning,
-        disk.error().text + "; the history is kept only in memory" +
-            (settings_.common.is_durable ? ", and this node is no keeper until it is started again" : ""));
-    return false;
-  }
-  disk_ = std::move(*disk);
-  ring_.emplace(*disk_, disk_->bytes());
-  keeper_.emplace(*ring_, std::min(batch_bytes, settings_.replication.window_bytes / 8));
-  if (ring_->is_end_damaged())
-    settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                            " has lost entries that were synced: check its disk");
-  // What a killed process has written may not be on the disk yet.
-  if (const auto done = end == position_t{0} ? keeper_->forget() : keeper_->sync(0); !done) {
-    fail(done.error());
-    return false;
-  }
-  if (end && !keeper_->has_id() && !ring_->cut(*end)) ring_->clear({});
-  kept_ = keeper_->state();
-  fed_ = {ring_->history(), ring_->last()};
-  last_written_ = ring_->last();
-  opened_ = {std::move(decided), ring_->first(), ring_->last_message()};
-  settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +
-                                       range_text(ring_->first(), ring_->last()) + ", and room for " +
-                                       std::to_string(disk_->bytes() >> 20U) + " MiB");
+  if (!writer_.open(end)) return false;
+  kept_ = writer_.state();
+  fed_ = writer_.end();
+  opened_ = {std::move(decided), writer_.ring()->first(), writer_.ring()->last_message()};
   thread_.emplace(settings_.sockets.threads, "hauberk-history");
   ages_.push_back({fed_.position, net::transport::now()});
   use(settings_.replication.batch_delay);
-  is_open_ = true;
+  writer_.begin();
   return true;
 }
 
 result<void> history_file::change_key(const std::string& key_file) {
-  if (!is_open_ || !thread_) return change_history_key(nullptr, key_file, settings_);
+  if (!writer_.is_open() || !thread_) return change_history_key(nullptr, key_file, settings_);
   const auto done = std::make_shared<std::promise<result<void>>>();
   auto answer = done->get_future();
-  thread_->run(
-      [this, done, key_file] { done->set_value(change_history_key(disk_.get(), key_file, settings_)); });
+  thread_->run([this, done, key_file] { done->set_value(writer_.change_key(key_file)); });
   while (answer.wait_for(looks_again) != std::future_status::ready)
-    if (!is_open_) return error(errc::closed, "the history file was closed while its key was changed");
+    if (!writer_.is_open())
+      return error(errc::closed, "the history file was closed while its key was changed");
   return answer.get();
 }
 
 void history_file::stop() {
   if (!thread_) return;
   const auto written = std::make_shared<std::promise<void>>();
-  const bool was_open = is_open_.exchange(false);
+  const bool was_open = writer_.close();
   thread_->run([written] { written->set_value(); });
   (void)written->get_future().wait_for(was_open ? ends_within : 0s);
   thread_->stop();
@@ -157,15 +130,14 @@ std::uint64_t history_file::delivered_bytes() const {
 }
 
 void history_file::forget() {
-  if (!is_open_) return;
+  if (!writer_.is_open()) return;
   fed_ = {};
   opened_ = {};
-  first_ = last_written_ = 0;
+  writer_.hide();
   const bool reports = is_keeper();
   if (reports) begin_work();
   thread_->run([this, reports] {
-    if (const auto done = keeper_ ? keeper_->forget() : result<void>(); !done) fail(done.error());
-    first_ = last_written_ = 0;
+    writer_.forget();
     if (reports) report(0, {});
   });
 }
@@ -176,17 +148,18 @@ bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max
 
 void history_file::feed() {
   if (is_keeper()) {
-    if (is_open_ && gap_ == gap::none) (void)take_as_keeper();
+    if (writer_.is_open() && gap_ == gap::none) (void)take_as_keeper();
     return;
   }
-  const std::uint64_t enough = std::min(batch_bytes, settings_.replication.window_bytes / 8);
+  const std::uint64_t enough = history_batch_bytes(settings_);
   const bool is_due = strand_.now >= fed_at_ + rest() || delivered_bytes() - fed_bytes_ >= enough;
-  if (!is_open_ || !is_due || is_behind() || gap_ != gap::none) return;
+  if (!writer_.is_open() || !is_due || is_behind() || gap_ != gap::none) return;
   if (auto by = strand_.replica->current_view()) take(std::move(by));
 }
 
 void history_file::feed_rest() {
-  if (const auto by = strand_.replica->current_view(); by && is_open_ && gap_ == gap::none && !is_keeper())
+  if (const auto by = strand_.replica->current_view();
+      by && writer_.is_open() && gap_ == gap::none && !is_keeper())
     while (take(by)) continue;
 }
 
@@ -220,7 +193,7 @@ void history_file::gather(batch& to) {
 }
 
 void history_file::take_brought(const replica::past& what, const replica::view_ptr& of) {
-  if (!is_open_) return;
+  if (!writer_.is_open()) return;
   if (!is_keeper()) follow(*of);
   if (what.last() <= fed_.position || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
   batch made{.by = of, .is_brought = true};
@@ -250,7 +223,7 @@ void history_file::add(batch& to, replica::past what) {
 
 void history_file::note_age() {
   constexpr auto usual = 1min;
-  while (ages_.size() > 1 && ages_[1].position < first_) ages_.pop_front();
+  while (ages_.size() > 1 && ages_[1].position < first()) ages_.pop_front();
   if (strand_.now >= ages_.back().at + std::max<base::duration>(usual, age() / 1000))
     ages_.push_back({fed_.position, strand_.now});
 }
@@ -266,7 +239,7 @@ void history_file::hand_over(batch what) {
     const std::uint64_t bytes = what.bytes;
     const bool is_followed = what.is_followed = may_share_sync && --brought_waiting_ != 0;
     const auto began = net::transport::now();
-    write(std::move(what));
+    writer_.write(std::move(what));
     const bool was_behind = is_behind();
     waiting_bytes_ -= bytes;
     if (is_followed) return strand_.post([this] { work_ = {work_.count - 1, strand_.now, work_.warns_at}; });
@@ -276,22 +249,16 @@ void history_file::hand_over(batch what) {
 }
 
 void history_file::look(std::function<void(const history::ring*)> task) {
-  thread_->run([this, task = std::move(task)] { task(ring_ ? &*ring_ : nullptr); });
+  thread_->run([this, task = std::move(task)] { task(writer_.ring()); });
 }
 
-// Batches that wait for the disk go by it, too.
 void history_file::keep_from(position_t first) {
-  if (!is_open_ || settings_.spool_bytes == std::uint64_t{0} || kept_from_.exchange(first) == first) return;
-  thread_->run([this] {
-    if (!ring_) return;
-    ring_->keep_from(kept_from_, spool_);
-    first_ = ring_->first();
-    is_loss_told_ = false;
-  });
+  if (!writer_.is_open() || settings_.spool_bytes == std::uint64_t{0} || !writer_.want_from(first)) return;
+  thread_->run([this] { writer_.keep_wanted(); });
 }
 
 std::optional<recovered_position> history_file::take_gap() {
-  if (!is_open_ || gap_ != gap::found || !is_at_rest()) return std::nullopt;
+  if (!writer_.is_open() || gap_ != gap::found || !is_at_rest()) return std::nullopt;
   gap_ = gap::asked;
   return fed_;
 }
@@ -305,7 +272,7 @@ recovered_position history_file::beyond(const recovered_position& from) const {
   if (!kept_.id.is_nil())
     return is_at_rest() && gap_ == gap::none ? stored_beyond(from) : recovered_position{};
   const auto& [decided, first, last_message] = opened_;
-  if (!is_open_ || !decided || from.history.is_nil() || !decided->continues(from)) return {};
+  if (!writer_.is_open() || !decided || from.history.is_nil() || !decided->continues(from)) return {};
   const position_t upto = std::min(last_of(*decided), last_message);
   if (from.position + 1 < first || upto <= from.position) return {};
   return {decided->history, upto};
@@ -313,7 +280,7 @@ recovered_position history_file::beyond(const recovered_position& from) const {
 
 std::pair<position_t, position_t> history_file::range_around(const recovered_position& point) const {
   const replica::view* line = kept_.can_claim() ? &kept_.newest() : opened_.decided.get();
-  if (!is_open_ || line == nullptr || point.history.is_nil() || !line->continues(point)) return {};
+  if (!writer_.is_open() || line == nullptr || point.history.is_nil() || !line->continues(point)) return {};
   const position_t last = last_of(*line);
   if (opened_.first == 0 || point.position < opened_.first || point.position > last) return {};
   return {opened_.first, last};
@@ -324,57 +291,10 @@ past_source_ptr history_file::source(const recovered_position& from, const recov
 }
 
 base::time_point history_file::next_deadline() const {
-  const bool is_waiting = is_open_ && !is_keeper() && !settings_.arbitrator && gap_ == gap::none &&
+  const bool is_waiting = writer_.is_open() && !is_keeper() && !settings_.arbitrator && gap_ == gap::none &&
                           !is_behind() && !strand_.is_out && numbers_.count.group.committed > fed_.position &&
                           strand_.replica->current_view();
   return is_waiting ? std::max(fed_at_, strand_.now) + std::max(rest(), rest_least) : base::never;
-}
-
-// ---- its thread ----
-
-void history_file::write(batch what) {
-  if (!ring_) return;
-  ring_->keep_from(kept_from_, spool_);
-  if (const auto done = keeper_->has_id() ? keep_as_keeper(std::move(what)) : keep(std::move(what)); !done)
-    return fail(done.error());
-  if (const auto loss = ring_->take_loss(); loss && !std::exchange(is_loss_told_, true))
-    settings_.log(base::level::warning,
-                  loss->text + ". A node that joins may need another copy of the state");
-  first_ = ring_->first();
-  last_written_ = ring_->last();
-}
-
-void history_file::fail(const error& why) {
-  settings_.log(base::level::error,
-                why.text + "; from now on the history is kept only in memory" +
-                    (keeper_->has_id() ? ", and this node is no keeper until it is started again" : ""));
-  is_open_ = false;
-  first_ = 0;
-  keeper_.reset();
-  ring_.reset();
-  spool_.release(history::spool::everything);
-}
-
-void history_file::tell_gap(position_t next) {
-  if (ring_->last() != 0 && next > ring_->last() + 1 && !std::exchange(is_gap_told_, true))
-    settings_.log(base::level::info, "the history file begins anew at position " + std::to_string(next) +
-                                         ": no node in reach has the events before that");
-}
-
-result<void> history_file::keep(batch what) {
-  ring_->retain_from(0);
-  if (std::exchange(settled_by_, what.by) != what.by) {
-    if (auto done = history::settle(*ring_, *what.by); !done) {
-      if (done.error().code != errc::refused) return done;
-      settings_.log(base::level::warning, done.error().text + ": the file begins anew");
-      ring_->clear(what.by->history);
-    }
-  }
-  for (replica::past& one : what.records) {
-    tell_gap(one.first());
-    if (auto done = history::keep(*ring_, std::move(one), *what.by); !done) return done;
-  }
-  return {};
 }
 
 }  // namespace hauberk::engine

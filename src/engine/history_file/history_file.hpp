@@ -1,6 +1,6 @@
-// What this node has committed, in a file: written behind the delivery, on a thread of its own, and read
-// there. Trouble with the disk is logged, and the group goes on without the file. In a durable group the
-// delivery waits for the file (history_keeping.cpp).
+// What this node has committed, in a file. The strand decides here what goes into it, behind the delivery,
+// and `history_writer` writes that on a thread of its own. After trouble with the disk the group goes on
+// without the file. In a durable group the delivery waits for the file (history_keeping.cpp).
 #pragma once
 
 #include <atomic>
@@ -13,20 +13,15 @@
 #include <utility>
 #include <vector>
 
-#include "engine/delivery/spool_file.hpp"
-#include "engine/history_file/history_disk.hpp"
+#include "engine/history_file/history_writer.hpp"
 #include "engine/history_file/past_source.hpp"
 #include "engine/settings.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
-#include "history/keeper.hpp"
 #include "history/ring.hpp"
 #include "net/worker.hpp"
 
 namespace hauberk::engine {
-
-/// For people.
-[[nodiscard]] std::string range_text(position_t first, position_t last);
 
 /// Reads what stands in a file between two positions, a record at a time; on the file's thread.
 class history_range {
@@ -46,7 +41,7 @@ class history_range {
 class history_file {
  public:
   history_file(const settings& settings, strand& strand, numbers& numbers, spool_space& space)
-      : settings_(settings), strand_(strand), numbers_(numbers), spool_(space) {}
+      : settings_(settings), strand_(strand), numbers_(numbers), writer_(settings, space) {}
 
   /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
   /// committed, if any. What the file has behind `end` is dropped.
@@ -97,24 +92,24 @@ class history_file {
   [[nodiscard]] const std::string& copied_from() const { return copied_from_; }
   void warn_if_slow(base::duration patience);
   /// Any thread. See `group::saved`.
-  void note_saved(position_t position) { saved_ = position; }
+  void note_saved(position_t position) { writer_.note_saved(position); }
 
   /// Up to here this node has it, or will in a moment.
   [[nodiscard]] const recovered_position& newest() const { return fed_; }
   /// The same, as far as it is of the history of `by`.
   [[nodiscard]] position_t last_of(const replica::view& by) const;
   /// Of that, what is on its disk.
-  [[nodiscard]] position_t last_written() const { return last_written_; }
+  [[nodiscard]] position_t last_written() const { return writer_.last(); }
   /// 0 = nothing may be read.
-  [[nodiscard]] position_t first() const { return first_; }
+  [[nodiscard]] position_t first() const { return writer_.first(); }
   /// Since when it has what it begins with, as far as this process knows.
   [[nodiscard]] base::duration age() const {
-    return first_ == 0 ? base::duration{} : strand_.now - ages_.front().at;
+    return first() == 0 ? base::duration{} : strand_.now - ages_.front().at;
   }
   /// False: it may soon have more than it says, since it is being filled, or was not compared with the group
   /// yet.
   [[nodiscard]] bool is_settled() const {
-    return !is_open_ || (gap_ == gap::none && (first_ != 0 || fed_.position == 0));
+    return !writer_.is_open() || (gap_ == gap::none && (first() != 0 || fed_.position == 0));
   }
   /// Up to its last message, where that is more than `from` and the state file shows that the group went on
   /// from there; nil = no more.
@@ -132,17 +127,7 @@ class history_file {
 
  private:
   class own_source;
-  struct batch {
-    replica::view_ptr by;  ///< in force when it was taken
-    std::vector<replica::past> records{};
-    std::uint64_t bytes = 0;
-    // For a keeper.
-    position_t by_at = 0, stored = 0;
-    bool is_brought = false;   ///< from another file: `by` says too little to cut by it
-    bool is_followed = false;  ///< by another one that was brought, whose sync and report it shares
-  };
-
-  static constexpr position_t never_saved = ~position_t{0};
+  using batch = history_batch;
 
   [[nodiscard]] bool open_now(replica::view_ptr decided, std::optional<position_t> end);
   [[nodiscard]] base::duration rest() const;
@@ -161,11 +146,6 @@ class history_file {
   [[nodiscard]] recovered_position stored_beyond(const recovered_position& from) const;
 
   // Its thread.
-  void write(batch what);
-  [[nodiscard]] result<void> keep(batch what);
-  [[nodiscard]] result<void> keep_as_keeper(batch what);
-  void tell_gap(position_t next);
-  void fail(const error& why);
   void report(std::uint64_t answers, base::duration took);
 
   const settings& settings_;
@@ -173,12 +153,9 @@ class history_file {
   numbers& numbers_;
 
   std::optional<net::worker> thread_;
-  std::atomic<bool> is_open_{false};
+  history_writer writer_;
   std::atomic<std::uint64_t> waiting_bytes_{0};
   std::atomic<std::size_t> brought_waiting_{0};  ///< batches of a keeper
-  std::atomic<position_t> kept_from_{0};
-  std::atomic<position_t> first_{0}, last_written_{0};
-  std::atomic<position_t> saved_{never_saved}, delivered_{0};
 
   // The strand's.
   recovered_position fed_;  ///< up to here
@@ -202,14 +179,6 @@ class history_file {
     std::size_t count = 0;  ///< tasks of the thread that will report
     base::time_point since{}, warns_at{};
   } work_;
-
-  // Its thread's.
-  std::unique_ptr<history_disk> disk_;
-  spool_file spool_;
-  std::optional<history::ring> ring_;
-  std::optional<history::keeper> keeper_;  ///< there is one as long as there is `ring_`
-  replica::view_ptr settled_by_;
-  bool is_gap_told_ = false, is_loss_told_ = false;
 };
 
 }  // namespace hauberk::engine

@@ -16,17 +16,17 @@ constexpr auto slow_words_gap = std::chrono::seconds(10);
 
 void history_file::relabel(const replica::label_file& what) {
   if (!thread_ && settings_.arbitrator) (void)open_now({}, {});
-  if (!is_open_) return strand_.replica->handle_file(strand_.now, {}, what.number);
+  if (!writer_.is_open()) return strand_.replica->handle_file(strand_.now, {}, what.number);
   begin_work();
   thread_->run([this, what, fresh = draw_uuid()] {
     const auto began = net::transport::now();
-    if (const auto done = keeper_ ? keeper_->relabel(what, fresh) : result<void>(); !done) fail(done.error());
+    writer_.relabel(what, fresh);
     report(what.number, net::transport::now() - began);
   });
 }
 
 void history_file::begin_copy(const replica::copy_file& what) {
-  if (!is_open_ || !is_keeper() || work_.count != 0 || gap_ != gap::none) return;
+  if (!writer_.is_open() || !is_keeper() || work_.count != 0 || gap_ != gap::none) return;
   copied_from_ = what.from;
   gap_ = gap::found;
   follow_as_keeper(*what.by);
@@ -37,7 +37,7 @@ bool history_file::take_as_keeper() {
   const replica::view_ptr by = work_.count == 0 ? strand_.replica->view_for_file() : nullptr;
   if (!by || kept_.id.is_nil()) return false;
   const replica::status now = strand_.replica->current();
-  delivered_ = now.delivered;
+  writer_.note_delivered(now.delivered);
   batch made{.by = by, .by_at = now.view_at, .stored = now.released};
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
@@ -86,26 +86,8 @@ recovered_position history_file::stored_beyond(const recovered_position& from) c
 
 // ---- its thread ----
 
-result<void> history_file::keep_as_keeper(batch what) {
-  const position_t saved = saved_;
-  ring_->retain_from((saved == never_saved ? delivered_.load() : saved) + 1);
-  if (!what.is_brought) {
-    auto done = keeper_->settle(*what.by);
-    if (!done && done.error().code == errc::superseded) return {};  // the replica has yet to hear of a copy
-    if (!done) return done;
-  }
-  for (replica::past& one : what.records) {
-    if (what.is_brought && (ring_->first() == 0 || one.first() > ring_->last() + 1)) break;
-    tell_gap(one.first());
-    if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
-  }
-  return what.is_followed ? result<void>() : keeper_->sync(what.stored);
-}
-
 void history_file::report(std::uint64_t answers, base::duration took) {
-  const recovered_position end =
-      ring_ ? recovered_position{ring_->history(), ring_->last()} : recovered_position{};
-  strand_.post([this, state = keeper_ ? keeper_->state() : replica::file_state{}, end, answers, took] {
+  strand_.post([this, state = writer_.state(), end = writer_.end(), answers, took] {
     numbers_.count.sync_time.add(took);
     hear(state, end, answers);
   });

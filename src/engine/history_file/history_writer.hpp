@@ -1,0 +1,98 @@
+// What the thread of the history file owns: the disk, the ring on it, and its spool. Trouble with the disk is
+// logged, and closes it.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/delivery/spool_file.hpp"
+#include "engine/history_file/history_disk.hpp"
+#include "engine/settings.hpp"
+#include "history/keeper.hpp"
+#include "history/ring.hpp"
+
+namespace hauberk::engine {
+
+/// For people.
+[[nodiscard]] std::string range_text(position_t first, position_t last);
+
+/// Entries are written once they have so many bytes.
+[[nodiscard]] std::uint64_t history_batch_bytes(const settings& node);
+
+struct history_batch {
+  replica::view_ptr by;  ///< in force when it was taken
+  std::vector<replica::past> records{};
+  std::uint64_t bytes = 0;
+  // For a keeper.
+  position_t by_at = 0, stored = 0;
+  bool is_brought = false;   ///< from another file: `by` says too little to cut by it
+  bool is_followed = false;  ///< by another one that was brought, whose sync and report it shares
+};
+
+class history_writer {
+ public:
+  history_writer(const settings& settings, spool_space& space) : settings_(settings), spool_(space) {}
+
+  /// Before its thread begins. What the file has behind `end` is dropped. False: there is no file.
+  [[nodiscard]] bool open(std::optional<position_t> end);
+
+  // Any thread.
+
+  /// Once the thread runs.
+  void begin() { is_open_ = true; }
+  /// False: it was closed already.
+  bool close() { return is_open_.exchange(false); }
+  [[nodiscard]] bool is_open() const { return is_open_; }
+  /// 0 = nothing may be read.
+  [[nodiscard]] position_t first() const { return first_; }
+  [[nodiscard]] position_t last() const { return last_; }
+  /// Nothing may be read until more is written.
+  void hide() { first_ = last_ = 0; }
+  /// A keeper retains what follows this; without it, what follows `note_delivered`.
+  void note_saved(position_t position) { saved_ = position; }
+  void note_delivered(position_t position) { delivered_ = position; }
+  /// Batches that wait for the disk go by it, too. True: it is another one, and `keep_wanted` is due.
+  [[nodiscard]] bool want_from(position_t first) { return wanted_from_.exchange(first) != first; }
+
+  // Its thread.
+
+  void write(history_batch what);
+  void keep_wanted();
+  void relabel(const replica::label_file& what, const uuid& fresh);
+  void forget();
+  result<void> change_key(const std::string& key_file);
+  /// Null = the file cannot be used.
+  [[nodiscard]] const history::ring* ring() const { return ring_ ? &*ring_ : nullptr; }
+  [[nodiscard]] replica::file_state state() const {
+    return keeper_ ? keeper_->state() : replica::file_state{};
+  }
+  [[nodiscard]] recovered_position end() const {
+    return ring_ ? recovered_position{ring_->history(), ring_->last()} : recovered_position{};
+  }
+
+ private:
+  static constexpr position_t never_saved = ~position_t{0};
+
+  [[nodiscard]] result<void> keep(history_batch what);
+  [[nodiscard]] result<void> keep_as_keeper(history_batch what);
+  void tell_gap(position_t next);
+  void fail(const error& why);
+
+  const settings& settings_;
+  std::atomic<bool> is_open_{false};
+  std::atomic<position_t> first_{0}, last_{0};
+  std::atomic<position_t> wanted_from_{0}, saved_{never_saved}, delivered_{0};
+
+  std::unique_ptr<history_disk> disk_;
+  spool_file spool_;
+  std::optional<history::ring> ring_;
+  std::optional<history::keeper> keeper_;  ///< there is one as long as there is `ring_`
+  replica::view_ptr settled_by_;
+  bool is_gap_told_ = false, is_loss_told_ = false;
+};
+
+}  // namespace hauberk::engine
