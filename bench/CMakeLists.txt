@@ -24,7 +24,7 @@ hauberk_bench(micro_bench micro benchmark::benchmark)
 set_source_files_properties(micro/allocations.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # replaces new and delete
 hauberk_bench(group_bench group bench_line CLI11::CLI11 nlohmann_json::nlohmann_json)
 hauberk_bench(provider_bench provider CLI11::CLI11 nlohmann_json::nlohmann_json ${CMAKE_DL_LIBS})
-target_include_directories(provider_bench PRIVATE ${PROJECT_SOURCE_DIR}/src)  # wsrep/abi.hpp
+target_include_directories(provider_bench PRIVATE ${PROJECT_SOURCE_DIR}/src)  # wsrep/server/abi.hpp
 foreach(one group_bench provider_bench)
   target_sources(${one} PRIVATE support/process.cpp)
 endforeach()

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "support/histogram.hpp"
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::bench {
 

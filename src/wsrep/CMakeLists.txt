@@ -1,4 +1,4 @@
-# The provider that database servers load: one file, which sees only the public headers and base/format.hpp, and
+# The provider that database servers load: one file, which sees only the public headers and two of base/, and
 # exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 add_library(hauberk_wsrep_parts OBJECT ${sources})  # tests/wsrep looks at them one by one

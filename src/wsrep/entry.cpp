@@ -7,11 +7,11 @@
 #include <exception>
 #include <new>
 
-#include "wsrep/capabilities.hpp"
+#include "wsrep/calls/status.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/parameters.hpp"
 #include "wsrep/provider.hpp"
-#include "wsrep/status/status.hpp"
+#include "wsrep/server/capabilities.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -9,11 +9,11 @@
 #include <future>
 #include <utility>
 
-#include "wsrep/apply/stream_reader.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
-#include "wsrep/shutdown.hpp"
+#include "wsrep/server/shutdown.hpp"
+#include "wsrep/stream/stream_reader.hpp"
 
 namespace hauberk::wsrep {
 
@@ -85,9 +85,8 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   state.resume();
   node_.queue.open();
   node_.queue.set_endless(false);
-  node_.has_failed = node_.is_inconsistent = false;
+  node_.life.change(&server_life::connect);
   node_.creating = node_.parted_at = 0;
-  node_.is_leaving = node_.must_restart = false;
   auto answer = connected_.emplace().get_future();
   reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors)] {
     bool needs_copy = run(settings, founds ? entry::founding : entry::joining,
@@ -107,7 +106,7 @@ abi::status provider::wait_for_connect(std::future<abi::status> answer) {
   while (answer.wait_for(100ms) != std::future_status::ready) {
     const bool is_pending = is_stop_signal_pending();
     if (!is_pending && !is_shutting_down()) continue;
-    node_.is_leaving = true;
+    node_.life.change(&server_life::leave);
     stop_.request_stop();
     if (!is_pending) break;
     answer.wait_for(1s);  // its links say goodbye
@@ -128,7 +127,7 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   host hooks;
   hooks.write = [this](log_line line) {
     // Who is going is not to blame for what the others can no longer do.
-    if (node_.is_leaving) line.level = std::max(line.level, log_level::info);
+    if (node_.life.now().is_leaving()) line.level = std::max(line.level, log_level::info);
     node_.host.log(line);
   };
   hooks.stop = stop_.get_token();
@@ -164,7 +163,6 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   const config how = *config::parse(settings);
   state.choose_donors(donors, how, hooks);
   hooks.may_found = founds && is_chosen();
-  node_.is_chosen = hooks.may_found;
   if (const auto taken = take_over(how, founds, hooks); !taken) {
     node_.host.log(log_level::error, taken.error().text);
     end_connect(abi::node_failed);
@@ -185,14 +183,14 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
     return false;
   }
   if (!joined) {
-    if (!broken.empty() && !node_.is_leaving) {
+    if (!broken.empty() && !node_.life.now().is_leaving()) {
       // The server asks for one copy only. It would wait for its script for ever, or end with an exit code.
       node_.host.log(log_level::error,
                      "Will never receive state. Need to abort. The copy of the state broke off: " + broken +
                          ". This server ends, and tries again at its next start");
       end_for_restart();
     }
-    if (is_copied && joined.error().code == errc::state_transfer_needed && !node_.is_leaving) {
+    if (is_copied && joined.error().code == errc::state_transfer_needed && !node_.life.now().is_leaving()) {
       node_.host.log(log_level::error,
                      joined.error().text + ". This server ends, and takes a copy at its next start");
       end_for_restart();
@@ -208,7 +206,7 @@ bool provider::run(const std::string& settings, entry way, std::optional<recover
   node_.begin_waits({});
   comes_from_galera_ = false;
 
-  stream_reader events(node_, state);
+  stream_reader events(node_, state, hooks.may_found);
   const position_t begins_at = here ? here->position : 0;
   if (is_copied || node_.last_message == 0 || node_.last_message > begins_at) node_.last_message = begins_at;
   events.start(here, is_copied, is_copied ? std::nullopt : std::move(index));
@@ -243,7 +241,7 @@ void provider::give_up(const error& why, bool founds) {
                                      node_.folder.file.path() + " and start this one again"
                                : why.text;
   if (!connected_) return node_.fail(text);
-  node_.host.log(node_.is_leaving ? log_level::info : log_level::error, text);
+  node_.host.log(node_.life.now().is_leaving() ? log_level::info : log_level::error, text);
   end_connect(abi::node_failed);
 }
 
@@ -284,8 +282,7 @@ result<void> provider::take_over(const config& how, bool founds, host& hooks) {
 abi::status provider::disconnect() {
   const std::lock_guard hold(coming_and_going_);
   if (!reader_.joinable()) return abi::ok;
-  node_.is_leaving = true;
-  node_.set_state(local_state::undefined);  // load balancers send nobody here any more
+  node_.life.change(&server_life::leave);
   stop_.request_stop();
   state.stop();
   // Who has an error put to the vote hears first how it ended: else it would take its data for bad.
@@ -324,7 +321,7 @@ abi::status provider::serve(void* applier) {
     node_.queue.done(*one, !is_last);
     if (is_last) return abi::ok;
   }
-  return node_.has_failed ? abi::node_failed : abi::ok;
+  return node_.has_failed() ? abi::node_failed : abi::ok;
 }
 
 abi::status provider::set_options(std::string_view assignments) {
@@ -377,19 +374,17 @@ void provider::resume() { node_.turn.release(); }
 
 abi::status provider::desync() {
   if (!node_.in_reach().empty()) return abi::connection_failed;  // it would not become ready with the quorum
-  ++node_.desyncs;
+  node_.life.change(&server_life::desync);
   node_.tell_holders();
   return abi::ok;
 }
 
 void provider::resync() {
   const auto group = node_.out.to();
-  if (node_.desyncs > 0 && group && group->metrics().committed > node_.applied.passed())
-    node_.change_state(local_state::synced, local_state::joined);
-  int left = node_.desyncs;
-  while (left > 0 && !node_.desyncs.compare_exchange_weak(left, left - 1)) continue;
+  const bool is_behind = group && group->metrics().committed > node_.applied.passed();
+  if (!node_.life.change(&server_life::resync, is_behind)) return;
   node_.tell_holders();
-  if (left > 0) node_.queue_synced();
+  node_.queue_synced();
 }
 
 void provider::reset_counters() {

@@ -13,11 +13,11 @@
 
 #include "hauberk/config.hpp"
 #include "hauberk/group.hpp"
+#include "wsrep/calls/clients.hpp"
 #include "wsrep/certify/replay.hpp"
-#include "wsrep/commit/clients.hpp"
 #include "wsrep/folder/galera_cache.hpp"
 #include "wsrep/folder/mapped_file.hpp"
-#include "wsrep/node.hpp"
+#include "wsrep/node/node.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/options/settings.hpp"
 #include "wsrep/sst/copies.hpp"

@@ -38,7 +38,7 @@ gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LAB
 # The provider's decisions on the same machines. What is listed here has no thread, file or clock.
 if(TARGET hauberk_wsrep)
   set(decisions certify/certifier certify/checkpoints certify/key_path certify/refusals certify/replay certify/roll_call
-    certify/sender_numbers certify/sequencer commit/write_set folder/folder_state folder/judged_page)
+    certify/sender_numbers certify/sequencer certify/write_set certify/judged_page folder/folder_state)
   list(TRANSFORM decisions REPLACE ".+" ${PROJECT_SOURCE_DIR}/src/wsrep/\\0.cpp)
   file(GLOB provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
   add_executable(hauberk_provider_sim ${provider} ${decisions})

@@ -1,4 +1,5 @@
-// The rules for the parts of src/replica: they form no cycle, and read the common state as `const`.
+// The parts of src/replica form no cycle, and read the common state as `const`. Neither the parts nor the
+// folders of src/wsrep form one.
 #include <algorithm>
 #include <regex>
 #include <sstream>
@@ -8,14 +9,14 @@
 namespace hauberk::tidy {
 namespace {
 
-constexpr std::string_view folder = "src/replica/";
+constexpr std::string_view replica = "src/replica/", provider = "src/wsrep/";
 /// It puts `core` behind the interface that the parts take their types from.
 constexpr std::string_view facade = "src/replica/replica.cpp";
 
 using graph = std::map<std::string, std::set<std::string>>;
 
 std::vector<std::string> includes_of(const std::string& text) {
-  static const std::regex include(R"re(#include "(replica/[\w/]+\.hpp)")re");
+  static const std::regex include(R"re(#include "((?:replica|wsrep)/[\w/]+\.hpp)")re");
   std::vector<std::string> headers;
   for (std::sregex_iterator at(text.begin(), text.end(), include), end; at != end; ++at)
     headers.push_back("src/" + (*at)[1].str());
@@ -63,28 +64,39 @@ void check_lines(const std::string& path, const std::string& text, std::vector<f
   }
 }
 
-}  // namespace
-
-std::vector<finding> check_parts(const std::map<std::string, std::string>& files) {
-  std::vector<finding> found;
-  graph uses;
-  for (const auto& [path, text] : files) {
-    if (!path.starts_with(folder) || !path.ends_with("pp") || path == facade) continue;
-    check_lines(path, text, found);
-    const std::string part = part_of(path, files);
-    for (const std::string& header : includes_of(text)) {
-      if (header != part) uses[part].insert(header);
-    }
-  }
+void check_cycles(const graph& uses, const std::string& kind, std::vector<finding>& found) {
   std::set<std::string> done;
   for (const auto& [part, used] : uses) {
     std::vector<std::string> way{part};
     if (!find_cycle(uses, way, done)) continue;
-    std::string text = "a cycle of parts:";
-    for (const std::string& one : way) text += " " + one.substr(folder.size());
-    found.push_back({way.front(), 0, text + "; return what happened, and let `core` call the next one"});
-    break;
+    std::string text = "a cycle of " + kind + ":";
+    for (const std::string& one : way)
+      text += " ./" + one.substr((one.starts_with(replica) ? replica : provider).size());
+    found.push_back({way.front(), 0, text + "; return what happened, and let the caller go on"});
+    return;
   }
+}
+
+std::string folder_of(const std::string& path) { return path.substr(0, path.rfind('/') + 1); }
+
+}  // namespace
+
+std::vector<finding> check_parts(const std::map<std::string, std::string>& files) {
+  std::vector<finding> found;
+  graph parts, folders;
+  for (const auto& [path, text] : files) {
+    const bool is_of_provider = path.starts_with(provider);
+    if (!(is_of_provider || path.starts_with(replica)) || !path.ends_with("pp") || path == facade) continue;
+    if (!is_of_provider) check_lines(path, text, found);
+    const std::string part = part_of(path, files);
+    for (const std::string& header : includes_of(text)) {
+      if (header != part) parts[part].insert(header);
+      if (is_of_provider && folder_of(header) != folder_of(path))
+        folders[folder_of(path)].insert(folder_of(header));
+    }
+  }
+  check_cycles(parts, "parts", found);
+  check_cycles(folders, "folders", found);
   return found;
 }
 

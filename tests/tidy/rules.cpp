@@ -165,8 +165,9 @@ class checker {
     } else if (const room* here = room_of(table_, path_)) {
       check_room_include(i + 1, header, *here);
     } else if (path_.starts_with("src/wsrep/") && header != "base/format.hpp" &&
-               table_.contains(header.substr(0, header.find('/')))) {
-      add(i + 1, "the provider sees only the public headers and base/format.hpp, not \"" + header + "\"");
+               header != "base/assert.hpp" && table_.contains(header.substr(0, header.find('/')))) {
+      add(i + 1, "the provider sees only the public headers, base/format.hpp and base/assert.hpp, not \"" +
+                     header + "\"");
     }
   }
 

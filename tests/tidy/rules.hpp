@@ -36,8 +36,8 @@ struct finding {
 [[nodiscard]] std::vector<finding> check(const rooms& table, const std::string& path,
                                          const std::string& text);
 
-/// What is wrong between the parts of src/replica. `files`: the text of each file of the repository, by its
-/// path.
+/// What is wrong between the parts of src/replica, and of src/wsrep. `files`: the text of each file of the
+/// repository, by its path.
 [[nodiscard]] std::vector<finding> check_parts(const std::map<std::string, std::string>& files);
 
 /// Functions of more than 70 lines: a smell, not an error.

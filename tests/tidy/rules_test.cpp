@@ -149,9 +149,21 @@ TEST(parts, form_no_cycle_by_headers_or_sources) {
   EXPECT_EQ(said_of_parts(files), "");
   for (const char* source : {"src/replica/x/b.cpp", "src/replica/x/more_of_b.cpp"}) {
     files[source] = R"(#include "replica/x/b.hpp" #include "replica/x/a.hpp")";
-    EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of parts: x/a.hpp x/b.hpp x/a.hpp;")) << source;
+    EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of parts: ./x/a.hpp ./x/b.hpp ./x/a.hpp;"))
+        << source;
     files.erase(source);
   }
+}
+
+TEST(parts, the_folders_of_the_provider_form_no_cycle) {
+  std::map<std::string, std::string> files{{"src/wsrep/top.hpp", R"(#include "wsrep/x/a.hpp")"},
+                                           {"src/wsrep/x/a.hpp", R"(#include "wsrep/y/b.hpp")"},
+                                           {"src/wsrep/y/b.hpp", ""}};
+  EXPECT_EQ(said_of_parts(files), "");
+  files["src/wsrep/y/c.hpp"] = R"(#include "wsrep/x/a.hpp")";
+  EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of folders: ./x/ ./y/ ./x/;"));
+  files["src/wsrep/y/c.hpp"] = R"(#include "wsrep/other.hpp")";
+  EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of folders: ./ ./x/ ./y/ ./;"));
 }
 
 TEST(parts, keep_no_callback_and_read_the_state_as_const) {

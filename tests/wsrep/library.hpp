@@ -10,7 +10,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::test {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::test {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "hauberk/types.hpp"
-#include "wsrep/apply/reading_duty.hpp"
+#include "wsrep/sync/reading_duty.hpp"
 #include "wsrep/sync/wake_word.hpp"
 
 namespace hauberk::wsrep {

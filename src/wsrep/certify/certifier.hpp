@@ -10,7 +10,7 @@
 #include <unordered_map>
 
 #include "hauberk/types.hpp"
-#include "wsrep/commit/write_set.hpp"
+#include "wsrep/certify/write_set.hpp"
 
 namespace hauberk::wsrep {
 

@@ -10,7 +10,7 @@
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/certifier.hpp"
-#include "wsrep/commit/write_set.hpp"
+#include "wsrep/certify/write_set.hpp"
 
 namespace hauberk::wsrep {
 

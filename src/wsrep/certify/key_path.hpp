@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
 

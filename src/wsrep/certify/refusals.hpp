@@ -10,7 +10,7 @@
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
-#include "wsrep/folder/judged_page.hpp"
+#include "wsrep/certify/judged_page.hpp"
 
 namespace hauberk::wsrep {
 

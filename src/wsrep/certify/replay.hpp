@@ -9,8 +9,8 @@
 
 #include "hauberk/group.hpp"
 #include "wsrep/certify/certifier.hpp"
+#include "wsrep/certify/judged_page.hpp"
 #include "wsrep/certify/sender_numbers.hpp"
-#include "wsrep/folder/judged_page.hpp"
 
 namespace hauberk::wsrep {
 

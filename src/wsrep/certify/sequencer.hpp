@@ -15,11 +15,11 @@
 #include "hauberk/events.hpp"
 #include "wsrep/certify/certifier.hpp"
 #include "wsrep/certify/checkpoints.hpp"
+#include "wsrep/certify/cut_change.hpp"
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/certify/replay.hpp"
 #include "wsrep/certify/roll_call.hpp"
-#include "wsrep/commit/write_set.hpp"
-#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/certify/write_set.hpp"
 
 namespace hauberk::wsrep {
 

@@ -5,8 +5,9 @@
 #include <thread>
 #include <utility>
 
+#include "wsrep/quorum/hiccup.hpp"
 #include "wsrep/quorum/reach.hpp"
-#include "wsrep/statement.hpp"
+#include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -55,7 +56,7 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
 // Once a change of the schema is sent, its client has to wait for the end, however long the quorum is away.
 bool sender::await_link(group& in) const {
   for (const auto since = hiccup::clock::now(); is_cut_off(in); std::this_thread::sleep_for(20ms))
-    if (is_statement_killed() || !outage_.may_pass(in, since)) return false;
+    if (is_statement_killed() || !wait_out_hiccup(life_, in, since)) return false;
   return true;
 }
 
@@ -91,7 +92,7 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     if (room || room.error().code == errc::timed_out) continue;
     if (room.error().code != errc::not_primary) return status_of(room.error());
     if (!refused_since) refused_since = hiccup::clock::now();
-    if (!outage_.may_pass(*group, *refused_since)) return abi::connection_failed;
+    if (!wait_out_hiccup(life_, *group, *refused_since)) return abi::connection_failed;
   }
 }
 

@@ -11,19 +11,19 @@
 #include <utility>
 
 #include "hauberk/group.hpp"
-#include "wsrep/apply/gate.hpp"
 #include "wsrep/certify/refusals.hpp"
+#include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/transaction.hpp"
-#include "wsrep/quorum/hiccup.hpp"
-#include "wsrep/status/counters.hpp"
+#include "wsrep/life/shared_life.hpp"
+#include "wsrep/sync/gate.hpp"
 
 namespace hauberk::wsrep {
 
 class sender {
  public:
   /// `send_first` sends what no transaction may overtake; false: that is not possible now.
-  sender(const gate& committed, const hiccup& outage, counters& counted, std::function<bool()> send_first)
-      : committed_(committed), outage_(outage), counted_(counted), send_first_(std::move(send_first)) {}
+  sender(const gate& committed, const shared_life& life, counters& counted, std::function<bool()> send_first)
+      : committed_(committed), life_(life), counted_(counted), send_first_(std::move(send_first)) {}
 
   refusals_to_tell refusals;
 
@@ -75,7 +75,7 @@ class sender {
   result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
 
   const gate& committed_;
-  const hiccup& outage_;
+  const shared_life& life_;
   counters& counted_;
   const std::function<bool()> send_first_;
   std::atomic<std::uint64_t> blocked_{0};

@@ -9,9 +9,9 @@
 #include <unordered_map>
 
 #include "hauberk/events.hpp"
-#include "wsrep/abi.hpp"
-#include "wsrep/apply/reading_duty.hpp"
-#include "wsrep/commit/write_set.hpp"
+#include "wsrep/certify/write_set.hpp"
+#include "wsrep/server/abi.hpp"
+#include "wsrep/sync/reading_duty.hpp"
 #include "wsrep/sync/wake_word.hpp"
 
 namespace hauberk::wsrep {

@@ -11,7 +11,7 @@
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/position_file.hpp"
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "hauberk/types.hpp"
+#include "wsrep/certify/cut_change.hpp"
 
 namespace hauberk::wsrep {
 
@@ -36,12 +37,6 @@ struct saved_position {
   std::optional<position_t> change{};
 
   bool operator==(const saved_position&) const = default;
-};
-
-/// A change of the schema that a crash has cut short, in a durable group.
-struct cut_change {
-  position_t at = 0;
-  std::vector<std::string> servers;  ///< that may have finished it
 };
 
 /// Each call is false where the disk refuses.

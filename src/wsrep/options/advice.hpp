@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "hauberk/group.hpp"
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "hauberk/host.hpp"
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
 

@@ -9,7 +9,7 @@
 
 #include "hauberk/config.hpp"
 #include "wsrep/options/settings.hpp"
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "hauberk/group.hpp"
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "wsrep/abi.hpp"
+#include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 

@@ -44,8 +44,7 @@ bool hiccup::begin(const group& in) {
   // The others are suspected a little after the lease has ended, and only then is it known who is left.
   if (ignores_split_brain(in))
     until_ = std::max(until_, looked_at_ + timeout_of(in, "evs.suspect_timeout") / 5 + 200ms);
-  is_on_ = until_ > looked_at_;
-  return is_on_;
+  return until_ > looked_at_;
 }
 
 // Once the group has taken it back, only what waits for the appliers is left.
@@ -63,19 +62,14 @@ bool hiccup::has_lasted(group& in) {
   if (now < until_) return false;
   until_ = now + force_period;
   if (is_forcing_ || !ignores_split_brain(in) || is_set(in, "gmcast.isolate") || !in.force_half())
-    return is_on_;
+    return true;
   is_forcing_ = true;
   until_ = now + wait_max;  // it waits for the others of its half
   return false;
 }
 
-void hiccup::end(bool has_quorum) noexcept {
-  is_told_ = !has_quorum;
-  is_on_ = is_forcing_ = false;
-}
-
-bool hiccup::may_pass(group& in, clock::time_point since) const {
-  if (is_told_ || clock::now() > since + wait_max) return false;
+bool wait_out_hiccup(const shared_life& life, group& in, hiccup::clock::time_point since) {
+  if (!life.now().counts_on_quorum() || hiccup::clock::now() > since + wait_max) return false;
   const auto back = in.wait_primary(20ms);
   return back || back.error().code == errc::timed_out;
 }

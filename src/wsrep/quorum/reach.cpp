@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "wsrep/view_members.hpp"
+#include "wsrep/server/view_image.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "hauberk/group.hpp"
-#include "wsrep/server.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 

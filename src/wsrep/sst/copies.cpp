@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "base/format.hpp"
-#include "wsrep/gtids/gtid_counter.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
-#include "wsrep/shutdown.hpp"
+#include "wsrep/server/exports.hpp"
+#include "wsrep/server/shutdown.hpp"
 #include "wsrep/sst/tunnel.hpp"
 
 namespace hauberk::wsrep {
@@ -41,7 +41,7 @@ std::shared_ptr<void> at_end(std::function<void()> end) {
 
 /// The interface tells the method only with a request, and that changes the server's state.
 std::string configured_method() {
-  const auto* method = static_cast<const char* const*>(gtid_counter::find_in_process("wsrep_sst_method"));
+  const char* const* const method = server_exports::of_this_process().sst_method;
   return method == nullptr || *method == nullptr ? "" : *method;
 }
 
@@ -159,7 +159,7 @@ std::optional<error> copies::refusal_to_take() {
   return configured_method() == "skip" ? std::optional(skip_refused()) : std::nullopt;
 }
 
-bool copies::can_refill() const { return !of_.has_failed && configured_method() == "mysqldump"; }
+bool copies::can_refill() const { return !of_.has_failed() && configured_method() == "mysqldump"; }
 
 // At a last view the server drops the fragments of transactions that it has, and later reads those of the
 // dump. It is connected again at once: else it would not tell the provider when it is shut down.
@@ -174,7 +174,7 @@ void copies::prepare_refill() {
     image.at = {of_.history(), 0};
     image.members = {of_.host.card};
     of_.creating = of_.parted_at = 0;
-    of_.set_state(local_state::joiner);
+    of_.life.change(&server_life::begin_taking);
     if (!of_.host.connected(image)) of_.fail("the server did not accept that it is connected again");
   };
   of_.queue.push(std::move(one), false);
@@ -201,7 +201,7 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
     view_image image;
     image.at = at;
     image.members = members;
-    of_.set_state(local_state::joiner);
+    of_.life.change(&server_life::begin_taking);
     request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
   };
   of_.queue.push(std::move(one));
@@ -270,7 +270,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   }
   way.drain(10s);
   has_dump_ = method == "mysqldump";
-  of_.set_state(local_state::joined);
+  of_.life.change(&server_life::end_taking);
   // The server names the last transaction in its tables; the donor had applied all up to `at` before. A
   // custom script may have brought something older, such as a backup.
   return is_stock_method(method) && end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
@@ -284,7 +284,7 @@ bool copies::refuses(stream& to) const {
   bool is_stateless = false;
   for (const auto& [key, value] : split_options(of_.host.options))
     if (key == "gcs.stateless") is_stateless = is_true(value);
-  const donor_state state{of_.state() == local_state::synced, clock::now() < avoided_until_.load(),
+  const donor_state state{of_.life.now().state() == local_state::synced, clock::now() < avoided_until_.load(),
                           segment ? segment_of(*segment) : 0, is_stateless};
   const auto refusal = refusal_to_donate(state, to.purpose());
   if (refusal) to.close(*refusal);
@@ -319,24 +319,25 @@ void copies::serve(stream& to, position_t at) {
   // may have been the only one with some of that.
   for (const auto until = clock::now() + answer_patience;
        of_.applied.wait(at, nullptr, clock::now() + 100ms) != gate::end::passed;)
-    if (is_stopping() || of_.has_failed || clock::now() > until) return;
+    if (is_stopping() || of_.has_failed() || clock::now() > until) return;
   if (refuses(to)) return;
   tunnel way(to);
-  ++of_.givers;
+  of_.life.change(&server_life::begin_giving);
   of_.tell_holders();
   const auto begun = clock::now();
   const auto end = serve(way, to.peer());
   // A joiner that has died is not this server's fault.
   const auto note_failure = [&](bool has_script_failed) {
-    if (way.take_text() != failure_word && (!has_script_failed || way.ended() || !of_.has_quorum)) return;
+    if (way.take_text() != failure_word &&
+        (!has_script_failed || way.ended() || !of_.life.now().is_primary()))
+      return;
     const auto now = clock::now();
     avoided_until_ = now + avoided_for + 10 * (now - begun);
   };
   const bool is_sent = end && end->code == 0;
   if (is_sent) avoided_until_ = clock::time_point();
   note_failure(!is_sent);
-  of_.set_state(local_state::joined);
-  --of_.givers;
+  of_.life.change(&server_life::end_giving);
   of_.tell_holders();
   of_.queue_synced();
   if (!is_sent)
@@ -380,9 +381,8 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
       of_.schema.begin_copy();
       *hold = at_end([this] { of_.schema.end_copy(); });
     }
-    of_.set_state(local_state::donor);
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
-    if (!of_.has_quorum || !of_.host.give_copy(applier, request, of_.position())) given(-1);
+    if (!of_.life.now().is_primary() || !of_.host.give_copy(applier, request, of_.position())) given(-1);
   };
   of_.queue.push(std::move(one));
   // A server that gives a copy may be nothing else until its script has ended, which it soon does without the

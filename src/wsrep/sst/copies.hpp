@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "hauberk/events.hpp"
-#include "wsrep/node.hpp"
+#include "wsrep/node/node.hpp"
 #include "wsrep/sst/donor_choice.hpp"
 
 namespace hauberk::wsrep {

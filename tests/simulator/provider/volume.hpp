@@ -9,8 +9,8 @@
 #include "base/random.hpp"
 #include "proto/wsrep.pb.h"
 #include "simulator/provider/ledger.hpp"
+#include "wsrep/certify/judged_page.hpp"
 #include "wsrep/folder/folder_state.hpp"
-#include "wsrep/folder/judged_page.hpp"
 
 namespace hauberk::simulator::provider {
 

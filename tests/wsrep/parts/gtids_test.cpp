@@ -1,14 +1,14 @@
 // What real servers seldom or never do; tests/mariadb/faults/gtids.py has the rest.
-#include "wsrep/gtids/gtids.hpp"
+#include "wsrep/server/gtids.hpp"
 
-#include <gtest/gtest.h>
+#include <gmock/gmock.h>
 
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <stdexcept>
 
 #include "support/certificates.hpp"
-#include "wsrep/server.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -43,9 +43,8 @@ class Gtids : public testing::Test {
   /// A start as far as its first view, within which the server sets its counter.
   gtids start() {
     played.counter = {};
-    gtids made(
-        folder, [this](const char* name) { return names[name]; },
-        [this](log_level level, const std::string& text) { said[level] += text; });
+    gtids made(folder, server_exports([this](const char* name) { return names[name]; }).gtids,
+               [this](log_level level, const std::string& text) { said[level] += text; });
     view_image first;
     first.members.resize(1);
     made.before(first);
@@ -139,19 +138,20 @@ TEST_F(Gtids, AFounderWhoseNumberCannotBeMadeThatOfItsDataSaysSo) {
   }
 }
 
-TEST_F(Gtids, AServerThatLacksANameIsLeftAloneAndThatIsAnError) {
+TEST_F(Gtids, AServerThatLacksANameStartsOnlyWithoutTheMode) {
   names.erase("_Z15wsrep_init_gtidv");
-  start();
-  EXPECT_EQ(played.counter.origin.domain, 0U);
-  EXPECT_NE(said[log_level::error].find("wsrep_init_gtid"), std::string::npos);
+  EXPECT_THAT([&] { start(); },
+              testing::ThrowsMessage<std::runtime_error>(testing::HasSubstr("wsrep_init_gtid")));
+  played.is_on = false;
+  EXPECT_NO_THROW(start());
 }
 
-TEST_F(Gtids, SoIsOneWhoseCounterIsLaidOutOtherwise) {
+TEST_F(Gtids, OneWhoseCounterIsLaidOutOtherwiseDoesNotStart) {
   played.has_other_layout = true;
-  start();
+  EXPECT_THAT([&] { start(); },
+              testing::ThrowsMessage<std::runtime_error>(testing::HasSubstr("wsrep_gtid_server")));
   EXPECT_EQ(played.counter.origin.domain, 0U);
   EXPECT_EQ(played.domain, 100U);
-  EXPECT_NE(said[log_level::error].find("wsrep_gtid_server"), std::string::npos);
 }
 
 TEST_F(Gtids, WithoutTheModeNothingIsSaidOrKept) {

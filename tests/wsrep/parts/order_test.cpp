@@ -6,7 +6,7 @@
 
 #include "support/poll.hpp"
 #include "wsrep/apply/apply_queue.hpp"
-#include "wsrep/apply/gate.hpp"
+#include "wsrep/sync/gate.hpp"
 
 namespace hauberk::wsrep {
 namespace {

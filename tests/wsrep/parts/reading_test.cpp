@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-#include "wsrep/apply/reading_duty.hpp"
+#include "wsrep/sync/reading_duty.hpp"
 
 namespace hauberk::wsrep {
 namespace {

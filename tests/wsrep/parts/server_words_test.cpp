@@ -1,5 +1,5 @@
 // No string of the library or the provider puts a word into a server's log that means nothing there.
-#include "wsrep/server_words.hpp"
+#include "wsrep/server/server_words.hpp"
 
 #include <gmock/gmock.h>
 
@@ -55,7 +55,7 @@ const std::vector<source_string>& all_strings() {
       const bool is_elsewhere = file.starts_with("tool/") || file.starts_with("capi/") ||
                                 file.starts_with("authority/") || file.starts_with("inspection/") ||
                                 file == "api/metrics/metric_table.cpp" ||  // descriptions, never logged
-                                file == "wsrep/server_words.cpp";
+                                file == "wsrep/server/server_words.cpp";
       if (is_elsewhere || !file.ends_with("pp")) continue;
       std::ifstream in(entry.path());
       for (std::string& text : strings_of(std::string(std::istreambuf_iterator<char>(in), {})))
@@ -105,7 +105,7 @@ TEST(ServerWords, no_string_keeps_a_word_of_the_library) {
     else
       ADD_FAILURE()
           << "src/" << file << ": '" << word << "' in \"" << text
-          << "\": add the passage to src/wsrep/server_words.cpp, with a step that works at a server";
+          << "\": add the passage to src/wsrep/server/server_words.cpp, with a step that works at a server";
   }
   EXPECT_THAT(exceptions_used, testing::UnorderedElementsAreArray(never_logged));
 }

@@ -11,7 +11,7 @@
 #include "support/certificates.hpp"
 #include "wsrep/apply/votes.hpp"
 #include "wsrep/certify/key_path.hpp"
-#include "wsrep/commit/write_set.hpp"
+#include "wsrep/certify/write_set.hpp"
 #include "wsrep/folder/position_file.hpp"
 #include "wsrep/options/allow_list.hpp"
 

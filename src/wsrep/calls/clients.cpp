@@ -1,0 +1,359 @@
+#include "wsrep/calls/clients.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "wsrep/quorum/hiccup.hpp"
+#include "wsrep/server/prepare_order.hpp"
+#include "wsrep/server/statement.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+using namespace std::chrono_literals;
+
+transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
+
+/// The data are events of the binary log, each with its type at byte 4 and its length at byte 9. Rows alone
+/// have none that is a statement.
+bool has_statement(const abi::buffer& events) {
+  std::span data(static_cast<const unsigned char*>(events.bytes), events.size);
+  constexpr std::size_t head_bytes = 19;
+  constexpr unsigned char query = 2, compressed_query = 165;
+  while (data.size() >= head_bytes) {
+    if (data[4] == query || data[4] == compressed_query) return true;
+    std::size_t length = 0;
+    for (std::size_t byte = 12; byte >= 9; --byte) length = length << 8U | data[byte];
+    data = data.subspan(std::clamp(length, head_bytes, data.size()));
+  }
+  return false;
+}
+
+void seal(transaction& one, const uuid& server) {
+  wire::Message about;
+  if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
+  about.set_flags(one.flags);
+  about.set_creates_table(one.creates_table);
+  about.set_transaction(one.id);
+  about.set_client(one.client);
+  one.content.seal(about);
+}
+
+}  // namespace
+
+void clients::add_key(abi::handle& handle, std::span<const abi::buffer> parts, abi::key_type how) {
+  if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
+  own(handle)->content.keys.add(parts, how);
+  if (parts.size() == 2 && how == abi::exclusive) own(handle)->has_whole_table = true;
+}
+
+void clients::add_data(abi::handle& handle, const abi::buffer& data) {
+  if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
+  own(handle)->content.add(data.bytes, data.size);
+}
+
+void clients::describe(const transaction& one, abi::meta& about) const {
+  about.at = {to_abi(of_.history()), static_cast<abi::seqno>(one.at)};
+  about.from = {to_abi(of_.host.card.server), one.id, one.client};
+  about.depends_on = static_cast<abi::seqno>(one.after);
+}
+
+// Too old: a server has joined meanwhile, or this one is far behind. Once it has committed all that it had
+// not seen, nothing of that can meet a transaction that still has its locks. Never: the quorum went just
+// then.
+abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abortable) {
+  of_.queue.hurry();
+  for (;;) {
+    if (const abi::status sent = of_.out.send(one); sent != abi::ok) return sent;
+    const fate end = one->wait(is_abortable, of_.duty);
+    if (end != fate::too_old && (end != fate::never || !of_.life.now().counts_on_quorum())) return abi::ok;
+    const position_t behind = one->after;
+    one->settle(fate::open, 0, 0);
+    if (of_.committed.wait(behind, &one->is_aborted) != gate::end::passed) return abi::transaction_failed;
+  }
+}
+
+// A server that disconnects closes all connections right after its last view, and tells the provider nothing
+// of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
+// process may stand still.
+bool clients::await_closing() {
+  const bool is_leaving = of_.life.now().is_leaving();
+  if (is_leaving || of_.has_failed()) {
+    of_.applied.wait(of_.last);
+    for (int step = 0; step < 100; ++step) std::this_thread::sleep_for(20ms);
+  }
+  if (is_leaving) return true;
+  of_.host.log(log_level::error,
+               "a client's change may be committed at the other servers, and this server cannot find out. It "
+               "ends, since it could only tell that client to run the change again. Start it again");
+  if (!of_.has_failed() || of_.life.now().must_restart()) end_for_restart();  // nothing is wrong with it
+  return false;
+}
+
+abi::status clients::certify(std::uint64_t client, const abi::handle& handle, std::uint32_t flags,
+                             abi::meta& about) {
+  about.at = nowhere;
+  const std::shared_ptr<transaction> one = of_.running.find(handle.transaction);
+  if (!one) return abi::ok;
+  one->client = client;
+  one->creates_table = one->has_whole_table && !is_part(flags) && has_statement(one->content.data());
+  one->flags = flags | (one->creates_table ? abi::runs_alone : abi::flag{});
+  if (is_part(flags)) {
+    one->is_last_part = (flags & abi::ends) != 0;
+    one->has_parts = true;
+  }
+  seal(*one, of_.host.card.server);
+  ++of_.counted.replicated;
+  of_.counted.replicated_bytes += one->content.size();
+  if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
+  // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
+  // `enter_commit`.
+  if (!one->creates_table && must_prepare_in_order(of_.host) && !one->is_aborted && one->end == fate::passed)
+    of_.applied.wait(one->at - 1, &one->is_aborted);
+
+  const std::lock_guard hold(one->mutex);
+  const bool is_whole = (flags & abi::ends) != 0;
+  switch (one->end) {
+    case fate::passed:
+      describe(*one, about);
+      return one->is_aborted && is_whole ? abi::aborted : abi::ok;
+    case fate::lost:
+      if (one->is_aborted && is_whole) return abi::aborted;  // any error would become a deadlock
+      of_.out.note_lapse();
+      return abi::connection_failed;
+    case fate::never:
+      return abi::connection_failed;
+    case fate::open:  // aborted on its way: whether it passes is known when it is replayed
+      if (is_whole) return abi::aborted;
+      one->is_given_up = true;
+      return abi::transaction_failed;
+    case fate::refused:
+    case fate::too_old:
+      break;
+  }
+  return abi::transaction_failed;
+}
+
+// While its statement runs mariabackup waits for it. So a change that waits for the backup has to go first.
+bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted) {
+  of_.schema.begin_pause();
+  const bool is_in_turn = of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
+                          of_.applied.wait(at - 1) == gate::end::passed;
+  of_.schema.end_pause();
+  if (!is_in_turn) return false;
+  of_.creating = at;
+  if (of_.keep([at](folder_state& data) { return data.begin_change(at); })) return true;
+  of_.lose(at);
+  return false;
+}
+
+abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& about) {
+  if (about.at.position <= 0) return abi::ok;
+  const auto at = static_cast<position_t>(about.at.position);
+  of_.counted.commit_window.add(at - std::min(at, of_.committed.passed()));
+  transaction* one = own(handle);
+  if (one == nullptr || one->is_replayed) {
+    return of_.committed.wait(at - 1) == gate::end::passed ? abi::ok : abi::node_failed;
+  }
+  const bool is_in_turn = one->creates_table
+                              ? begin_creation(at, &one->is_aborted)
+                              : of_.committed.wait(at - 1, &one->is_aborted) == gate::end::passed;
+  const std::lock_guard hold(one->mutex);
+  if (is_in_turn && !one->is_aborted) {
+    one->is_committing = true;
+    return abi::ok;
+  }
+  return (one->flags & abi::ends) != 0 ? abi::aborted : abi::transaction_failed;
+}
+
+abi::status clients::leave_commit(const abi::handle& handle, const abi::meta& about,
+                                  const abi::buffer* error) {
+  if (about.at.position <= 0) return abi::ok;
+  const auto at = static_cast<position_t>(about.at.position);
+  const bool is_well = of_.is_shared(at, error);
+  if (!is_well) {
+    of_.lose(at);
+    return abi::node_failed;
+  }
+  // After a replay that failed the server may note this position once more: nothing may commit until then.
+  transaction* const one = error != nullptr && error->size != 0 ? own(handle) : nullptr;
+  if (one != nullptr && one->is_replayed) {
+    one->has_failed = true;
+    return abi::ok;
+  }
+  if (at != of_.creating) of_.committed.pass(at);
+  return abi::ok;
+}
+
+void clients::release(abi::handle& handle) {
+  if (handle.ours == nullptr) return;
+  handle.ours = nullptr;
+  const auto one = of_.running.find(handle.transaction);
+  if (!one) return;
+  const bool goes_on = (one->flags & abi::ends) == 0 && one->is_committing;
+  if (goes_on)
+    handle.ours = of_.running.renew(handle.transaction).get();
+  else
+    of_.running.drop(handle.transaction);
+  std::unique_lock hold(one->mutex);
+  if (one->end == fate::open) one->is_given_up = true;
+  const bool has_passed = one->end == fate::passed;
+  hold.unlock();
+  // The server has dropped the table again, and has not synced that: a power cut would bring half of it back.
+  if (!has_passed && one->creates_table) of_.folder.sync();
+  if (!has_passed) return;
+  if (one->creates_table) {  // its client hears nothing before the tables have its position
+    one->released.release();
+    of_.applied.wait(one->at);
+  } else {
+    of_.pass(one->at);
+  }
+  of_.errors.pay(of_.applied.passed());
+  if (!one->has_failed) ++of_.counted.commits;
+}
+
+abi::status clients::replay(const abi::handle& handle, void* applier) {
+  const auto one = of_.running.find(handle.transaction);
+  if (!one) return abi::transaction_failed;
+  const auto in_doubt = [&] { return await_closing() ? abi::transaction_failed : abi::node_failed; };
+  const fate end = one->wait(false, of_.duty);
+  if (end == fate::lost) return in_doubt();
+  if (end != fate::passed) {  // of this the server tells nobody
+    if (is_part(one->flags)) of_.voided.add(one->id, false);
+    return abi::transaction_failed;
+  }
+  ++of_.counted.replays;
+  {
+    const std::lock_guard hold(one->mutex);
+    one->is_replayed = true;
+  }
+  abi::meta about{};
+  describe(*one, about);
+  if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
+  if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
+  bool is_last = false;
+  const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
+  if (code == 0) return one->has_failed ? abi::transaction_failed : abi::ok;
+  of_.lose(one->at);
+  of_.fail_for_good("the transaction at position " + std::to_string(one->at) +
+                    " could not be applied again at its own server");
+  return abi::node_failed;
+}
+
+// The other servers keep the locks of a transaction's parts until they are told to roll back. That has to be
+// ordered before anything that takes these locks here. The server sees to it, except in two cases. It expects
+// a change of the schema to abort the parts everywhere, though those may not have touched its table yet. And
+// it lets go of the locks of a last part before it knows whether that has passed.
+abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& victim_at) {
+  victim_at = abi::no_seqno;
+  const auto one = of_.running.find(victim);
+  if (!one) return abi::ok;
+  bool has_passed = false;
+  {
+    const std::lock_guard hold(one->mutex);
+    // Its own thread writes the flags until it is sent.
+    const bool ends = one->end != fate::open && (one->flags & abi::ends) != 0;
+    if (one->end == fate::passed) {
+      victim_at = static_cast<abi::seqno>(one->at);
+      if (ends && (victim_at < by || one->is_committing || one->is_replayed)) return abi::not_allowed;
+    }
+    if (one->end == fate::lost && ends) return abi::not_allowed;  // it is about to roll back, in doubt
+    has_passed = ends && one->end == fate::passed;
+    one->is_aborted = true;
+  }
+  if (one->has_parts && !has_passed && (one->is_last_part || of_.schema.is_changing()))
+    of_.voided.add(victim, false);
+  one->look_again();
+  of_.committed.look_again(&one->is_aborted);
+  of_.applied.look_again(&one->is_aborted);
+  return abi::ok;
+}
+
+abi::status clients::roll_back(std::uint64_t id) {
+  of_.voided.add(id, true);
+  return abi::ok;
+}
+
+// ---- changes that run alone ----
+
+abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key> keys,
+                                 std::span<const abi::buffer> data, std::uint32_t flags, abi::meta& about) {
+  about.at = nowhere;
+  const auto one = std::make_shared<transaction>(about.from.transaction);
+  one->client = client;
+  one->flags = flags | abi::isolated;
+  for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
+  for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
+  seal(*one, of_.host.card.server);
+  ++of_.counted.replicated;
+  of_.counted.replicated_bytes += one->content.size();
+  of_.schema.await_copies();
+  if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
+  if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed ||
+      !of_.begin_change(one->at)) {
+    if (one->end == fate::passed) of_.lose(one->at);
+    if (await_closing()) return abi::connection_failed;
+    std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end
+  }
+  describe(*one, about);
+  one->is_killed = is_statement_killed();  // from here on the server refuses that
+  const std::lock_guard hold(mutex_);
+  alone_[client] = one;
+  return abi::ok;
+}
+
+abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
+  std::shared_ptr<transaction> one;
+  {
+    const std::lock_guard hold(mutex_);
+    auto found = alone_.extract(client);
+    if (!found.empty()) one = std::move(found.mapped());
+  }
+  if (!one) return abi::ok;
+  const std::uint32_t kill = one->is_killed && (error == nullptr || error->size == 0) ? error_of_kill() : 0;
+  const std::string words = "Error_code: " + std::to_string(kill) + ";";
+  const abi::buffer killed{words.data(), words.size()};
+  if (!of_.end_change(of_.is_shared(one->at, kill != 0 ? &killed : error))) {
+    of_.lose(one->at);
+    return abi::ok;  // the statement is over, and why this server is out of the group has been said
+  }
+  of_.pass(one->at);
+  of_.errors.pay(of_.applied.passed());  // others may have told already that it failed there
+  return abi::ok;
+}
+
+// ---- reads ----
+
+abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at) {
+  const auto until = gate::clock::now() + timeout;
+  of_.queue.hurry();
+  position_t position = 0;
+  if (upto != nullptr) {
+    const auto wanted = from_abi(*upto);
+    if (!wanted || wanted->history != of_.history()) return abi::unknown_transaction;
+    position = wanted->position;
+  } else {
+    const auto group = of_.out.to();
+    if (!group) return abi::connection_failed;
+    ++of_.counted.causal_reads;
+    // ROLLBACK does not wait for the group, and a fence covers only what is committed.
+    if (of_.life.now().is_primary() && !of_.voided.await(until)) return abi::connection_failed;
+    auto fence = group->fence(timeout);
+    for (const auto since = hiccup::clock::now(); !fence && fence.error().code == errc::not_primary &&
+                                                  gate::clock::now() < until &&
+                                                  wait_out_hiccup(of_.life, *group, since);)
+      fence = group->fence(std::chrono::ceil<std::chrono::milliseconds>(until - gate::clock::now()));
+    if (!fence) return abi::connection_failed;
+    position = *fence;
+  }
+  if (of_.applied.wait(position, nullptr, until) != gate::end::passed) return abi::connection_failed;
+  if (at != nullptr) *at = to_abi(of_.position());
+  return abi::ok;
+}
+
+}  // namespace hauberk::wsrep

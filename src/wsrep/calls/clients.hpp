@@ -1,0 +1,56 @@
+// What this server's clients do with the group: transactions that are certified and committed in order,
+// changes that run alone, and reads that must not be stale. statuses.md says what a server makes of each
+// answer.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <unordered_map>
+
+#include "wsrep/node/node.hpp"
+
+namespace hauberk::wsrep {
+
+class clients {
+ public:
+  explicit clients(node& of) : of_(of) {}
+
+  void add_key(abi::handle& handle, std::span<const abi::buffer> parts, abi::key_type how);
+  void add_data(abi::handle& handle, const abi::buffer& data);
+  abi::status certify(std::uint64_t client, const abi::handle& handle, std::uint32_t flags, abi::meta& about);
+  abi::status enter_commit(const abi::handle& handle, const abi::meta& about);
+  abi::status leave_commit(const abi::handle& handle, const abi::meta& about, const abi::buffer* error);
+  void release(abi::handle& handle);
+  /// Applies one whose locks were taken away after it was sent, as if it were another server's.
+  abi::status replay(const abi::handle& handle, void* applier);
+  /// Takes the locks of `victim` for the change at position `by`. Never waits.
+  abi::status abort(abi::seqno by, std::uint64_t victim, abi::seqno& victim_at);
+  /// Tells all to forget the parts of a transaction that were sent.
+  abi::status roll_back(std::uint64_t id);
+
+  abi::status begin_alone(std::uint64_t client, std::span<const abi::key> keys,
+                          std::span<const abi::buffer> data, std::uint32_t flags, abi::meta& about);
+  abi::status end_alone(std::uint64_t client, const abi::buffer* error);
+
+  /// Waits until what is committed anywhere by now, or that position, is applied here.
+  abi::status wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at);
+
+ private:
+  void describe(const transaction& one, abi::meta& about) const;
+  /// Sends it, again if need be, until its fate is known.
+  abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
+  /// Waits for the turn of a transaction that creates a table, and notes it as a change. False: it has none.
+  [[nodiscard]] bool begin_creation(position_t at, const std::atomic<bool>* is_aborted);
+  /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
+  /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
+  [[nodiscard]] bool await_closing();
+
+  node& of_;
+  std::mutex mutex_;
+  std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> alone_;  // by client
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,92 @@
+#include "wsrep/certify/write_set.hpp"
+
+#include <google/protobuf/io/coded_stream.h>
+
+#include <algorithm>
+#include <array>
+#include <climits>
+
+namespace hauberk::wsrep {
+namespace {
+
+namespace io = google::protobuf::io;
+
+constexpr std::uint8_t data_tag = 0x0a;  // field 1, with a length
+constexpr std::size_t length_bytes = 5;  // of the length, however small: the data stands before it is known
+constexpr std::size_t head_bytes = 1 + length_bytes;
+
+}  // namespace
+
+write_set::write_set() : bytes_(head_bytes, '\0') {}
+
+void write_set::clear() {
+  constexpr std::size_t kept_max = 1U << 20U;
+  if (bytes_.capacity() > kept_max) std::string().swap(bytes_);
+  bytes_.resize(head_bytes);
+  keys.clear();
+  data_ends_ = sealed_ = 0;
+}
+
+void write_set::seal(wire::Message& rest) {
+  data_ends_ = bytes_.size();
+  bytes_[0] = static_cast<char>(data_tag);
+  std::size_t size = data_ends_ - head_bytes;
+  for (std::size_t i = 1; i <= length_bytes; ++i, size >>= 7U)
+    bytes_[i] = static_cast<char>((size & 0x7fU) | (i < length_bytes ? 0x80U : 0U));
+  for (const touched& one : keys.merged()) {
+    switch (one.how) {
+      case abi::shared:
+        rest.add_shared(one.path);
+        break;
+      case abi::reference:
+        rest.add_reference(one.path);
+        break;
+      case abi::update:
+        rest.add_update(one.path);
+        break;
+      case abi::exclusive:
+        rest.add_exclusive(one.path);
+        break;
+    }
+  }
+  rest.AppendToString(&bytes_);
+  sealed_ = bytes_.size();
+}
+
+std::span<const std::byte> write_set::payload(const wire::Message& last) {
+  bytes_.resize(sealed_);
+  last.AppendToString(&bytes_);
+  return std::as_bytes(std::span(bytes_));
+}
+
+abi::buffer write_set::data() const noexcept {
+  return {bytes_.data() + head_bytes, (sealed_ == 0 ? bytes_.size() : data_ends_) - head_bytes};
+}
+
+lasting_bytes lasting_bytes::of(const received_set& set, std::span<const std::byte> bytes) {
+  if (set.owner || bytes.empty()) return {bytes, set.owner};
+  auto copy = std::make_shared_for_overwrite<std::byte[]>(bytes.size());  // NOLINT(*-avoid-c-arrays)
+  std::ranges::copy(bytes, copy.get());
+  return {{copy.get(), bytes.size()}, std::move(copy)};
+}
+
+bool read(std::span<const std::byte> payload, received_set& into) {
+  into.data = {};
+  into.said.Clear();
+  if (payload.size() > INT_MAX) return false;
+  const auto* bytes = reinterpret_cast<const std::uint8_t*>(payload.data());
+  std::size_t begin = 0;
+  if (!payload.empty() && bytes[0] == data_tag) {
+    io::CodedInputStream from(bytes, static_cast<int>(payload.size()));
+    std::uint32_t size = 0;
+    from.Skip(1);
+    if (!from.ReadVarint32(&size)) return false;
+    begin = static_cast<std::size_t>(from.CurrentPosition());
+    if (size > payload.size() - begin) return false;
+    into.data = payload.subspan(begin, size);
+    begin += size;
+  }
+  return into.said.MergeFromString({reinterpret_cast<const char*>(bytes) + begin, payload.size() - begin});
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,65 @@
+#include "wsrep/commit/rollbacks.hpp"
+
+#include <algorithm>
+
+namespace hauberk::wsrep {
+
+void rollbacks::add(std::uint64_t transaction, bool is_known) {
+  {
+    const std::lock_guard hold(mutex_);
+    rollback& one = open_[transaction];
+    one = {one.is_known || is_known, false};
+    are_owed_ = true;
+  }
+  pay();
+}
+
+// One thread at a time, and `are_owed_` ends only when all are sent: transactions wait for that.
+bool rollbacks::pay() {
+  if (!are_owed_) return true;
+  const std::lock_guard paying(paying_);
+  for (;;) {
+    std::unique_lock hold(mutex_);
+    const auto owed = std::ranges::find_if(open_, [](const auto& each) { return !each.second.is_sent; });
+    if (owed == open_.end()) {
+      are_owed_ = false;
+      return true;
+    }
+    const std::uint64_t transaction = owed->first;
+    owed->second.is_sent = true;
+    hold.unlock();
+    write_set nothing;
+    wire::Message about;
+    about.set_flags(abi::rolls_back | abi::runs_alone);
+    about.set_transaction(transaction);
+    about.set_server(server_.bytes.data(), server_.bytes.size());
+    nothing.seal(about);
+    if (out_.send(nothing) == abi::ok) continue;
+    hold.lock();
+    if (const auto at = open_.find(transaction); at != open_.end()) at->second.is_sent = false;
+    return false;
+  }
+}
+
+void rollbacks::lose_sent() {
+  const std::lock_guard hold(mutex_);
+  for (auto& [transaction, how] : open_) how.is_sent = false;
+  are_owed_ = !open_.empty();
+}
+
+bool rollbacks::end(std::uint64_t transaction) {
+  const std::lock_guard hold(mutex_);
+  const auto found = open_.extract(transaction);
+  ended_.notify_all();
+  return !found.empty() && found.mapped().is_known;
+}
+
+bool rollbacks::await(std::chrono::steady_clock::time_point until) {
+  std::unique_lock hold(mutex_);
+  const auto awaited = open_;
+  return ended_.wait_until(hold, until, [&] {
+    return std::ranges::none_of(awaited, [&](const auto& one) { return open_.contains(one.first); });
+  });
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,49 @@
+// This server's word that the parts of a transaction are void. It may get lost with the quorum, so it is said
+// again until it has come back in the stream.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <map>
+#include <mutex>
+
+#include "wsrep/commit/sender.hpp"
+
+namespace hauberk::wsrep {
+
+/// Safe from any thread.
+class rollbacks {
+ public:
+  rollbacks(sender& out, const uuid& server) : out_(out), server_(server) {}
+
+  /// `is_known`: this server has parts of it, too.
+  void add(std::uint64_t transaction, bool is_known);
+  /// There are some that nobody was told yet.
+  [[nodiscard]] bool are_owed() const noexcept { return are_owed_; }
+  /// False: some are still owed.
+  bool pay();
+  /// Those on their way may never come.
+  void lose_sent();
+  /// All were told. True: this server has to roll back, too.
+  bool end(std::uint64_t transaction);
+  /// Waits until those that are on their way now have come back. False: one has not by that time.
+  [[nodiscard]] bool await(std::chrono::steady_clock::time_point until);
+
+ private:
+  struct rollback {
+    bool is_known = false;
+    bool is_sent = false;
+  };
+
+  sender& out_;
+  const uuid server_;
+  std::atomic<bool> are_owed_{false};
+  std::mutex paying_;  // held while they are sent
+  std::mutex mutex_;
+  std::condition_variable ended_;
+  std::map<std::uint64_t, rollback> open_;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,63 @@
+// What the wsrep interface does not tell, the provider asks by names that mariadbd exports, as its plugins
+// do. All of them are looked up here.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "wsrep/server/binlog_gtid.hpp"
+
+namespace hauberk::wsrep {
+
+/// For `wsrep_gtid_mode`.
+struct gtid_exports {
+  const bool* is_on = nullptr;
+  const bool* is_new_cluster = nullptr;
+  const char* const* cluster_address = nullptr;
+  const char* const* start_position = nullptr;
+  const unsigned long* server_id = nullptr;
+  std::uint32_t* domain_variable = nullptr;
+  gtid_origin* origin = nullptr;  ///< what its counter begins with
+  bool (*take_domain)(void*, void*, int) = nullptr;
+  bool (*take_position)(const char*) = nullptr;
+  binlog_gtid (*in_tables)() = nullptr;
+  void (*read_again)() = nullptr;
+  /// The first name that is missing, apart from that of `take_position`.
+  std::string lacks;
+};
+
+/// A pointer is null where the server lacks that name.
+struct server_exports {
+  /// The address of a name in the server, or null.
+  using finder = std::function<void*(const char*)>;
+  explicit server_exports(const finder& find);
+  [[nodiscard]] static const server_exports& of_this_process();
+
+  struct text {
+    const char* begin = nullptr;
+    std::size_t size = 0;
+  };
+
+  const volatile bool* is_shutting_down = nullptr;
+  const char* const* sst_method = nullptr;
+  const bool* has_binary_log = nullptr;
+  const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
+  const void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
+  void* (*own_session)() = nullptr;
+  int (*kill_level)(const void* session) = nullptr;
+  unsigned (*error_number)(const void* session) = nullptr;
+  gtid_exports gtids;
+
+  /// False: it has none of the names, and is not called like MariaDB's server. It gets the wsrep interface
+  /// alone.
+  bool is_mariadb = false;
+  /// Why this build of MariaDB must not start; mostly empty.
+  std::string refusal;
+  /// For its log: a line for each other name that it lacks.
+  std::vector<std::string> warnings;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,186 @@
+#include "wsrep/server/gtids.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <stdexcept>
+#include <utility>
+
+namespace hauberk::wsrep {
+namespace {
+
+constexpr std::string_view gtid_key = "gtid:", stopped_word = "stopped", running_word = "running";
+
+}  // namespace
+
+// Copying scripts leave a file with such a name alone.
+gtids::gtids(const std::string& folder, const gtid_exports& names, logger log)
+    : path_(folder + "/hauberk.gtid.gvwstate.dat"), log_(std::move(log)), counter_(names) {
+  if (!is_at_work_) {
+    ::unlink(path_.c_str());  // it would be out of date when it is read again
+    return;
+  }
+  if (!counter_.lacks().empty())
+    throw std::runtime_error(
+        "this build of the server does not have " + counter_.lacks() +
+        " as the provider expects it, so it would log other GTIDs than the rest of the cluster. It does not "
+        "start with wsrep_gtid_mode=ON: turn that off, or use MariaDB 10.11 or 11.8");
+  configured_ = counter_.configured();
+  is_founder_ = counter_.is_founder();
+  remembered_ = load();
+}
+
+std::optional<gtid_origin> gtids::founds_with() const {
+  return is_founder_ ? std::optional(configured_) : std::nullopt;
+}
+
+// ---- the file ----
+
+std::optional<gtids::memory> gtids::load() const {
+  std::ifstream from(path_);
+  std::string key, gtid, state;
+  if (!(from >> key >> gtid >> state) || key != gtid_key) return std::nullopt;
+  const auto last = binlog_gtid::parse(gtid);
+  if (!last || (state != stopped_word && state != running_word)) return std::nullopt;
+  return memory{*last, state == stopped_word};
+}
+
+// In place, within one sector; what an older and longer line leaves behind is not read.
+void gtids::save(const memory& now) const {
+  const std::string text = std::string(gtid_key) + " " + now.last.text() + " " +
+                           std::string(now.is_final ? stopped_word : running_word) + "\n";
+  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0660);
+  const bool is_written = file >= 0 &&
+                          ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
+                          ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
+  const int why = errno;
+  if (file >= 0) ::close(file);
+  if (is_written) return;
+  ::unlink(path_.c_str());
+  log_(log_level::warning, path_ + " cannot be written: " + std::strerror(why) +
+                               ". Before the next start see to it that this server's configuration has " +
+                               "wsrep_gtid_domain_id=" + std::to_string(now.last.origin.domain));
+}
+
+// ---- the start ----
+
+void gtids::expect_copy() {
+  is_copied_ = true;
+  remembered_.reset();
+  in_force_.reset();  // a dump may come while the server runs
+  ::unlink(path_.c_str());
+}
+
+// Domain 0 in the tables proves nothing: it is also what a server has that was never told the domain.
+std::uint32_t gtids::domain_of(const std::optional<binlog_gtid>& tables) const {
+  if (remembered_ && remembered_->is_final) return remembered_->last.origin.domain;
+  if (tables && tables->origin.domain != 0) return tables->origin.domain;
+  return remembered_ ? remembered_->last.origin.domain : configured_.domain;
+}
+
+// With wsrep_sst_method=mysqldump or skip the server has read its GTID before it loaded the provider.
+void gtids::go_on_as_member() const {
+  const auto tables = counter_.in_tables();
+  const std::uint32_t domain = domain_of(tables);
+  if (tables && !remembered_ && tables->origin.domain != domain)
+    log_(log_level::warning, "the last GTID of this server's data is " + tables->text() +
+                                 ", and it goes on in domain " + std::to_string(domain) +
+                                 " as configured. If the other servers have another wsrep_gtid_domain_id, "
+                                 "set it here with SET GLOBAL");
+  counter_.set_domain(domain);
+  counter_.read_again();
+}
+
+// The server has put its own choice into the tables. Its binary log lacks statements that failed, and all
+// that was logged under another server id; other servers count both. Whether it founds a cluster is not known
+// yet.
+void gtids::go_on_as_founder() const {
+  auto data = counter_.recovered();
+  if (!data && remembered_ && remembered_->is_final) data = remembered_->last;
+  if (!data) {
+    if (remembered_) counter_.set(remembered_->last.origin);
+    return;
+  }
+  data->origin.domain = domain_of(data);
+  const std::uint64_t chosen = counter_.in_tables().value_or(binlog_gtid{}).number;
+  counter_.set(data->origin);
+  if (chosen == data->number || (chosen < data->number && counter_.set(*data))) return;
+  log_(log_level::error, "this server goes on after GTID number " + std::to_string(chosen) +
+                             " of its binary log, and its data are at " + data->text() +
+                             ". Servers that join without a full copy log other GTIDs: remove their "
+                             "grastate.dat before they start");
+}
+
+// ---- views ----
+
+void gtids::follow_founder(const view_image& view) {
+  if (view.number == 0 || view.members.size() != 1) return;  // one without a number is not the group's
+  const server_card& alone = view.members.front();
+  if (!alone.founds_with || known_.contains(alone.server) || *alone.founds_with == counter_.origin()) return;
+  log_(log_level::info, "GTIDs have domain " + std::to_string(alone.founds_with->domain) + " and server id " +
+                            std::to_string(alone.founds_with->server) + " from here on, as configured at " +
+                            alone.name + ", which has begun the cluster again");
+  counter_.set(*alone.founds_with);
+}
+
+void gtids::notice_change() {
+  const std::uint32_t was = in_force_->domain, is = counter_.origin().domain;
+  if (was != is)
+    log_(log_level::warning,
+         "wsrep_gtid_domain_id was changed from " + std::to_string(was) + " to " + std::to_string(is) +
+             " at this server. No other learns of that without a full copy: set it at each, "
+             "also at those that come back, before the next transaction");
+}
+
+void gtids::before(const view_image& view) {
+  if (!is_at_work_) {
+    if (counter_.lacks().empty() && counter_.is_on() && !std::exchange(has_told_, true))
+      log_(log_level::warning,
+           "wsrep_gtid_mode was turned on while this server ran: it logs GTIDs in domain " +
+               std::to_string(counter_.origin().domain) +
+               ". Set wsrep_gtid_domain_id at each server with SET GLOBAL");
+    return;
+  }
+  if (in_force_) notice_change();
+  if (view.status != abi::primary) return;
+  // After a crash the server may have to look its GTID up in the binary log, by the domain.
+  if (!in_force_ && !is_copied_) counter_.set_domain(domain_of(counter_.recovered()));
+  if (in_force_) follow_founder(view);  // the tables take note of it with the view
+}
+
+void gtids::after(const view_image& view) {
+  if (!is_at_work_ || (!in_force_ && view.status != abi::primary)) return;
+  if (!in_force_) {
+    if (is_copied_)
+      counter_.set(counter_.origin());  // mysqldump's script leaves the variable as it was
+    else if (is_founder_)
+      go_on_as_founder();
+    else
+      go_on_as_member();
+    follow_founder(view);
+  }
+  if (view.status == abi::primary) {
+    known_.clear();
+    for (const server_card& one : view.members)
+      if (view.number != 0 || !one.founds_with) known_.insert(one.server);
+  }
+  const gtid_origin now = counter_.origin();
+  if (view.status == abi::primary && view.number != 0 && now.domain != configured_.domain &&
+      view.members.size() > 1 && !std::exchange(has_told_, true))
+    log_(log_level::info, "this server logs GTIDs in domain " + std::to_string(now.domain) +
+                              ", as the cluster has done, and not in domain " +
+                              std::to_string(configured_.domain) + " of its wsrep_gtid_domain_id");
+  if (std::exchange(in_force_, now) != now) is_saved_ = false;
+  if (view.status == abi::disconnected) {
+    const auto tables = counter_.in_tables();
+    save({{now, tables.value_or(binlog_gtid{}).number}, tables.has_value()});
+    is_saved_ = false;
+  } else if (!std::exchange(is_saved_, true)) {
+    save({{now, 0}, false});
+  }
+}
+
+}  // namespace hauberk::wsrep

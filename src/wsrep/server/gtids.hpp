@@ -1,0 +1,67 @@
+// Keeps the GTIDs of `wsrep_gtid_mode` equal at all servers.
+//
+// MariaDB learns the cluster's domain only from the script of a copy: after any other start it is 0. A server
+// that is started to begin a cluster takes domain and server id from its configuration, and the number from
+// its binary log, and no other server hears of that. So here each server goes on with the GTID of its own
+// data, and all change to a founder's domain and server id at the view in which that founder is alone.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "hauberk/log.hpp"
+#include "hauberk/types.hpp"
+#include "wsrep/server/gtid_counter.hpp"
+#include "wsrep/server/view_image.hpp"
+
+namespace hauberk::wsrep {
+
+/// Called by one applier at a time, while nothing is applied.
+class gtids {
+ public:
+  using logger = std::function<void(log_level, const std::string&)>;
+  /// Throws if the mode is on, and the server lacks what it needs.
+  gtids(const std::string& folder, const gtid_exports& names, logger log);
+
+  /// For this server's card: what it numbers with if it begins a cluster.
+  [[nodiscard]] std::optional<gtid_origin> founds_with() const;
+
+  /// The data are replaced, and the donor's GTID comes with them.
+  void expect_copy();
+  /// Around showing a view. The server opens its tables within the first.
+  void before(const view_image& view);
+  void after(const view_image& view);
+
+ private:
+  /// What the file says.
+  struct memory {
+    binlog_gtid last;
+    bool is_final =
+        false;  ///< of a regular stop; else the number means nothing, and the tables may know more
+  };
+
+  [[nodiscard]] std::optional<memory> load() const;
+  void save(const memory& now) const;
+  [[nodiscard]] std::uint32_t domain_of(const std::optional<binlog_gtid>& tables) const;
+  void go_on_as_member() const;
+  void go_on_as_founder() const;
+  void follow_founder(const view_image& view);
+  void notice_change();
+
+  const std::string path_;
+  const logger log_;
+  const gtid_counter counter_;
+  const bool is_at_work_ = counter_.is_on();  // as it was at the start
+  gtid_origin configured_;
+  bool is_founder_ = false;
+  std::optional<memory> remembered_;
+  bool is_copied_ = false;
+  std::optional<gtid_origin> in_force_;  // once the tables are open
+  bool is_saved_ = false;                // the file has that, and not as final
+  bool has_told_ = false;                // that the domain may not be what was configured
+  std::set<uuid> known_;                 // the servers of the last primary view
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,156 @@
+#include "wsrep/server/server.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <cstring>
+#include <random>
+#include <stdexcept>
+
+#include "wsrep/server/capabilities.hpp"
+#include "wsrep/server/server_words.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+std::string given(const char* from) { return from == nullptr ? "" : from; }
+
+/// For the life of this process.
+uuid random_id() {
+  std::random_device chance;
+  uuid made;
+  for (std::uint8_t& byte : made.bytes) byte = static_cast<std::uint8_t>(chance());
+  made.bytes[6] = static_cast<std::uint8_t>((made.bytes[6] & 0x0fU) | 0x40U);
+  made.bytes[8] = static_cast<std::uint8_t>((made.bytes[8] & 0x3fU) | 0x80U);
+  return made;
+}
+
+template <std::size_t Size>
+void copy_text(const std::string& from, std::array<char, Size>& to) {
+  std::memcpy(to.data(), from.data(), std::min(from.size(), Size - 1));
+}
+
+/// A view and its members in one piece of memory.
+class native_view {
+ public:
+  native_view(const view_image& from, const uuid& own) : bytes_(bytes_for(from.members.size())) {
+    auto* head = new (bytes_.data()) abi::view{};
+    head->at = from.at.history.is_nil() ? nowhere : to_abi(from.at);
+    head->number = from.number == 0 ? abi::no_seqno : static_cast<abi::seqno>(from.number);
+    head->status = from.status;
+    head->capabilities = capabilities;
+    head->own_index = -1;
+    head->member_count = static_cast<int>(from.members.size());
+    std::uint32_t protocol = protocol_max;
+    for (std::size_t i = 0; i < from.members.size(); ++i) {
+      const server_card& one = from.members[i];
+      auto* to =
+          new (bytes_.data() + sizeof(abi::view) / unit + i * sizeof(abi::member) / unit) abi::member{};
+      to->server = to_abi(one.server);
+      copy_text(one.name, to->name);
+      copy_text(one.incoming, to->incoming);
+      if (one.server == own) head->own_index = static_cast<int>(i);
+      if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
+    }
+    head->protocol = static_cast<int>(protocol);
+  }
+  [[nodiscard]] const abi::view* get() const { return reinterpret_cast<const abi::view*>(bytes_.data()); }
+
+ private:
+  static constexpr std::size_t unit = sizeof(std::uint64_t);
+  static std::size_t bytes_for(std::size_t members) {
+    return (sizeof(abi::view) + members * sizeof(abi::member)) / unit;
+  }
+  std::vector<std::uint64_t> bytes_;
+};
+
+}  // namespace
+
+abi::id to_abi(const uuid& id) noexcept { return {id.bytes}; }
+uuid from_abi(const abi::id& id) noexcept { return {id.bytes}; }
+abi::gtid to_abi(const recovered_position& at) noexcept {
+  return {to_abi(at.history), static_cast<abi::seqno>(at.position)};
+}
+std::optional<recovered_position> from_abi(const abi::gtid& at) noexcept {
+  const uuid history = from_abi(at.history);
+  if (history.is_nil() || at.position < 0) return std::nullopt;
+  return recovered_position{history, static_cast<position_t>(at.position)};
+}
+
+server::server(const abi::start& from)
+    : card{random_id(), given(from.name), given(from.incoming),
+           std::min(protocol_max, static_cast<std::uint32_t>(std::max(from.protocol, 0))),
+           static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(
+                                          std::chrono::system_clock::now().time_since_epoch())
+                                          .count())},
+      address(given(from.address)),
+      folder(given(from.folder)),
+      options(given(from.options)),
+      recovered(from.recovered == nullptr ? std::nullopt : from_abi(*from.recovered)),
+      call_(from),
+      gtids_(folder, checked_exports().gtids,
+             [this](log_level level, const std::string& text) { log(level, text); }) {
+  card.founds_with = gtids_.founds_with();
+}
+
+const server_exports& server::checked_exports() const {
+  const server_exports& names = server_exports::of_this_process();
+  if (!names.is_mariadb) {
+    log(log_level::info, "this program is not MariaDB's server: the provider uses the wsrep interface alone");
+    return names;
+  }
+  if (!names.refusal.empty()) throw std::runtime_error(names.refusal);
+  for (const std::string& line : names.warnings) log(log_level::warning, line);
+  return names;
+}
+
+void server::log(log_level level, std::string_view text) const {
+  const auto native = level == log_level::error     ? abi::log_error
+                      : level == log_level::warning ? abi::log_warning
+                      : level == log_level::info    ? abi::log_info
+                                                    : abi::log_debug;
+  if (call_.log != nullptr) call_.log(native, in_server_words(text).c_str());
+}
+
+// Tools that read such logs know by Galera's first words that the quorum is lost.
+void server::log(const log_line& line) const {
+  const auto is_of_policy = [](const log_field& one) { return one.key == "check" && one.value == "policy"; };
+  if (std::ranges::any_of(line.fields, is_of_policy))
+    return log(line.level, std::string(line.text) +
+                               ". Such an option is the same at all servers: to change it, run SET GLOBAL "
+                               "wsrep_provider_options='KEY=VALUE' at one running server, and edit the "
+                               "configurations afterwards");
+  const auto is_loss = [](const log_field& one) { return one.key == "primary" && one.value == "no"; };
+  if (std::ranges::none_of(line.fields, is_loss)) return log(line.level, line.text);
+  log(line.level, "no nodes coming from prim view, prim not possible: " + std::string(line.text));
+}
+
+bool server::connected(const view_image& to) const {
+  return call_.connected(call_.server, native_view(to, card.server).get()) == 0;
+}
+
+bool server::show(const view_image& now, void* applier) const {
+  gtids_.before(now);
+  if (call_.view(call_.server, applier, native_view(now, card.server).get(), nullptr, 0) != 0) return false;
+  gtids_.after(now);
+  return true;
+}
+
+std::optional<std::string> server::request_copy() const {
+  void* request = nullptr;
+  std::size_t size = 0;
+  if (call_.request_copy(call_.server, &request, &size) != 0) return std::nullopt;
+  std::string made(static_cast<const char*>(request), request == nullptr ? 0 : size);
+  std::free(request);  // NOLINT(cppcoreguidelines-no-malloc): the server's malloc
+  if (!made.empty()) gtids_.expect_copy();
+  return made;
+}
+
+bool server::give_copy(void* applier, const std::string& request, const recovered_position& at) const {
+  const abi::buffer words{request.data(), request.size()};
+  const abi::buffer none{nullptr, 0};
+  const abi::gtid position = to_abi(at);
+  return call_.donate(call_.server, applier, &words, &position, &none, false) == 0;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,60 @@
+// The database server that has loaded the provider: what it said at the start, and its functions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "hauberk/events.hpp"
+#include "hauberk/log.hpp"
+#include "wsrep/server/abi.hpp"
+#include "wsrep/server/gtids.hpp"
+#include "wsrep/server/view_image.hpp"
+
+namespace hauberk::wsrep {
+
+[[nodiscard]] abi::id to_abi(const uuid& id) noexcept;
+[[nodiscard]] uuid from_abi(const abi::id& id) noexcept;
+[[nodiscard]] abi::gtid to_abi(const recovered_position& at) noexcept;
+/// Nothing where the server says "undefined".
+[[nodiscard]] std::optional<recovered_position> from_abi(const abi::gtid& at) noexcept;
+inline constexpr abi::gtid nowhere{{}, abi::no_seqno};
+
+class server {
+ public:
+  /// Throws if the server lacks a name that safety needs.
+  explicit server(const abi::start& from);
+
+  server_card card;
+  const std::string address;  ///< of the node, for other nodes
+  const std::string folder;
+  const std::string options;
+  const std::optional<recovered_position> recovered;
+
+  void log(log_level level, std::string_view text) const;
+  /// A line of the group's.
+  void log(const log_line& line) const;
+
+  // Each false or not 0 where the server could not.
+  [[nodiscard]] bool connected(const view_image& to) const;
+  [[nodiscard]] bool show(const view_image& now, void* applier) const;
+  [[nodiscard]] bool synced() const { return call_.synced(call_.server) == 0; }
+  /// Its request for a copy of the state; empty: it cannot take one while it runs.
+  [[nodiscard]] std::optional<std::string> request_copy() const;
+  [[nodiscard]] bool give_copy(void* applier, const std::string& request, const recovered_position& at) const;
+  [[nodiscard]] int apply(void* applier, const abi::handle& handle, std::uint32_t flags,
+                          const abi::buffer& data, const abi::meta& about, bool& is_last) const {
+    return call_.apply(applier, &handle, flags, &data, &about, &is_last);
+  }
+
+ private:
+  [[nodiscard]] const server_exports& checked_exports() const;
+
+  abi::start call_;  // its texts are not ours to keep: they are above
+  mutable gtids gtids_;
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,18 @@
+// A server that is told to stop while it waits for its cluster. It does not tell the provider: before its
+// tables are open it leaves SIGTERM blocked, and later its main thread is the one that waits.
+#pragma once
+
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::wsrep {
+
+/// SIGTERM or SIGQUIT has come, and no thread of the server takes it.
+[[nodiscard]] bool is_stop_signal_pending();
+/// The server has taken such a signal, and will shut down when its main thread returns.
+[[nodiscard]] bool is_shutting_down();
+/// A child process runs, as the script that takes a copy is one.
+[[nodiscard]] bool has_child_process();
+/// Ends the process with success, as any stop does. Only for a server that has not opened its tables.
+[[noreturn]] void end_for_stop_signal(const server& host);
+
+}  // namespace hauberk::wsrep

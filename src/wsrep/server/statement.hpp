@@ -1,0 +1,16 @@
+// What the server does not tell a provider about the statement of the calling client thread.
+#pragma once
+
+#include <cstdint>
+
+namespace hauberk::wsrep {
+
+/// By KILL, `max_statement_time` or a stop: it would fail at once.
+[[nodiscard]] bool is_statement_killed();
+
+/// At the end of one that was killed: its error if it has failed for that, else 0. The server passes on no
+/// error of DDL by default (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is
+/// not.
+[[nodiscard]] std::uint32_t error_of_kill();
+
+}  // namespace hauberk::wsrep

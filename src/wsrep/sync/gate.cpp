@@ -1,0 +1,99 @@
+#include "wsrep/sync/gate.hpp"
+
+#include <algorithm>
+
+namespace hauberk::wsrep {
+namespace {
+
+void wake_all(const std::vector<wake_word*>& those) {
+  for (wake_word* const one : those) one->wake();
+}
+
+}  // namespace
+
+void gate::let_go(position_t upto, std::vector<wake_word*>& to_wake) {
+  while (!waiting_.empty() && waiting_.begin()->first <= upto) {
+    waiter& one = *waiting_.begin()->second;
+    waiting_.erase(waiting_.begin());
+    to_wake.push_back(one.sleeper);
+    one.is_over = true;  // from here on it may be gone; its thread's word is not
+  }
+}
+
+void gate::start(position_t upto) {
+  std::vector<wake_word*> to_wake;
+  {
+    const std::lock_guard hold(mutex_);
+    beyond_.clear();
+    lost_ = std::numeric_limits<position_t>::max();
+    passed_.store(upto, std::memory_order_release);
+    let_go(upto, to_wake);
+  }
+  wake_all(to_wake);
+}
+
+void gate::pass(position_t at) {
+  std::vector<wake_word*> to_wake;
+  {
+    const std::lock_guard hold(mutex_);
+    position_t upto = passed_.load(std::memory_order_relaxed);
+    if (at <= upto || at >= lost_) return;
+    const std::size_t place = at - upto - 1;
+    if (place >= beyond_.size()) beyond_.resize(place + 1);
+    beyond_[place] = true;
+    if (place != 0) return;
+    while (!beyond_.empty() && beyond_.front()) {
+      beyond_.pop_front();
+      ++upto;
+    }
+    passed_.store(upto, std::memory_order_release);
+    let_go(upto, to_wake);
+  }
+  wake_all(to_wake);
+}
+
+void gate::lose(position_t at) {
+  std::vector<wake_word*> to_wake;
+  {
+    const std::lock_guard hold(mutex_);
+    lost_ = std::min(lost_, at);
+    for (auto one = waiting_.lower_bound(lost_); one != waiting_.end(); one = waiting_.erase(one)) {
+      to_wake.push_back(one->second->sleeper);
+      one->second->is_lost = true;
+      one->second->is_over = true;
+    }
+  }
+  wake_all(to_wake);
+}
+
+gate::end gate::wait(position_t upto, const std::atomic<bool>* stop, clock::time_point until) {
+  if (passed() >= upto) return end::passed;
+  wake_word& mine = wake_word::mine();
+  waiter me{stop, &mine, {}};
+  std::multimap<position_t, waiter*>::iterator place;
+  {
+    const std::lock_guard hold(mutex_);
+    if (passed() >= upto) return end::passed;
+    if (upto >= lost_) return end::lost;
+    place = waiting_.emplace(upto, &me);
+  }
+  const auto is_stopped = [&] { return stop != nullptr && stop->load(); };
+  for (bool is_in_time = true;;) {
+    mine.arm();
+    if (me.is_over) return me.is_lost ? end::lost : end::passed;
+    if (!is_in_time || is_stopped()) break;
+    is_in_time = mine.sleep(until);
+  }
+  const std::lock_guard hold(mutex_);
+  if (me.is_over) return me.is_lost ? end::lost : end::passed;
+  waiting_.erase(place);
+  return is_stopped() ? end::stopped : end::timed_out;
+}
+
+void gate::look_again(const std::atomic<bool>* stop) {
+  const std::lock_guard hold(mutex_);
+  for (auto& [upto, one] : waiting_)
+    if (one->stop == stop) one->sleeper->wake();
+}
+
+}  // namespace hauberk::wsrep

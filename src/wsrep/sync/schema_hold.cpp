@@ -1,0 +1,38 @@
+#include "wsrep/sync/schema_hold.hpp"
+
+namespace hauberk::wsrep {
+
+void schema_hold::add(int& count, int step) {
+  const std::lock_guard hold(mutex_);
+  count += step;
+  changed_.notify_all();
+}
+
+void schema_hold::begin_copy() {
+  std::unique_lock hold(mutex_);
+  ++copies_;
+  changed_.wait(hold, [this] { return changes_ == 0; });
+}
+
+void schema_hold::await_copies() {
+  std::unique_lock hold(mutex_);
+  changed_.wait(hold, [this] { return copies_ == 0; });
+}
+
+void schema_hold::begin_change() {
+  std::unique_lock hold(mutex_);
+  changed_.wait(hold, [this] { return copies_ == 0 || pauses_ != 0; });
+  ++changes_;
+}
+
+bool schema_hold::is_changing() {
+  const std::lock_guard hold(mutex_);
+  return changes_ != 0;
+}
+
+void schema_hold::end_copy() { add(copies_, -1); }
+void schema_hold::end_change() { add(changes_, -1); }
+void schema_hold::begin_pause() { add(pauses_, 1); }
+void schema_hold::end_pause() { add(pauses_, -1); }
+
+}  // namespace hauberk::wsrep

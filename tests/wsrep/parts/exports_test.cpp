@@ -1,0 +1,46 @@
+// tests/mariadb/faults/exports.py takes the names away from a real server.
+#include "wsrep/server/exports.hpp"
+
+#include <gmock/gmock.h>
+
+#include <set>
+#include <string>
+
+namespace hauberk::wsrep {
+namespace {
+
+server_exports exports_without(const std::string& missing) {
+  static int something = 0;
+  return server_exports([&](const char* name) { return name == missing ? nullptr : &something; });
+}
+
+TEST(ServerExports, EachMissingNameStopsTheStartOrIsOneLine) {
+  std::set<std::string> names, needed;
+  const server_exports none([&](const char* name) {
+    names.insert(name);
+    return nullptr;
+  });
+  EXPECT_FALSE(none.is_mariadb);
+  for (const std::string& name : names) {
+    const server_exports found = exports_without(name);
+    EXPECT_TRUE(found.is_mariadb);
+    if (found.refusal.empty()) {
+      EXPECT_THAT(found.warnings, testing::ElementsAre(testing::HasSubstr(name)));
+    } else {
+      EXPECT_THAT(found.refusal, testing::HasSubstr(name));
+      needed.insert(name);
+    }
+  }
+  EXPECT_THAT(needed, testing::UnorderedElementsAre("opt_bin_log", "_current_thd", "thd_kill_level",
+                                                    "thd_get_error_number", "wsrep_gtid_mode"));
+}
+
+TEST(ServerExports, OfAWholeServerNothingIsSaid) {
+  const server_exports found = exports_without("");
+  EXPECT_EQ(found.refusal, "");
+  EXPECT_EQ(found.gtids.lacks, "");
+  EXPECT_THAT(found.warnings, testing::IsEmpty());
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
