@@ -57,6 +57,7 @@ target_compile_definitions(hauberk_capi PRIVATE HAUBERK_VERSION="${PROJECT_VERSI
 # Beside the library: for the tool, the tests and the benches.
 hauberk_room(authority TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
 hauberk_room(inspection TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
+hauberk_edited_often(hauberk_replica hauberk_engine)
 hauberk_optimise_less(-O1 hauberk_authority hauberk_inspection)
 
 hauberk_library()

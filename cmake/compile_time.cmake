@@ -13,9 +13,19 @@ endfunction()
 
 # hauberk_optimise_less(LEVEL TARGET…): for code that mostly waits. A build that does not optimise stays as it is.
 function(hauberk_optimise_less LEVEL)
-  if(NOT HAUBERK_SANITIZE)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${LEVEL}>)
+  endforeach()
+endfunction()
+
+# hauberk_edited_often(TARGET…): where files are not all compiled together, these compile one by one, and read the
+# standard library's headers once.
+function(hauberk_edited_often)
+  if(HAUBERK_UNITY_FILES GREATER 0)
     foreach(target IN LISTS ARGN)
-      target_compile_options(${target} PRIVATE $<$<CONFIG:Release,RelWithDebInfo>:${LEVEL}>)
+      set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+      target_precompile_headers(${target} PRIVATE <algorithm> <array> <atomic> <chrono> <deque> <filesystem> <functional>
+        <future> <map> <memory> <mutex> <optional> <set> <span> <string> <unordered_map> <variant> <vector>)
     endforeach()
   endif()
 endfunction()

@@ -9,8 +9,8 @@ if(HAUBERK_SANITIZE STREQUAL "thread")
   add_compile_definitions(HAUBERK_SANITIZED_THREAD)  # GCC and clang each tell of it in a way of their own
 endif()
 if(HAUBERK_SANITIZE)
-  # Compiling is most of what such a build costs: optimised it takes twice as long, with GCC three times.
-  add_compile_options(-fsanitize=${HAUBERK_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer -g1 -O0)
+  # Not optimised, the library would be compiled in half of the time, and its tests would take far longer.
+  add_compile_options(-fsanitize=${HAUBERK_SANITIZE} -fno-sanitize-recover=all -fno-omit-frame-pointer -g1 -O1)
   add_link_options(-fsanitize=${HAUBERK_SANITIZE})
   if(HAUBERK_SANITIZE MATCHES "undefined")
     # Its vptr check opens a pipe to probe memory, and reports nonsense where a test has used up all descriptors.

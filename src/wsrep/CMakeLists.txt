@@ -8,6 +8,7 @@ target_link_libraries(hauberk_wsrep_parts PRIVATE hauberk_warnings hauberk_paths
 set_target_properties(hauberk_wsrep_parts PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
 hauberk_proto(hauberk_wsrep_parts wsrep)
 hauberk_unite(hauberk_wsrep_parts)
+hauberk_edited_often(hauberk_wsrep_parts)
 
 add_library(hauberk_wsrep MODULE)
 target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_proto_wsrep hauberk_static)
