@@ -17,7 +17,7 @@ enum class quorum : std::uint8_t {
   lost,    ///< the server is told, and waits for it
 };
 
-class server_life {
+class alignas(8) server_life {
  public:
   // ---- by the server ----
 
