@@ -23,7 +23,7 @@ endfunction()
 function(hauberk_edited_often)
   if(HAUBERK_UNITY_FILES GREATER 0)
     foreach(target IN LISTS ARGN)
-      set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+      set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 1)
       target_precompile_headers(${target} PRIVATE <algorithm> <array> <atomic> <chrono> <deque> <filesystem> <functional>
         <future> <map> <memory> <mutex> <optional> <set> <span> <string> <unordered_map> <variant> <vector>)
     endforeach()
