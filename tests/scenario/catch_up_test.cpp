@@ -169,6 +169,23 @@ TEST(scenario, frozen_for_longer_than_the_window) {
   s.check();
 }
 
+TEST(scenario, committed_though_it_never_comes_back) {
+  script s("committed_though_it_never_comes_back", 3);
+  s.found(3);
+  s.note("n3 hears nothing more, and broadcasts: the others commit that, and remove n3");
+  s.cut_one_way(1, 3);
+  s.cut_one_way(2, 3);
+  EXPECT_TRUE(s.broadcast(3, "last words"));
+  ASSERT_TRUE(s.run_until([&] { return s.core(1).current_view()->members.size() == 2; }));
+  EXPECT_EQ(s.texts(1), std::vector<std::string>{"last words"});
+  load(s, 2, "load", 40, 100000);
+  s.note("what n3 lacks has left the window: it ends, and is told the fate of its broadcast first");
+  s.heal();
+  ASSERT_TRUE(s.run_until([&] { return s.end_of(3).has_value(); }));
+  EXPECT_EQ(s.end_of(3), errc::state_transfer_needed);
+  s.check();
+}
+
 // At full load the window is full a tenth of a second after a member has fallen silent. A live one speaks at
 // least as often; so it is not taken for dead, and nobody waits for it either.
 TEST(scenario, frozen_under_full_load) {

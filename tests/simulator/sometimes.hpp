@@ -207,12 +207,12 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
 };
 
 /// So many seeds of a minute, a piece of the night, reach every state; and so many, which is what CI runs,
-/// all but the rare ones. Measured: each of these was reached fewer than ten times in one of three runs of
-/// 600 seeds, the others at least eleven times in each.
+/// all but the rare ones: 600 seeds may reach each of these fewer than ten times.
 inline constexpr std::uint64_t seeds_for_all = 10000, seeds_for_most = 600;
 inline constexpr std::array rare_states{
-    state::torn_file, state::evicted_unheard, state::banned_refused,   state::forced_beside_a_primary,
-    state::forced,    state::force_refused,   state::arbitrator_leads, state::reformed_by_the_living};
+    state::torn_file,       state::evicted_unheard, state::banned_refused,   state::forced_beside_a_primary,
+    state::forced,          state::force_refused,   state::arbitrator_leads, state::reformed_by_the_living,
+    state::ticket_committed};
 
 /// How often each state was reached, in one run or in many.
 class sometimes {
