@@ -47,7 +47,7 @@ class shared_life {
   const listener on_shift_;
   std::mutex mutex_;
   std::atomic<server_life> now_{};
-  static_assert(sizeof(server_life) == alignof(server_life), "else clang needs libatomic");
+  static_assert(sizeof(server_life) == 8 && alignof(server_life) == 8, "else clang needs libatomic");
 };
 
 }  // namespace hauberk::wsrep
