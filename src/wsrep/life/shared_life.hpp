@@ -47,7 +47,8 @@ class shared_life {
   const listener on_shift_;
   std::mutex mutex_;
   std::atomic<server_life> now_{};
-  static_assert(sizeof(server_life) == 8 && alignof(server_life) == 8, "else clang needs libatomic");
+  static_assert(sizeof(server_life) == 8, "else it is read under a lock");
+  static_assert(alignof(server_life) == 8, "else clang needs libatomic");
 };
 
 }  // namespace hauberk::wsrep
