@@ -24,6 +24,7 @@ for script in "${scripts[@]}"; do
   ! grep -qxF "${name%.sh}" tests/wrong_cases || expected=WRONG
   said=$(HAUBERK_LIB=$build "$cases/run.sh" "${programs[@]}" "$script") || true
   head -n 1 <<<"$said"
+  [[ $said != WRONG* ]] || ! grep -qxF "${name%.sh} sometimes" tests/wrong_cases || expected=WRONG
   [[ $said == "$expected "* ]] || surprises+=("${name%.sh} should be ${expected,,}")
 done
 [ ${#surprises[@]} -eq 0 ] || { printf 'cases: %s\n' "${surprises[@]}"; exit 1; }
