@@ -123,12 +123,14 @@ monitor() {
 
 # Servers change from the provider of that commit to this one: in order, after crashes, and amid random faults.
 upgrade_servers() {  # COMMIT
-  local older name
+  local older name without=()
   older=$(tests/older.sh "$1")/libhauberk_wsrep.so
   release hauberk_wsrep hauberk_tool
   for name in mixed older-folders; do tests/mariadb/run.sh fault $name $provider --older "$older"; done
   servers machines --only upgrade --older "$older"
-  servers chaos --older "$older" --rounds 12 --cluster-rounds 6
+  # docs/operating.md: no bulk inserts while that provider accepts writes.
+  [ "$1" != 1f13ede ] || without=(--without bulk)
+  servers chaos --older "$older" --rounds 12 --cluster-rounds 6 "${without[@]}"
   if git cat-file -e "$1:src/replica/durable" 2>/dev/null; then
     servers chaos --older "$older" --rounds 12 --cluster-rounds 6 --durable
   else
