@@ -165,7 +165,7 @@ step simulator-memory "seeds hauberk_sim --wire --jobs $(nproc)"
 step simulator-durable "seeds hauberk_sim --wire --jobs $(nproc) --durable"
 step simulator-segments "seeds hauberk_sim --wire --jobs $(nproc) --segments"
 step simulator-provider "seeds hauberk_provider_sim; seeds hauberk_provider_sim --durable"
-shares mutants 2 "tests/mutants.sh --share"
+shares mutants 4 "tests/mutants.sh --share"
 step model "need spin; tests/model/check.sh"
 step history torn_history
 step rotation rotation
