@@ -146,6 +146,7 @@ def hiccups(site: Site) -> None:
 
 def busy_hiccup(site: Site, victim: Database, other: Database) -> None:
     """The others write more meanwhile than they keep in memory."""
+    wait("all have a vote", lambda: other.status()["cluster_weight"] == "3")
     known = len(victim.log())
 
     def write_much() -> None:
