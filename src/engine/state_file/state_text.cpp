@@ -67,7 +67,7 @@ class writer {
       line(key, to_string(one.id) + " " + std::to_string(one.weight) + " " + escaped(one.name));
   }
   void anchors(const std::string& key, const std::vector<base::anchor_id>& all) {
-    for (const base::anchor_id& one : all) line(key, one.fingerprint + " " + one.identity);
+    for (const base::anchor_id& one : all) line(key, escaped(one.fingerprint) + " " + escaped(one.identity));
   }
   void policy(const std::string& key, const replica::group_policy& what) {
     line(key, std::to_string(what.number) + " " + escaped(what.text));
