@@ -18,13 +18,15 @@ folder=$cases/$kind programs=("$build/bin/hauberk")
 mapfile -t scripts < <(printf '%s\n' "$folder"/*.sh | grep -vE '/(run|lib|[^/]*-lib)\.sh$' | sed -n "${share/\//\~}p")
 [ ${#scripts[@]} -gt 0 ] || { echo "cases: share $share of $folder has no case" >&2; exit 2; }
 
+# programs/unequal-size-limit lets a group stand still for 20 s by default, and its fault may end sooner.
+export WAIT=3
+
 surprises=()
 for script in "${scripts[@]}"; do
   name=${script#"$cases/"} expected=right
   ! grep -qxF "${name%.sh}" tests/wrong_cases || expected=WRONG
   said=$(HAUBERK_LIB=$build "$cases/run.sh" "${programs[@]}" "$script") || true
   head -n 1 <<<"$said"
-  [[ $said != WRONG* ]] || ! grep -qxF "${name%.sh} sometimes" tests/wrong_cases || expected=WRONG
   [[ $said == "$expected "* ]] || surprises+=("${name%.sh} should be ${expected,,}")
 done
 [ ${#surprises[@]} -eq 0 ] || { printf 'cases: %s\n' "${surprises[@]}"; exit 1; }
