@@ -52,6 +52,8 @@ hauberk_room(history ROOMS wire)
 hauberk_room(net ROOMS link LIBS Boost::headers Threads::Threads)
 hauberk_room(engine ROOMS net history FACE metrics.hpp)
 hauberk_room(api ROOMS engine FACE *)
+# A file of its own in the archive: the provider's simulator defines `group` itself.
+set_source_files_properties(src/api/group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 hauberk_room(capi LIBS Threads::Threads FACE *)  # sees the public headers alone, as any program does
 target_compile_definitions(hauberk_capi PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
 # Beside the library: for the tool, the tests and the benches.

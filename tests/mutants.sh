@@ -120,14 +120,6 @@ look() {
   fi
 }
 
-look_at_rare() {  # FILE COMMAND…
-  local seed
-  while read -r seed _; do
-    look "${@:2}" --from "$seed" --seeds 1 && return
-  done < <(grep -v '^#' "$1")
-  return 1
-}
-
 printf '%-26s %-40s %-36s %6s\n' mutant "noticed by" at "CPU s"
 unnoticed=() tried=0
 for name in "${names[@]}"; do
@@ -135,14 +127,12 @@ for name in "${names[@]}"; do
   tried=$((tried + 1))
   oracle=NOBODY where="$seeds seeds, $timings timings each" cpu=0
   if [[ $name == provider_durable_* ]]; then
-    look "$provider" --durable --mutant "$name" --from 1 --seeds $((3 * seeds)) ||
-      look env HAUBERK_MUTANT="$name" "$parts" || unnoticed+=("$name")
-  elif [[ $name == provider_* ]]; then  # its seeds are short
-    look "$provider" --mutant "$name" --from 1 --seeds "$seeds" ||
+    look env HAUBERK_MUTANT="$name" "$parts" ||
+      look "$provider" --durable --mutant "$name" --from 1 --seeds $((3 * seeds)) --jobs 2 || unnoticed+=("$name")
+  elif [[ $name == provider_* ]]; then
+    look "$provider" --mutant "$name" --from 1 --seeds 100 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$parts" ||
-      look_at_rare tests/simulator/provider/rare_seeds "$provider" --mutant "$name" --no-replay ||
-      look "$provider" --mutant "$name" --from $((seeds + 1)) --seeds $((3 * seeds)) ||
-      look "$provider" --mutant "$name" --no-replay --from 1 --seeds $((11 * seeds)) || unnoticed+=("$name")
+      look "$provider" --mutant "$name" --from 101 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
   elif [[ $name == guest_* ]]; then  # the simulator has no guests
     "$tree"/cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- loopback_streams >"$log"
     guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')

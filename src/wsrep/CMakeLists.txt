@@ -1,17 +1,22 @@
 # The provider that database servers load: one file, which sees only the public headers and two of base/, and
 # exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-add_library(hauberk_wsrep_parts OBJECT ${sources})  # tests/wsrep looks at them one by one
-target_include_directories(hauberk_wsrep_parts PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
+file(GLOB system CONFIGURE_DEPENDS os/*.cpp sst/tunnel.cpp)
+list(REMOVE_ITEM sources ${system})
+add_library(hauberk_wsrep_parts OBJECT ${sources})
+add_library(hauberk_wsrep_os OBJECT ${system})  # the simulator links the parts without it
+foreach(target hauberk_wsrep_parts hauberk_wsrep_os)
+  target_include_directories(${target} PUBLIC ${PROJECT_SOURCE_DIR}/src ${PROJECT_SOURCE_DIR}/include)
+  target_link_libraries(${target} PRIVATE hauberk_warnings hauberk_paths)
+  set_target_properties(${target} PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
+  hauberk_unite(${target})
+endforeach()
 target_compile_definitions(hauberk_wsrep_parts PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
-target_link_libraries(hauberk_wsrep_parts PRIVATE hauberk_warnings hauberk_paths)
-set_target_properties(hauberk_wsrep_parts PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
 hauberk_proto(hauberk_wsrep_parts wsrep)
-hauberk_unite(hauberk_wsrep_parts)
 hauberk_edited_often(hauberk_wsrep_parts)
 
 add_library(hauberk_wsrep MODULE)
-target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_proto_wsrep hauberk_static)
+target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_wsrep_os hauberk_proto_wsrep hauberk_static)
 set_target_properties(hauberk_wsrep PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 # nodelete: OpenSSL's state outlives a dlclose.
 target_link_options(hauberk_wsrep PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map

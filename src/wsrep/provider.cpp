@@ -1,17 +1,12 @@
 #include "wsrep/provider.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
-#include <cstring>
-#include <future>
 #include <utility>
 
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/stream/stream_reader.hpp"
 
@@ -19,44 +14,27 @@ namespace hauberk::wsrep {
 
 using namespace std::chrono_literals;
 
-namespace {
-
-std::string own_state(const config& how) {
-  return *how.get("node.state_dir") + "/" + *how.get("node.state_file");
-}
-
-std::string split_brain_words(const position_file& file) {
-  return "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
-         "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
-         "To give them up, remove " +
-         file.path() + " and start it again";
-}
-
-}  // namespace
-
-provider::provider(const abi::start& from)
-    : node_(from),
+provider::provider(const abi::start& from, const certify_sizes& sizes)
+    : sizes_(sizes),
+      node_(from),
       options_(node_.host.options),
       cache_(node_.host.folder, split_options(node_.host.options)) {
-  if (const auto saved = node_.folder.file.load()) comes_from_galera_ = !saved->is_own && cache_.exists();
+  node_.decide(&stays::load, node_.folder.file.load(), cache_.exists());
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
     node_.host.log(log_level::warning, remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
   void* const page = page_.open(path, judged_page::bytes);
   if (page == nullptr)
-    node_.host.log(log_level::warning, path + " cannot be written: " + std::strerror(errno) +
+    node_.host.log(log_level::warning, path + " cannot be written: " + os::last_cause() +
                                            ". After a crash of all servers some may need a full copy");
   node_.out.refusals.keep_in(page);
 }
 
-provider::~provider() {
-  static_cast<void>(disconnect());
-  if (reader_.joinable()) reader_.join();
-}
+provider::~provider() { static_cast<void>(disconnect()); }
 
 abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const std::lock_guard hold(coming_and_going_);
-  if (reader_.joinable()) reader_.join();
+  reader_.reset();
   if (!to.address.empty() && !to.address.starts_with("gcomm://")) {
     const std::size_t scheme = to.address.find("://");
     const std::string why = scheme == to.address.npos
@@ -80,147 +58,106 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   };
   show_options();
   at_start_ = *how;
-  node_.is_optimistic = is_true(*how->get("cert.optimistic_pa"));
-  stop_ = std::stop_source();
+  options_.set_optimistic(is_true(*how->get("cert.optimistic_pa")));
+  node_.joining = std::stop_source();
   state.resume();
   node_.queue.open();
   node_.queue.set_endless(false);
-  node_.life.change(&server_life::connect);
-  node_.creating = node_.parted_at = 0;
-  auto answer = connected_.emplace().get_future();
-  reader_ = std::thread([this, settings, founds = to.founds, donors = std::move(donors)] {
-    bool needs_copy = run(settings, founds ? entry::founding : entry::joining,
-                          node_.folder.with(&folder_state::here), donors);
-    while (needs_copy) {
-      // Tables that are open may still be going on from that position.
-      const auto here = state.can_refill() ? std::nullopt : node_.folder.with(&folder_state::here);
-      needs_copy = run(settings + "pc.bootstrap=no\n", entry::by_copy, here, donors);
-    }
+  node_.schema.keep_turn(0);
+  node_.decide(&stays::connect, to.founds);
+  reader_.emplace([this, settings, founds = to.founds, donors = std::move(donors)] {
+    while (stay(settings, founds, donors)) continue;
   });
-  const abi::status status = wait_for_connect(std::move(answer));
+  const abi::status status = wait_for_connect();
   show_options();  // its name may be another one by now
   return status;
 }
 
-abi::status provider::wait_for_connect(std::future<abi::status> answer) {
-  while (answer.wait_for(100ms) != std::future_status::ready) {
-    const bool is_pending = is_stop_signal_pending();
-    if (!is_pending && !is_shutting_down()) continue;
-    node_.life.change(&server_life::leave);
-    stop_.request_stop();
-    if (!is_pending) break;
-    answer.wait_for(1s);  // its links say goodbye
+abi::status provider::wait_for_connect() {
+  for (;;) {
+    if (const auto status = node_.connected.take(os::now() + 100ms)) return *status;
+    const bool is_pending = is_stop_signal_pending(node_.host);
+    if (!is_pending && !is_shutting_down(node_.host)) continue;
+    node_.decide(&stays::leave);
+    if (!is_pending) return *node_.connected.take();
+    node_.connected.take(os::now() + 1s);  // its links say goodbye
     end_for_stop_signal(node_.host);
   }
-  return answer.get();
 }
 
-void provider::end_connect(abi::status how) {
-  if (auto waiting = std::exchange(connected_, std::nullopt)) waiting->set_value(how);
-}
-
-bool provider::run(const std::string& settings, entry way, std::optional<recovered_position> here,
-                   const donor_list& donors) {
-  const bool founds = way == entry::founding;
-  bool is_copied = false, is_older_copy = false;
-  std::string broken, kept;
+host provider::make_hooks(const stays::plan& plan, std::optional<recovered_position>& here) {
   host hooks;
   hooks.write = [this](log_line line) {
     // Who is going is not to blame for what the others can no longer do.
-    if (node_.life.now().is_leaving()) line.level = std::max(line.level, log_level::info);
+    if (node_.life().is_leaving()) line.level = std::max(line.level, log_level::info);
     node_.host.log(line);
   };
-  hooks.stop = stop_.get_token();
+  hooks.stop = node_.joining.get_token();
   hooks.card = node_.host.card.text();
   hooks.needs_copy = true;
-  hooks.asks_for_copy = way == entry::by_copy;
-  hooks.has_unplaced_state = node_.folder.with(&folder_state::is_unplaced);
+  hooks.may_found = plan.may_found;
+  hooks.asks_for_copy = plan.asks_for_copy;
+  hooks.has_unplaced_state = plan.has_unplaced_state;
   hooks.admit = ask_allow_list;
   hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
-  hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
-    if (node_.folder.with(
-            [&](folder_state& data) { return data.has_lone_commits() && data.history() != at.history; }))
-      kept = split_brain_words(node_.folder.file);
-    else if (const auto refusal = copies::refusal_to_take())
-      kept = refusal->text;
-    if (!kept.empty()) {
-      stop_.request_stop();
+  hooks.take_state = [this, &here](stream& from, const recovered_position& at) -> result<recovered_position> {
+    if (!node_.decide(&stays::accept_copy, at, node_.look_at_data()))
       return error(errc::refused, "it keeps its own data");
-    }
-    end_connect(abi::ok);
-    is_copied = true;
     auto taken = state.take(from, at);
-    if (taken) {
+    if (taken)
       here = *taken;
-      is_older_copy = taken->history == at.history && taken->position < at.position;
-      node_.folder.with([&](folder_state& data) { data.end_copy(*taken); });
-    } else {  // the server's script does not begin again with another donor
-      broken = taken.error().text;
-      stop_.request_stop();
-    }
+    else
+      node_.decide(&stays::lose_copy, taken.error().text);
     return taken;
   };
+  return hooks;
+}
+
+bool provider::stay(std::string settings, bool founds, const donor_list& donors) {
+  constexpr const char* no_bootstrap = "pc.bootstrap=no\n";
+  const found_data found = node_.look_at_data();
+  const auto plan = node_.decide(&stays::begin, found);
+  if (!plan) return false;
+  if (!plan->may_bootstrap) settings += no_bootstrap;
   const config how = *config::parse(settings);
+  std::optional<recovered_position> here = found.here;
+  host hooks = make_hooks(*plan, here);
   state.choose_donors(donors, how, hooks);
-  hooks.may_found = founds && is_chosen();
-  if (const auto taken = take_over(how, founds, hooks); !taken) {
-    node_.host.log(log_level::error, taken.error().text);
-    end_connect(abi::node_failed);
-    return false;
-  }
+  if (plan->takes_over && founds && here) hooks.last_message = cache_.last_transaction(*here);
   std::optional<rebuilt_index> index;
   const history_replay replay = [&](const history_reader& read) {
-    index = is_copied ? std::nullopt : rebuild(read, here->position);
-    return index && (hooks.may_found || !node_.folder.with(&folder_state::is_apart));
+    const found_data data = node_.look_at_data();
+    index = node_.ask(&stays::replays, data) ? rebuild(read, here->position, data.is_apart) : std::nullopt;
+    return index && node_.ask(&stays::claims_file, data);
   };
-  auto joined = join_with_unique_name(settings, node_.host, here, hooks, replay);
-  // The group accepts no copy that is older than its donor. The history may lead on from there all the same.
+  const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
+  auto joined =
+      forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();
   hooks.asks_for_copy = false;
-  if (!joined && is_older_copy)
-    joined = join_with_unique_name(settings + "pc.bootstrap=no\n", node_.host, here, hooks, replay);
-  if (!joined && !kept.empty()) {
-    give_up(error(errc::closed, kept), false);
-    return false;
-  }
-  if (!joined) {
-    if (!broken.empty() && !node_.life.now().is_leaving()) {
-      // The server asks for one copy only. It would wait for its script for ever, or end with an exit code.
-      node_.host.log(log_level::error,
-                     "Will never receive state. Need to abort. The copy of the state broke off: " + broken +
-                         ". This server ends, and tries again at its next start");
-      end_for_restart();
-    }
-    if (is_copied && joined.error().code == errc::state_transfer_needed && !node_.life.now().is_leaving()) {
-      node_.host.log(log_level::error,
-                     joined.error().text + ". This server ends, and takes a copy at its next start");
-      end_for_restart();
-    }
-    give_up(broken.empty() ? joined.error() : error(errc::closed, broken), founds && !is_copied);
-    return false;
-  }
-  auto in = std::make_shared<group>(std::move(*joined));
+  while (!joined && node_.decide(&stays::fail_to_join, joined.error()))
+    joined = join_with_unique_name(settings + no_bootstrap, node_.host, here, hooks, replay);
+  if (!joined) return false;
+
+  const auto in = std::make_shared<group>(std::move(*joined));
   for_signals_ = in.get();
   advise_on_security(node_.host, *in);
   node_.out.use(in);
   node_.tell_holders();
-  node_.begin_waits({});
-  comes_from_galera_ = false;
-
-  stream_reader events(node_, state, hooks.may_found);
-  const position_t begins_at = here ? here->position : 0;
-  if (is_copied || node_.last_message == 0 || node_.last_message > begins_at) node_.last_message = begins_at;
-  events.start(here, is_copied, is_copied ? std::nullopt : std::move(index));
-  end_connect(abi::ok);
-  const bool needs_copy = events.run(*in);
+  node_.counted.waited.begin({});
+  stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
+  events.start(here, std::move(index));
+  const bool needs_copy = events.run();
   for_signals_ = nullptr;
-  while (needs_copy && in.use_count() > 1) std::this_thread::sleep_for(1ms);  // its port is needed again
-  return needs_copy;
+  if (!needs_copy) return false;
+  // Tables that are open have a position again once the appliers are done. And the port has to be free.
+  const auto is_done = std::make_shared<std::atomic<bool>>(false);
+  node_.queue_alone([is_done](void* /*applier*/, bool& /*is_last*/) { *is_done = true; });
+  while (in.use_count() > 1 || !(*is_done || appliers_ == 0 || node_.has_failed())) os::sleep(1ms);
+  return true;
 }
 
-std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables) {
-  const bool is_apart = node_.folder.with(&folder_state::is_apart);
-  if (is_apart && !node_.folder.with(&folder_state::cut_in)) return std::nullopt;
-  auto made = rebuild_index(read, tables, node_.folder.checkpoints.load(), {}, is_apart);
+std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables, bool is_apart) {
+  auto made = rebuild_index(read, tables, node_.folder.checkpoints.load(), sizes_.index, is_apart);
   if (!made) {
     node_.host.log(log_level::info,
                    "this server does not recover from its history file: " + made.error().text);
@@ -234,62 +171,23 @@ std::optional<rebuilt_index> provider::rebuild(const history_reader& read, posit
   return std::move(*made);
 }
 
-void provider::give_up(const error& why, bool founds) {
-  const std::string text = founds && why.code == errc::refused
-                               ? "It may not be safe to bootstrap the cluster from this node: " + why.text +
-                                     ". If no other server has newer data, write safe_to_bootstrap: 1 to " +
-                                     node_.folder.file.path() + " and start this one again"
-                               : why.text;
-  if (!connected_) return node_.fail(text);
-  node_.host.log(node_.life.now().is_leaving() ? log_level::info : log_level::error, text);
-  end_connect(abi::node_failed);
-}
-
-// Operators and their tools decide that nobody has more: they write the 1 into grastate.dat, or delete it.
-// Galera leaves the 1 in a file that it marks as useless.
-bool provider::is_chosen() {
-  const position_file& file = node_.folder.file;
-  if (const auto saved = file.load()) return saved->may_found && (saved->is_own || !saved->history.is_nil());
-  if (::access(file.path().c_str(), F_OK) == 0 || errno != ENOENT) return false;
-  if (node_.folder.with(&folder_state::here))
-    node_.host.log(log_level::warning, "Could not open state file for reading: " + file.path() +
-                                           ": this server may begin a new cluster now, and then data that "
-                                           "only others have is lost");
-  return true;
-}
-
-result<void> provider::take_over(const config& how, bool founds, host& hooks) {
-  if (!comes_from_galera_) return {};
-  if (founds && !hooks.may_found)
-    return error(
-        errc::refused,
-        "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its Galera "
-        "cluster, or all were killed, and others may have newer data. Start the server whose " +
-            node_.folder.file.path() +
-            " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
-            "server with the highest position (mariadbd --wsrep-recover shows it)");
-  for (const std::string& older : {own_state(how), node_.host.folder + "/gvwstate.dat"})
-    if (::unlink(older.c_str()) != 0 && errno != ENOENT)
-      return error(errc::bad_file, older + " cannot be removed: " + std::strerror(errno));
-  const std::optional<recovered_position> here = node_.folder.with(&folder_state::here);
-  if (!here) return {};
-  if (founds) hooks.last_message = cache_.last_transaction(*here);
-  node_.host.log(log_level::info, "takes over from Galera at position " + std::to_string(here->position) +
-                                      " of " + to_string(here->history));
+result<void> provider::forget_groups(const config& how) const {
+  const std::string own_state = *how.get("node.state_dir") + "/" + *how.get("node.state_file");
+  for (const std::string& older : {own_state, node_.host.folder + "/gvwstate.dat"})
+    if (!os::remove_file(older))
+      return error(errc::bad_file, older + " cannot be removed: " + os::last_cause());
   return {};
 }
 
 abi::status provider::disconnect() {
   const std::lock_guard hold(coming_and_going_);
-  if (!reader_.joinable()) return abi::ok;
-  node_.life.change(&server_life::leave);
-  stop_.request_stop();
+  if (!reader_) return abi::ok;
+  node_.decide(&stays::leave);
   state.stop();
   // Who has an error put to the vote hears first how it ended: else it would take its data for bad.
   constexpr auto vote_patience = 5s;
-  for (const auto until = gate::clock::now() + vote_patience;
-       node_.errors.is_waited_for() && gate::clock::now() < until;)
-    std::this_thread::sleep_for(10ms);
+  for (const auto until = os::now() + vote_patience; node_.ask(&votes::is_waited_for) && os::now() < until;)
+    os::sleep(10ms);
   // Perhaps the server never got as far as to have appliers. But a spool does not fit into memory.
   const auto is_spooling = [](const auto& in) { return in && in->metrics().spooled_bytes != 0; };
   if (appliers_ == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);
@@ -300,14 +198,14 @@ abi::status provider::disconnect() {
     const auto left = group->leave(has_quorum ? 10s : 0s);
     if (!left && has_quorum) node_.host.log(log_level::warning, left.error().text);
   }
-  reader_.join();
+  reader_.reset();
   return abi::ok;
 }
 
 bool provider::end(std::chrono::milliseconds patience) {
   static_cast<void>(disconnect());
-  for (const auto until = gate::clock::now() + patience; appliers_ != 0; std::this_thread::sleep_for(1ms))
-    if (gate::clock::now() > until) return false;
+  for (const auto until = os::now() + patience; appliers_ != 0; os::sleep(1ms))
+    if (os::now() > until) return false;
   return true;
 }
 
@@ -328,7 +226,7 @@ abi::status provider::set_options(std::string_view assignments) {
   const auto group = node_.out.to();
   if (!group) return abi::connection_failed;
   const auto done = options_.set(assignments, *group);
-  node_.is_optimistic = is_true(option("cert.optimistic_pa"));
+  options_.set_optimistic(is_true(option("cert.optimistic_pa")));
   if (done) return abi::ok;
   node_.host.log(log_level::warning, done.error().text);
   return abi::node_failed;
@@ -358,39 +256,31 @@ abi::seqno provider::pause() {
   for (;;) {
     node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
     node_.turn.acquire();
-    const position_t last = node_.last;
+    const position_t last = node_.ask(&views::last);
     gate::end end = gate::end::timed_out;
-    while (end == gate::end::timed_out && !node_.errors.is_waited_for())
-      end = node_.applied.wait(last, nullptr, gate::clock::now() + 100ms);
+    while (end == gate::end::timed_out && !node_.ask(&votes::is_waited_for))
+      end = node_.applied.wait(last, nullptr, os::now() + 100ms);
     node_.schema.end_pause();
     if (end == gate::end::passed) return static_cast<abi::seqno>(last);
     node_.turn.release();
     if (end == gate::end::lost) return abi::no_seqno;
-    std::this_thread::sleep_for(1ms);
+    os::sleep(1ms);
   }
 }
 
 void provider::resume() { node_.turn.release(); }
 
-abi::status provider::desync() {
-  if (!node_.in_reach().empty()) return abi::connection_failed;  // it would not become ready with the quorum
-  node_.life.change(&server_life::desync);
-  node_.tell_holders();
-  return abi::ok;
-}
+abi::status provider::desync() { return node_.decide(&views::desync) ? abi::ok : abi::connection_failed; }
 
 void provider::resync() {
   const auto group = node_.out.to();
-  const bool is_behind = group && group->metrics().committed > node_.applied.passed();
-  if (!node_.life.change(&server_life::resync, is_behind)) return;
-  node_.tell_holders();
-  node_.queue_synced();
+  node_.decide(&catching_up::resync, group && group->metrics().committed > node_.applied.passed());
 }
 
 void provider::reset_counters() {
   node_.counted.reset();
   const auto group = node_.out.to();
-  node_.begin_waits(group ? group->metrics() : metrics());
+  node_.counted.waited.begin(group ? group->metrics() : metrics());
 }
 
 void provider::isolate() noexcept {

@@ -3,30 +3,27 @@
 
 #include <atomic>
 #include <chrono>
-#include <future>
 #include <memory>
-#include <mutex>
 #include <optional>
-#include <stop_token>
 #include <string>
-#include <thread>
 
 #include "hauberk/config.hpp"
 #include "hauberk/group.hpp"
 #include "wsrep/calls/clients.hpp"
-#include "wsrep/certify/replay.hpp"
+#include "wsrep/certify/sequencer.hpp"
 #include "wsrep/folder/galera_cache.hpp"
-#include "wsrep/folder/mapped_file.hpp"
 #include "wsrep/node/node.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/options/settings.hpp"
+#include "wsrep/os/files.hpp"
+#include "wsrep/os/threads.hpp"
 #include "wsrep/sst/copies.hpp"
 
 namespace hauberk::wsrep {
 
 class provider {
  public:
-  explicit provider(const abi::start& from);
+  explicit provider(const abi::start& from, const certify_sizes& sizes = {});
   provider(const provider&) = delete;
   provider& operator=(const provider&) = delete;
   ~provider();
@@ -63,34 +60,27 @@ class provider {
   void reset_counters();
 
  private:
-  enum class entry : std::uint8_t { joining, founding, by_copy };
-  /// One stay in the group, which it joins with these data. True: it has left, and needs a copy.
-  bool run(const std::string& settings, entry way, std::optional<recovered_position> here,
-           const donor_list& donors);
+  /// One stay in the group. True: the server has left, and needs a copy.
+  bool stay(std::string settings, bool founds, const donor_list& donors);
+  /// `here` becomes the position of a copy that it takes.
+  host make_hooks(const stays::plan& plan, std::optional<recovered_position>& here);
   /// The certifier's index at the position of the tables; nothing if this server needs the verdicts of
   /// others.
-  std::optional<rebuilt_index> rebuild(const history_reader& read, position_t tables);
+  std::optional<rebuilt_index> rebuild(const history_reader& read, position_t tables, bool is_apart);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
-  abi::status wait_for_connect(std::future<abi::status> answer);
-  /// Has `connect` return, if it has not.
-  void end_connect(abi::status how);
-  void give_up(const error& why, bool founds);
-  /// Somebody says that it may begin a new cluster.
-  [[nodiscard]] bool is_chosen();
-  /// The server ran with Galera until now: its group goes on, and what this provider knew of one is over.
-  result<void> take_over(const config& how, bool founds, host& hooks);
+  abi::status wait_for_connect();
+  /// Removes what this provider and Galera knew of a group.
+  result<void> forget_groups(const config& how) const;
 
-  mapped_file page_;
+  const certify_sizes sizes_;
+  os::mapped_file page_;
   node node_;
   live_options options_;
   galera_cache cache_;
-  bool comes_from_galera_ = false;
 
-  mutable std::mutex coming_and_going_;
-  std::optional<config> at_start_;                      // what it connected with
-  std::optional<std::promise<abi::status>> connected_;  // while `connect` waits for the reader
-  std::stop_source stop_;
-  std::thread reader_;
+  mutable os::mutex coming_and_going_;
+  std::optional<config> at_start_;  // what it connected with
+  std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};
 };

@@ -242,6 +242,29 @@
   M(provider_checkpoint_early, "saves a checkpoint before the disk has the tables")                         \
   M(provider_view_unsynced, "names the members of a view before the disk has that view")                    \
   M(provider_late_vote_blind, "excuses an error in what another server has in its tables")                  \
+  M(provider_same_members, "shows two views with the same members, which ends all fragments")               \
+  M(provider_leaver_goes_on, "takes its tables beyond the view that has let it go")                         \
+  M(provider_past_view_hidden, "does not show a server with fragments the views that it has missed")        \
+  M(provider_rollback_lost, "does not send again the rollbacks that have gone with the quorum")             \
+  M(provider_void_parts_stay, "keeps its own fragments that DDL has ended at the others")                   \
+  M(provider_abort_untold, "tells nobody that DDL has aborted a streamed transaction")                      \
+  M(provider_ballot_by_id, "does not count the ballots of a sender that it knew by its id")                 \
+  M(provider_ballot_lost, "does not send again the ballots that have gone with the quorum")                 \
+  M(provider_lone_success_stays, "a server stays at which alone a change has succeeded")                    \
+  M(provider_outvoted_keeps_data, "an outvoted server goes on from its data at its next start")             \
+  M(provider_gtid_forgotten, "keeps no GTID while the server erases its position")                          \
+  M(provider_gtid_domain_unset, "does not tell a server that starts the domain of its data")                \
+  M(provider_gtid_early_mark, "lets a starting server write its position before it has its domain")         \
+  M(provider_change_turn_early, "lets others commit before DDL is on the disk")                             \
+  M(provider_creation_unmarked, "does not mark its data during its own CREATE TABLE … SELECT")              \
+  M(provider_copy_of_new_history, "fails if its donor has come into another history meanwhile")             \
+  M(provider_donor_answers_early, "gives a copy before it has applied what came before the request")        \
+  M(provider_dump_not_paused, "commits while it gives a dump")                                              \
+  M(provider_unplaced_rejoins, "joins again after a failure, without the position of its data")             \
+  M(provider_durable_one_try, "waits for ever if no member can certify what follows")                       \
+  M(provider_desync_outlasts, "stays desynced after the server has forgotten it with the quorum")           \
+  M(provider_resync_unseen, "does not look whether it has caught up after a desync")                        \
+  M(provider_synced_in_doubt, "says Synced while it waits for verdicts")                                    \
   M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
   /* durable groups */                                                                                      \

@@ -35,15 +35,13 @@ hauberk_optimise_less(-O1 simulator_determinism)
 gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator ${HAUBERK_COMPUTES}
   ${HAUBERK_DISCOVERY})
 
-# The provider's decisions on the same machines. What is listed here has no thread, file or clock.
+# The provider's own object files on the same machines.
 if(TARGET hauberk_wsrep)
-  set(decisions certify/certifier certify/checkpoints certify/key_path certify/refusals certify/replay certify/roll_call
-    certify/sender_numbers certify/sequencer certify/write_set certify/judged_page folder/folder_state)
-  list(TRANSFORM decisions REPLACE ".+" ${PROJECT_SOURCE_DIR}/src/wsrep/\\0.cpp)
-  file(GLOB provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
-  add_executable(hauberk_provider_sim ${provider} ${decisions})
-  target_include_directories(hauberk_provider_sim PRIVATE ${PROJECT_SOURCE_DIR}/src)
-  target_link_libraries(hauberk_provider_sim PRIVATE hauberk_simulator hauberk_rooms hauberk_proto_wsrep)
+  find_package(Boost REQUIRED COMPONENTS context)
+  file(GLOB_RECURSE provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
+  add_executable(hauberk_provider_sim ${provider})
+  target_link_libraries(hauberk_provider_sim PRIVATE hauberk_wsrep_parts hauberk_simulator hauberk_rooms
+    hauberk_proto_wsrep Boost::context)
   hauberk_unite(hauberk_provider_sim)
   hauberk_optimise_less(-O1 hauberk_provider_sim)
   add_test(NAME simulator.provider COMMAND sh -c
@@ -51,14 +49,4 @@ if(TARGET hauberk_wsrep)
   add_test(NAME simulator.provider_durable COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
   set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
-  file(STRINGS provider/rare_seeds rare_seeds REGEX "^[0-9]")
-  foreach(line ${rare_seeds})
-    string(REPLACE " " ";--meets;" words "${line}")
-    list(GET words 0 seed)
-    if(words STREQUAL seed)
-      message(FATAL_ERROR "provider/rare_seeds: seed ${seed} names no situation")
-    endif()
-    add_test(NAME simulator.provider_${seed} COMMAND hauberk_provider_sim --no-replay --seed ${words})
-    set_tests_properties(simulator.provider_${seed} PROPERTIES LABELS simulator)
-  endforeach()
 endif()

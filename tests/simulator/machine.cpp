@@ -63,7 +63,7 @@ void machine::start(const start_mode& how) {
   me.process = id;
   me.name = name_;
   me.address = name_ + ":4567";
-  me.card = card_of(id);
+  me.card = how.card.empty() ? card_of(id) : how.card;
   me.weight = how.weight;
   me.arbitrator = how.is_arbitrator;
   me.needs_copy = needs_copy_ = how.needs_copy;
@@ -217,7 +217,7 @@ void machine::leave() {
   finish_step(local());
 }
 
-std::optional<errc> machine::force() {
+std::optional<errc> machine::force(bool only_half) {
   const time_point now = local();
   // In a durable group it would found later, and the judges could not tell that it was forced.
   const replica::view_ptr known = file_.newest();
@@ -225,7 +225,7 @@ std::optional<errc> machine::force() {
                           replica::wants_durability(protection_.known().text);
   if (is_durable && process_->core.current().as == replica::role::joiner) return errc::refused;
   around_.time.say(name_, "is forced by the operator");
-  const auto done = process_->core.force_primary(now);
+  const auto done = only_half ? process_->core.force_half(now) : process_->core.force_primary(now);
   if (done) {
     around_.record.handle_forced(*process_->who, *process_->core.newest_view());
   } else {
@@ -244,6 +244,7 @@ void machine::fence() {
   const replica::fence_lease lease = process_->core.lease_on_fences();
   if (now < lease.until && lease.at != 0) {  // as the engine does it, on the caller's thread
     around_.record.handle_event(*process_->who, replica::fence_event{id, lease.at});
+    if (application_) application_(replica::fence_event{id, lease.at});
     around_.seen.reach(state::fence_leased);
     if (now >= lease.renew_from) process_->core.renew_fence_lease(now);
   } else {

@@ -58,6 +58,7 @@ struct start_mode {
   bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
   bool replays = false;                                 ///< with `needs_copy`: see `history_replay`
   replica::view_ptr copied_in{};  ///< the donor's, if the state is a copy that has just come
+  std::string card{};             ///< empty: one that the oracles know
   /// Gets each event, too. It must not call the machine back at once.
   std::function<void(const replica::event&)> application{};
 };
@@ -138,9 +139,14 @@ class machine {
 
   [[nodiscard]] std::optional<errc> broadcast(std::vector<base::buffer> payloads);
   void leave();
+  /// It has waited long enough for the group to let it go.
+  void part() {
+    process_->core.part(local(), errc::timed_out, "the group did not let this node leave in time");
+    finish_step(local());
+  }
   void fence();
   /// Null when this member is primary from now on; else why it was refused.
-  [[nodiscard]] std::optional<errc> force();
+  [[nodiscard]] std::optional<errc> force(bool only_half = false);
   void ask(const replica::change& what);
   /// The operator has it cut large payloads into other pieces.
   void tune(std::uint32_t chunk_bytes);

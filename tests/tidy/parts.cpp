@@ -1,5 +1,5 @@
 // The parts of src/replica form no cycle, and read the common state as `const`. Neither the parts nor the
-// folders of src/wsrep form one.
+// folders of src/wsrep form one, and the simulator can run all of them.
 #include <algorithm>
 #include <regex>
 #include <sstream>
@@ -64,6 +64,26 @@ void check_lines(const std::string& path, const std::string& text, std::vector<f
   }
 }
 
+/// The simulator replaces os/ and the tunnel, and gives no server an allow list.
+void check_system_use(const std::string& path, const std::string& text, std::vector<finding>& found) {
+  static const std::regex replaced(R"(/(os/\w+|sst/tunnel|sst/own_port|options/allow_list)\.[ch]pp$)");
+  static const std::regex system(
+      R"(\bstd::(mutex|condition_variable|j?thread|async|promise|\w+_semaphore|this_thread|random_device)\b|_clock::now)");
+  static const std::regex shell(R"(\bos::|\bgroup\s*[&*]|\bserver\s*[&*]|\bstd::atomic\b)");
+  if (std::regex_search(path, replaced)) return;
+  const bool is_of_core = path.starts_with("src/wsrep/core/");
+  std::istringstream lines(code_only(text));
+  std::size_t number = 0;
+  for (std::string line; std::getline(lines, line);) {
+    ++number;
+    if (std::regex_search(line, system))
+      found.push_back({path, number, "the simulator cannot run this: use wsrep/os/"});
+    if (is_of_core && std::regex_search(line, shell))
+      found.push_back(
+          {path, number, "the core has no thread, clock or I/O: take an input, or add an effect"});
+  }
+}
+
 void check_cycles(const graph& uses, const std::string& kind, std::vector<finding>& found) {
   std::set<std::string> done;
   for (const auto& [part, used] : uses) {
@@ -87,7 +107,7 @@ std::vector<finding> check_parts(const std::map<std::string, std::string>& files
   for (const auto& [path, text] : files) {
     const bool is_of_provider = path.starts_with(provider);
     if (!(is_of_provider || path.starts_with(replica)) || !path.ends_with("pp") || path == facade) continue;
-    if (!is_of_provider) check_lines(path, text, found);
+    is_of_provider ? check_system_use(path, text, found) : check_lines(path, text, found);
     const std::string part = part_of(path, files);
     for (const std::string& header : includes_of(text)) {
       if (header != part) parts[part].insert(header);

@@ -166,6 +166,17 @@ TEST(parts, the_folders_of_the_provider_form_no_cycle) {
   EXPECT_TRUE(said_of_parts(files).starts_with("a cycle of folders: ./ ./x/ ./y/ ./;"));
 }
 
+TEST(parts, of_the_provider_leave_the_system_to_one_folder) {
+  for (const char* line : {"std::mutex lock;", "auto at = std::chrono::steady_clock::now();"}) {
+    EXPECT_NE(said_of_parts({{"src/wsrep/node/a.cpp", line}}), "") << line;
+    EXPECT_EQ(said_of_parts({{"src/wsrep/os/a.cpp", line}}), "") << line;
+  }
+  for (const char* line : {"os::mutex lock;", "void look(const group& in);"}) {
+    EXPECT_NE(said_of_parts({{"src/wsrep/core/a.cpp", line}}), "") << line;
+    EXPECT_EQ(said_of_parts({{"src/wsrep/node/a.cpp", line}}), "") << line;
+  }
+}
+
 TEST(parts, keep_no_callback_and_read_the_state_as_const) {
   const auto said_of = [](const std::string& line) { return said_of_parts({{"src/replica/a.hpp", line}}); };
   for (const char* line :

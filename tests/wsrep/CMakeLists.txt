@@ -6,7 +6,7 @@ endif()
 file(GLOB sources CONFIGURE_DEPENDS parts/*.cpp)
 hauberk_test(unit_wsrep unit ${sources})
 target_compile_definitions(unit_wsrep PRIVATE SOURCE_FOLDER="${PROJECT_SOURCE_DIR}/src")
-target_link_libraries(unit_wsrep PRIVATE hauberk_wsrep_parts hauberk_proto_wsrep ${CMAKE_DL_LIBS})
+target_link_libraries(unit_wsrep PRIVATE hauberk_wsrep_parts hauberk_wsrep_os hauberk_proto_wsrep ${CMAKE_DL_LIBS})
 
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 hauberk_test(loopback_wsrep loopback ${sources})

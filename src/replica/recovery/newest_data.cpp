@@ -1,8 +1,11 @@
+// Which node has the newest data, and so founds a group that is re-formed in memory.
+//
 // A database acknowledges a commit once its own tables have it, and the tables of the others may lag. So a
 // group of databases (`identity::needs_copy`) is not re-formed while a node is away that may have more than
 // the founder, and whichever node has most founds it, with or without weight (recovery.md).
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "base/format.hpp"
 #include "base/limits.hpp"
@@ -19,7 +22,81 @@ const assembly::one* find_process(const std::vector<assembly::one>& among, const
   return at == among.end() ? nullptr : &*at;
 }
 
+/// The node that has most, among those with weight, or with `weighted` false among those without.
+struct best {
+  uuid process;
+  const claim* said = nullptr;
+  position_t sure = 0;  ///< whatever comes, it has what was committed up to here
+};
+
+/// The newest epoch in any file, or of any held entry.
+epoch_t newest_epoch(const std::vector<assembly::one>& present) {
+  epoch_t newest = 0;
+  for (const assembly::one& c : present) newest = std::max({newest, c.said->known.epoch, c.said->held_epoch});
+  return newest;
+}
+
+/// There was a later epoch than that of this live member's last entry. Its leader may have committed other
+/// entries at the same positions, also older ones. So only what the member knows to be committed is certain.
+bool is_overtaken(const claim& living, epoch_t newest) { return living.held_epoch < newest; }
+
+/// Up to here this live member certainly holds what was committed anywhere: what live members know to be
+/// committed, and what applications have recovered.
+position_t surely_shared(const std::vector<assembly::one>& present, const view& base, const claim& by) {
+  if (is_overtaken(by, newest_epoch(present))) return by.committed;
+  position_t sure = 0;
+  for (const auto& [process, name, said] : present) {
+    if (said->is_alive) {
+      sure = std::max(sure, std::min(said->committed, by.held));
+    } else if (said->recovered.position <= by.held && base.continues(said->recovered)) {
+      sure = std::max(sure, said->recovered.position);
+    }
+  }
+  return sure;
+}
+
+/// A live member's log is ranked by (epoch of the last held entry, position), as in an election; or by what
+/// the member knows to be committed, if there was a later epoch. What an application recovered is ranked by
+/// its position. It comes first only if the live members cannot be certain to have it, since what was durable
+/// is kept rather than what was only held.
+best most_advanced(const std::vector<assembly::one>& present, const view& base, bool weighted) {
+  const epoch_t newest = newest_epoch(present);
+  const auto rank = [&](const claim& c) {
+    return is_overtaken(c, newest) ? std::tuple(false, c.committed, c.held)
+                                   : std::tuple(true, c.held_epoch, c.held);
+  };
+  best live, cold, any;
+  for (const auto& [process, name, said] : present) {
+    if ((said->weight > 0) != weighted || is_bereft(*said)) continue;  // its successor would prove nothing
+    if (any.said == nullptr) any = {process, said, 0};
+    if (said->is_alive) {
+      if (live.said == nullptr || rank(*said) > rank(*live.said)) live = {process, said, said->committed};
+    } else if (!said->recovered.history.is_nil() && base.continues(said->recovered) &&
+               (cold.said == nullptr || said->recovered.position > cold.sure)) {
+      cold = {process, said, said->recovered.position};
+    }
+  }
+  if (live.said == nullptr) return cold.said == nullptr ? any : cold;
+  const bool is_live = cold.said == nullptr || cold.sure <= surely_shared(present, base, *live.said);
+  return is_live ? live : cold;
+}
+
 }  // namespace
+
+// A live founder continues with all that it holds, unless there was a later epoch. Then it gives up its last
+// entries. Others may have delivered something else at those positions, and must not pass for nodes that have
+// these entries.
+position_t fork_of(const std::vector<assembly::one>& present, const claim& founder) {
+  const bool is_tail_over = is_overtaken(founder, newest_epoch(present));
+  return is_tail_over ? founder.committed : founder.held;
+}
+
+uuid choose_founder(const std::vector<assembly::one>& present, const view& base) {
+  const best first = most_advanced(present, base, true), rather_not = most_advanced(present, base, false);
+  if (first.said == nullptr) return rather_not.process;
+  const position_t has = first.said->is_alive ? surely_shared(present, base, *first.said) : first.sure;
+  return rather_not.said != nullptr && rather_not.sure > has ? rather_not.process : first.process;
+}
 
 void assembly::find_newest_data() {
   const std::vector<one> insiders = present();

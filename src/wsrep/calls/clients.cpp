@@ -4,11 +4,9 @@
 #include <chrono>
 #include <cstdlib>
 #include <string>
-#include <thread>
 #include <utility>
 
-#include "wsrep/quorum/hiccup.hpp"
-#include "wsrep/server/prepare_order.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
@@ -70,7 +68,7 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
   for (;;) {
     if (const abi::status sent = of_.out.send(one); sent != abi::ok) return sent;
     const fate end = one->wait(is_abortable, of_.duty);
-    if (end != fate::too_old && (end != fate::never || !of_.life.now().counts_on_quorum())) return abi::ok;
+    if (end != fate::too_old && (end != fate::never || !of_.life().counts_on_quorum())) return abi::ok;
     const position_t behind = one->after;
     one->settle(fate::open, 0, 0);
     if (of_.committed.wait(behind, &one->is_aborted) != gate::end::passed) return abi::transaction_failed;
@@ -81,16 +79,17 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
 // of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
 // process may stand still.
 bool clients::await_closing() {
-  const bool is_leaving = of_.life.now().is_leaving();
-  if (is_leaving || of_.has_failed()) {
-    of_.applied.wait(of_.last);
-    for (int step = 0; step < 100; ++step) std::this_thread::sleep_for(20ms);
+  if (of_.life().is_leaving() || of_.has_failed()) {
+    of_.applied.wait(of_.ask(&views::last));
+    for (int step = 0; step < 1500 && !of_.life().is_at_rest(); ++step) os::sleep(20ms);
+    const server_life life = of_.life();
+    for (int step = 0; step < 100; ++step) os::sleep(20ms);
+    if (life.is_leaving() && life.is_at_rest()) return true;
   }
-  if (is_leaving) return true;
   of_.host.log(log_level::error,
                "a client's change may be committed at the other servers, and this server cannot find out. It "
                "ends, since it could only tell that client to run the change again. Start it again");
-  if (!of_.has_failed() || of_.life.now().must_restart()) end_for_restart();  // nothing is wrong with it
+  if (!of_.has_failed() || of_.life().must_restart()) os::end_for_restart();  // nothing is wrong with it
   return false;
 }
 
@@ -112,7 +111,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.
-  if (!one->creates_table && must_prepare_in_order(of_.host) && !one->is_aborted && one->end == fate::passed)
+  if (!one->creates_table && of_.prepares.is_needed() && !one->is_aborted && one->end == fate::passed)
     of_.applied.wait(one->at - 1, &one->is_aborted);
 
   const std::lock_guard hold(one->mutex);
@@ -145,7 +144,7 @@ bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted)
                           of_.applied.wait(at - 1) == gate::end::passed;
   of_.schema.end_pause();
   if (!is_in_turn) return false;
-  of_.creating = at;
+  of_.schema.keep_turn(at);
   if (of_.keep([at](folder_state& data) { return data.begin_change(at); })) return true;
   of_.lose(at);
   return false;
@@ -185,7 +184,7 @@ abi::status clients::leave_commit(const abi::handle& handle, const abi::meta& ab
     one->has_failed = true;
     return abi::ok;
   }
-  if (at != of_.creating) of_.committed.pass(at);
+  if (!of_.schema.keeps_turn(at)) of_.committed.pass(at);
   return abi::ok;
 }
 
@@ -207,12 +206,12 @@ void clients::release(abi::handle& handle) {
   if (!has_passed && one->creates_table) of_.folder.sync();
   if (!has_passed) return;
   if (one->creates_table) {  // its client hears nothing before the tables have its position
-    one->released.release();
+    one->released.put(true);
     of_.applied.wait(one->at);
   } else {
     of_.pass(one->at);
   }
-  of_.errors.pay(of_.applied.passed());
+  of_.pay_ballots();
   if (!one->has_failed) ++of_.counted.commits;
 }
 
@@ -239,8 +238,8 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
   if (code == 0) return one->has_failed ? abi::transaction_failed : abi::ok;
   of_.lose(one->at);
-  of_.fail_for_good("the transaction at position " + std::to_string(one->at) +
-                    " could not be applied again at its own server");
+  of_.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(one->at) +
+                                           " could not be applied again at its own server");
   return abi::node_failed;
 }
 
@@ -298,10 +297,10 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
       !of_.begin_change(one->at)) {
     if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
-    std::_Exit(EXIT_FAILURE);  // no answer to this call makes the server end
+    os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end
   }
   describe(*one, about);
-  one->is_killed = is_statement_killed();  // from here on the server refuses that
+  one->is_killed = is_statement_killed(of_.host.names);  // from here on the server refuses that
   const std::lock_guard hold(mutex_);
   alone_[client] = one;
   return abi::ok;
@@ -315,22 +314,29 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) one = std::move(found.mapped());
   }
   if (!one) return abi::ok;
-  const std::uint32_t kill = one->is_killed && (error == nullptr || error->size == 0) ? error_of_kill() : 0;
+  const std::uint32_t kill =
+      one->is_killed && (error == nullptr || error->size == 0) ? error_of_kill(of_.host.names) : 0;
   const std::string words = "Error_code: " + std::to_string(kill) + ";";
   const abi::buffer killed{words.data(), words.size()};
-  if (!of_.end_change(of_.is_shared(one->at, kill != 0 ? &killed : error))) {
+  const bool is_applied = of_.is_shared(one->at, kill != 0 ? &killed : error);
+  if (is_applied && one->is_ended_by_applier) {
+    of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
+    one->released.put(true);
+    of_.applied.wait(one->at);
+  } else if (of_.end_change(is_applied)) {
+    of_.pass(one->at);
+  } else {
     of_.lose(one->at);
     return abi::ok;  // the statement is over, and why this server is out of the group has been said
   }
-  of_.pass(one->at);
-  of_.errors.pay(of_.applied.passed());  // others may have told already that it failed there
+  of_.pay_ballots();  // others may have told already that it failed there
   return abi::ok;
 }
 
 // ---- reads ----
 
 abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at) {
-  const auto until = gate::clock::now() + timeout;
+  const auto until = os::now() + timeout;
   of_.queue.hurry();
   position_t position = 0;
   if (upto != nullptr) {
@@ -342,12 +348,11 @@ abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds t
     if (!group) return abi::connection_failed;
     ++of_.counted.causal_reads;
     // ROLLBACK does not wait for the group, and a fence covers only what is committed.
-    if (of_.life.now().is_primary() && !of_.voided.await(until)) return abi::connection_failed;
+    if (of_.life().is_primary() && !of_.voided.await(until)) return abi::connection_failed;
     auto fence = group->fence(timeout);
-    for (const auto since = hiccup::clock::now(); !fence && fence.error().code == errc::not_primary &&
-                                                  gate::clock::now() < until &&
-                                                  wait_out_hiccup(of_.life, *group, since);)
-      fence = group->fence(std::chrono::ceil<std::chrono::milliseconds>(until - gate::clock::now()));
+    for (const auto since = os::now(); !fence && fence.error().code == errc::not_primary &&
+                                       os::now() < until && of_.out.wait_out_hiccup(*group, since);)
+      fence = group->fence(std::chrono::ceil<std::chrono::milliseconds>(until - os::now()));
     if (!fence) return abi::connection_failed;
     position = *fence;
   }

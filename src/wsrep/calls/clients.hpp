@@ -5,12 +5,12 @@
 
 #include <cstdint>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <span>
 #include <unordered_map>
 
 #include "wsrep/node/node.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -49,7 +49,7 @@ class clients {
   [[nodiscard]] bool await_closing();
 
   node& of_;
-  std::mutex mutex_;
+  os::mutex mutex_;
   std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> alone_;  // by client
 };
 

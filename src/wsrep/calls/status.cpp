@@ -11,17 +11,6 @@
 namespace hauberk::wsrep {
 namespace {
 
-local_state shown_state(const node& of, const metrics& measured) {
-  const server_life life = of.life.now();
-  const local_state state = life.state();
-  if (state != local_state::synced) return state;
-  // A server that the others have removed learns so only behind all that it missed until then.
-  constexpr std::uint64_t few = 100;
-  const bool is_behind =
-      measured.spooled_bytes != 0 || (life.is(quorum::hiccup) && of.waiting(measured) > few);
-  return is_behind ? local_state::joined : state;
-}
-
 const char* words_of(local_state state) {
   constexpr std::array names{"Initialized", "Joining: receiving State Transfer", "Donor/Desynced", "Joined",
                              "Synced"};
@@ -77,12 +66,12 @@ status_list::status_list(const node& of) {
 }
 
 void status_list::add_state(const node& of, const metrics& measured) {
-  const local_state shown = shown_state(of, measured);
+  const local_state shown = shown_state(of.life(), measured.spooled_bytes != 0, of.waiting(measured));
   std::uint32_t protocol = protocol_max;
-  for (const server_card& one : of.members())
+  for (const server_card& one : of.ask(&views::shown).members)
     if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
   add("local_state", static_cast<std::uint64_t>(shown));
-  add("local_state_comment", of.life.now().is_inconsistent() ? "Inconsistent" : words_of(shown));
+  add("local_state_comment", of.life().is_inconsistent() ? "Inconsistent" : words_of(shown));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});
   add("last_committed", of.applied.passed());
@@ -113,7 +102,7 @@ void status_list::add_queues(const node& of, const metrics& measured) {
   add("local_recv_queue_max", std::max<std::uint64_t>(counted.queued.most(), waiting));
   add("local_recv_queue_min", counted.queued.least());
   add("local_recv_queue_avg", counted.queued.mean());
-  const waits waited = of.waits_by(measured);
+  const waits waited = counted.waited.by(measured);
   add("flow_control_paused_ns", waited.ns);
   add("flow_control_paused", waited.share);
   add("flow_control_sent", waited.for_this_server);
@@ -138,12 +127,12 @@ void status_list::add_parallelism(const counters& counted) {
 void status_list::add_group(const node& of, const group* in, const metrics& measured) {
   const auto seen = in == nullptr ? std::nullopt : in->current_view();
   const auto links = in == nullptr ? std::vector<link_row>() : in->links();
-  add("cert_index_size", static_cast<std::uint64_t>(of.index_size.load()));
-  const std::vector<server_card> in_reach = of.in_reach();
-  add("incoming_addresses", join_nonempty(in_reach.empty() ? of.members() : in_reach, ",",
+  add("cert_index_size", of.counted.index_size.load());
+  const views::cluster shown = of.ask(&views::shown);
+  add("incoming_addresses", join_nonempty(shown.in_reach.empty() ? shown.members : shown.in_reach, ",",
                                           [](const auto& one) { return one.incoming; }));
-  add("cluster_weight", std::uint64_t{of.weight});
-  add("desync_count", static_cast<std::uint64_t>(of.life.now().holders()));
+  add("cluster_weight", std::uint64_t{shown.weight});
+  add("desync_count", static_cast<std::uint64_t>(of.life().holders()));
   add("evs_delayed", join_nonempty(links, ",", [&](const link_row& one) {
         return one.from == measured.node && one.word == link_row::check::missing ? one.to : std::string();
       }));

@@ -1,5 +1,5 @@
 // The provider's part of `SHOW STATUS LIKE 'wsrep%'`, with the names and values that the tools of database
-// people know. It reads a snapshot: no lock of the write path, no wait.
+// people know. It waits for no disk, and for no call into the server.
 #pragma once
 
 #include <memory>

@@ -4,13 +4,13 @@
 
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <set>
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
 #include "wsrep/certify/judged_page.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -42,7 +42,7 @@ class refusals_to_tell {
  private:
   void begin(const recovered_position& at);
 
-  mutable std::mutex mutex_;
+  mutable os::mutex mutex_;
   judgements known_;
   judged_page page_;
   position_t told_ = 0;

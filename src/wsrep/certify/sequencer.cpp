@@ -121,15 +121,18 @@ void sequencer::find_way_out() {
   way_out way = others_.decide(next, is_apart_);
   std::optional<position_t> from = void_from();
   if (way.what == way_out::kind::skip && !from && to_.may_skip()) from = next;
-  if (way.what == way_out::kind::skip && !from)
-    way = {way_out::kind::wait_away, "a server that can certify it (pc.durable=yes)"};
+  const bool is_unjudged = way.what == way_out::kind::skip && !from;
+  if (is_unjudged)
+    way = {to_.tries_again() ? way_out::kind::copy : way_out::kind::wait_away,
+           "a server that can certify it (pc.durable=yes)"};
   if (way.what == way_out::kind::wait) return;
   const std::string lack = is_apart_ ? "the data here may not be those of position " + std::to_string(last_)
                                      : "no member remembers whether the transaction at position " +
                                            std::to_string(next) + " was refused";
   if (way.what == way_out::kind::copy) {
     is_over_ = true;
-    to_.need_copy(lack + ", and " + way.whom + " has newer data");
+    to_.need_copy(lack + ", and " +
+                  (is_unjudged ? "no member can certify what follows" : way.whom + " has newer data"));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way.whom) == way.whom) return;
     to_.warn(

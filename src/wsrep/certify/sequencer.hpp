@@ -58,8 +58,16 @@ class sequence_taker {
   virtual void warn(const std::string& what) = 0;
   /// False where a client may have been told OK for a transaction that no server has in its tables.
   [[nodiscard]] virtual bool may_skip() const { return true; }
+  /// No member can certify what comes next. True: this server leaves, and comes back with a copy or an index.
+  [[nodiscard]] virtual bool tries_again() { return false; }
   /// The history file keeps all that a replay needs.
   [[nodiscard]] virtual bool keeps_history() const { return false; }
+};
+
+/// The same at all servers. The simulator has small ones.
+struct certify_sizes {
+  index_limits index{};
+  checkpoint_interval checkpoints{};
 };
 
 class sequencer {

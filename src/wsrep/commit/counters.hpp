@@ -7,6 +7,9 @@
 #include <cstdint>
 #include <limits>
 
+#include "hauberk/metrics.hpp"
+#include "wsrep/os/threads.hpp"
+
 namespace hauberk::wsrep {
 
 /// Of the values since the last reset: how many, their mean, the least and the greatest. Safe from any
@@ -45,11 +48,45 @@ class tally {
   std::atomic<double> squares_{0};
 };
 
+/// Of senders, for somebody's application or for the history window.
+struct waits {
+  std::uint64_t times = 0, for_this_server = 0, ns = 0;
+  double share = 0;  ///< of the time that has passed
+};
+
+/// How often and how long senders had to wait since `begin`, as the group counts it. Safe from any thread.
+class wait_count {
+ public:
+  void begin(const metrics& from) {
+    const std::lock_guard hold(mutex_);
+    before_ = {from.throttled_times, from.awaited_times, from.throttled_ns, 0};
+    since_ = os::now();
+  }
+  [[nodiscard]] waits by(const metrics& now) const {
+    const std::lock_guard hold(mutex_);
+    const auto since = [](std::uint64_t value, std::uint64_t before) {
+      return value - std::min(value, before);
+    };
+    waits made{since(now.throttled_times, before_.times), since(now.awaited_times, before_.for_this_server),
+               since(now.throttled_ns, before_.ns), 0};
+    const std::chrono::duration<double, std::nano> passed = os::now() - since_;
+    made.share = std::min(1.0, static_cast<double>(made.ns) / std::max(passed.count(), 1.0));
+    return made;
+  }
+
+ private:
+  mutable os::mutex mutex_;
+  waits before_;
+  os::instant since_ = os::now();
+};
+
 struct counters {
   std::atomic<std::uint64_t> replicated{0}, replicated_bytes{0}, received{0}, received_bytes{0};
   std::atomic<std::uint64_t> commits{0}, refused{0}, replays{0}, causal_reads{0};
   /// Applied while an earlier one was not, and finished before one.
   std::atomic<std::uint64_t> began_early{0}, ended_early{0};
+  std::atomic<std::uint64_t> index_size{0};  ///< paths that certification remembers
+  wait_count waited;
 
   tally distance;       ///< of each transaction to the last one that it has to wait for
   tally interval;       ///< how many came between what its server had seen and itself

@@ -1,6 +1,7 @@
 #include "wsrep/commit/rollbacks.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hauberk::wsrep {
 
@@ -9,6 +10,7 @@ void rollbacks::add(std::uint64_t transaction, bool is_known) {
     const std::lock_guard hold(mutex_);
     rollback& one = open_[transaction];
     one = {one.is_known || is_known, false};
+    if (is_known) unapplied_.insert(transaction);
     are_owed_ = true;
   }
   pay();
@@ -54,12 +56,28 @@ bool rollbacks::end(std::uint64_t transaction) {
   return !found.empty() && found.mapped().is_known;
 }
 
-bool rollbacks::await(std::chrono::steady_clock::time_point until) {
+std::set<std::uint64_t> rollbacks::take_unapplied() {
+  const std::lock_guard hold(mutex_);
+  return std::exchange(unapplied_, {});
+}
+
+bool rollbacks::has_unapplied() {
+  const std::lock_guard hold(mutex_);
+  return !unapplied_.empty();
+}
+
+void rollbacks::note_applied(std::uint64_t transaction) {
+  const std::lock_guard hold(mutex_);
+  unapplied_.erase(transaction);
+}
+
+bool rollbacks::await(os::instant until) {
   std::unique_lock hold(mutex_);
   const auto awaited = open_;
-  return ended_.wait_until(hold, until, [&] {
+  const auto have_ended = [&] {
     return std::ranges::none_of(awaited, [&](const auto& one) { return open_.contains(one.first); });
-  });
+  };
+  return ended_.wait(hold, have_ended, until);
 }
 
 }  // namespace hauberk::wsrep

@@ -4,12 +4,12 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstdint>
 #include <map>
-#include <mutex>
+#include <set>
 
 #include "wsrep/commit/sender.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -28,8 +28,12 @@ class rollbacks {
   void lose_sent();
   /// All were told. True: this server has to roll back, too.
   bool end(std::uint64_t transaction);
+  /// Those whose parts this server may still have, once: it is about to drop them.
+  [[nodiscard]] std::set<std::uint64_t> take_unapplied();
+  [[nodiscard]] bool has_unapplied();
+  void note_applied(std::uint64_t transaction);
   /// Waits until those that are on their way now have come back. False: one has not by that time.
-  [[nodiscard]] bool await(std::chrono::steady_clock::time_point until);
+  [[nodiscard]] bool await(os::instant until);
 
  private:
   struct rollback {
@@ -40,10 +44,11 @@ class rollbacks {
   sender& out_;
   const uuid server_;
   std::atomic<bool> are_owed_{false};
-  std::mutex paying_;  // held while they are sent
-  std::mutex mutex_;
-  std::condition_variable ended_;
+  os::mutex paying_;  // held while they are sent
+  os::mutex mutex_;
+  os::condition ended_;
   std::map<std::uint64_t, rollback> open_;
+  std::set<std::uint64_t> unapplied_;
 };
 
 }  // namespace hauberk::wsrep

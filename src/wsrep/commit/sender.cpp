@@ -2,11 +2,9 @@
 
 #include <chrono>
 #include <optional>
-#include <thread>
 #include <utility>
 
-#include "wsrep/quorum/hiccup.hpp"
-#include "wsrep/quorum/reach.hpp"
+#include "wsrep/core/hiccup.hpp"
 #include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
@@ -24,6 +22,17 @@ abi::status status_of(const error& why) {
 }
 
 }  // namespace
+
+reach reach_of(const group& in) {
+  const auto name = in.get_option("node.name");
+  return name ? reach{in.current_view(), in.links(), *name} : reach{};
+}
+
+bool sender::wait_out_hiccup(group& in, os::instant since) const {
+  if (!life_.load().counts_on_quorum() || os::now() > since + hiccup::wait_max) return false;
+  const auto back = in.wait_primary(20ms);
+  return back || back.error().code == errc::timed_out;
+}
 
 void sender::use(std::shared_ptr<group> to) {
   const std::lock_guard hold(group_mutex_);
@@ -55,14 +64,14 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
 
 // Once a change of the schema is sent, its client has to wait for the end, however long the quorum is away.
 bool sender::await_link(group& in) const {
-  for (const auto since = hiccup::clock::now(); is_cut_off(in); std::this_thread::sleep_for(20ms))
-    if (is_statement_killed() || !wait_out_hiccup(life_, in, since)) return false;
+  for (const auto since = os::now(); reach_of(in).is_cut_off(); os::sleep(20ms))
+    if (is_statement_killed(names_) || !wait_out_hiccup(in, since)) return false;
   return true;
 }
 
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
-  std::optional<hiccup::clock::time_point> refused_since;
+  std::optional<os::instant> refused_since;
   for (;;) {
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
@@ -71,12 +80,12 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     if (one->is_aborted || send_first_()) {
       const std::lock_guard in_order(sending_);
       // It would fail here alone.
-      if ((one->flags & abi::isolated) != 0 && is_statement_killed()) return abi::connection_failed;
+      if ((one->flags & abi::isolated) != 0 && is_statement_killed(names_)) return abi::connection_failed;
       if (!takes_parts_ && is_part(one->flags)) return abi::connection_failed;
       const cookie_t number = ++numbers_;
       {
         const std::lock_guard hold(mutex_);
-        waiting_[number] = {one, gate::clock::now()};
+        waiting_[number] = {one, os::now()};
       }
       const auto ticket = broadcast(*group, one->content, number, &one->is_aborted);
       if (ticket) return abi::ok;
@@ -91,8 +100,8 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     --blocked_;
     if (room || room.error().code == errc::timed_out) continue;
     if (room.error().code != errc::not_primary) return status_of(room.error());
-    if (!refused_since) refused_since = hiccup::clock::now();
-    if (!wait_out_hiccup(life_, *group, *refused_since)) return abi::connection_failed;
+    if (!refused_since) refused_since = os::now();
+    if (!wait_out_hiccup(*group, *refused_since)) return abi::connection_failed;
   }
 }
 
@@ -108,7 +117,7 @@ std::shared_ptr<transaction> sender::take(cookie_t number) {
   const std::lock_guard hold(mutex_);
   auto found = waiting_.extract(number);
   if (found.empty()) return nullptr;
-  const auto took = gate::clock::now() - found.mapped().since;
+  const auto took = os::now() - found.mapped().since;
   counted_.round_trip.add(static_cast<std::uint64_t>(took / std::chrono::microseconds(1)));
   return std::move(found.mapped().one);
 }

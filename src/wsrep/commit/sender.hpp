@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <shared_mutex>
 #include <unordered_map>
 #include <utility>
@@ -14,16 +13,26 @@
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/transaction.hpp"
-#include "wsrep/life/shared_life.hpp"
+#include "wsrep/core/reach.hpp"
+#include "wsrep/core/server_life.hpp"
+#include "wsrep/os/threads.hpp"
+#include "wsrep/server/exports.hpp"
 #include "wsrep/sync/gate.hpp"
 
 namespace hauberk::wsrep {
 
+[[nodiscard]] reach reach_of(const group& in);
+
 class sender {
  public:
   /// `send_first` sends what no transaction may overtake; false: that is not possible now.
-  sender(const gate& committed, const shared_life& life, counters& counted, std::function<bool()> send_first)
-      : committed_(committed), life_(life), counted_(counted), send_first_(std::move(send_first)) {}
+  sender(const server_exports& names, const gate& committed, const std::atomic<server_life>& life,
+         counters& counted, std::function<bool()> send_first)
+      : names_(names),
+        committed_(committed),
+        life_(life),
+        counted_(counted),
+        send_first_(std::move(send_first)) {}
 
   refusals_to_tell refusals;
 
@@ -38,6 +47,10 @@ class sender {
   abi::status send(const std::shared_ptr<transaction>& one);
   /// Sends what nobody waits for.
   abi::status send(write_set& content);
+
+  /// For a client that the group has refused for lack of a quorum: waits a moment for one. False: no further
+  /// try is worth it. `since`: the first one.
+  [[nodiscard]] bool wait_out_hiccup(group& in, os::instant since) const;
 
   /// A transaction that may have been sent is about to lose its locks: they no longer keep the order between
   /// it and later ones of this server.
@@ -66,7 +79,7 @@ class sender {
  private:
   struct waiter {
     std::shared_ptr<transaction> one;
-    gate::clock::time_point since;
+    os::instant since;
   };
   [[nodiscard]] bool await_link(group& in) const;
   void refuse_parts();
@@ -74,19 +87,20 @@ class sender {
   void settle_waiting(Settle has_settled);
   result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
 
+  const server_exports& names_;
   const gate& committed_;
-  const shared_life& life_;
+  const std::atomic<server_life>& life_;
   counters& counted_;
   const std::function<bool()> send_first_;
   std::atomic<std::uint64_t> blocked_{0};
-  std::mutex sending_;  // the order of `seen` is that of the messages
+  os::mutex sending_;  // the order of `seen` is that of the messages
   cookie_t numbers_ = 0;
   std::atomic<std::uint32_t> lapses_{0};
   bool takes_parts_ = true;  // under `sending_`, as the next
   std::atomic<std::uint64_t> part_refusals_{0};
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
   std::shared_ptr<group> group_;
-  std::mutex mutex_;
+  os::mutex mutex_;
   std::unordered_map<cookie_t, waiter> waiting_;
 };
 

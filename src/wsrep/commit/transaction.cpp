@@ -1,9 +1,11 @@
 #include "wsrep/commit/transaction.hpp"
 
+#include <algorithm>
+
 namespace hauberk::wsrep {
 
 fate transaction::wait(bool is_abortable, reading_duty& duty) {
-  wake_word& mine = wake_word::mine();
+  os::wake_word& mine = os::wake_word::mine();
   reading_duty::idler me;
   const auto is_over = [&] {
     const std::lock_guard hold(mutex);
@@ -28,7 +30,7 @@ void transaction::look_again() {
 }
 
 bool transaction::settle(fate how, position_t where, position_t behind) {
-  wake_word* to_wake = nullptr;
+  os::wake_word* to_wake = nullptr;
   bool is_awaited = false;
   {
     const std::lock_guard hold(mutex);
@@ -68,6 +70,11 @@ std::shared_ptr<transaction> transactions::renew(std::uint64_t id) {
   next->has_parts = true;
   const std::lock_guard hold(mutex_);
   return all_[id] = std::move(next);
+}
+
+bool transactions::has_one_with_parts() const {
+  const std::lock_guard hold(mutex_);
+  return std::ranges::any_of(all_, [](const auto& one) { return one.second->has_parts.load(); });
 }
 
 void transactions::drop(std::uint64_t id) {

@@ -4,15 +4,13 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
-#include <mutex>
-#include <semaphore>
 #include <unordered_map>
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/write_set.hpp"
+#include "wsrep/os/threads.hpp"
 #include "wsrep/server/abi.hpp"
 #include "wsrep/sync/reading_duty.hpp"
-#include "wsrep/sync/wake_word.hpp"
 
 namespace hauberk::wsrep {
 
@@ -50,10 +48,10 @@ struct transaction {
   std::atomic<bool> has_parts{false};  ///< other servers may have some
   std::atomic<bool> is_last_part{false};
 
-  /// With `creates_table`: its client is done, and an applier passes its position.
-  std::binary_semaphore released{0};
+  bool is_ended_by_applier = false;  ///< see `ending_task`. The reader says so before it settles it
+  os::mailbox<bool> released;        ///< then: its client is done
 
-  std::mutex mutex;
+  os::mutex mutex;
   fate end = fate::open;
   position_t at = 0;
   position_t after = 0;
@@ -72,7 +70,7 @@ struct transaction {
   bool lose_unless_aborted();
 
  private:
-  wake_word* sleeper_ = nullptr;
+  os::wake_word* sleeper_ = nullptr;
 };
 
 /// Those that run. Safe from any thread.
@@ -82,11 +80,12 @@ class transactions {
   std::shared_ptr<transaction> obtain(std::uint64_t id);
   [[nodiscard]] std::shared_ptr<transaction> find(std::uint64_t id) const;
   void drop(std::uint64_t id);
+  [[nodiscard]] bool has_one_with_parts() const;
   /// For its next part: an abort finds it at any time in between.
   std::shared_ptr<transaction> renew(std::uint64_t id);
 
  private:
-  mutable std::mutex mutex_;
+  mutable os::mutex mutex_;
   std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> all_;
 };
 

@@ -4,13 +4,13 @@
 #include <atomic>
 #include <deque>
 #include <functional>
-#include <future>
-#include <mutex>
+#include <optional>
 #include <string>
 
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/position_file.hpp"
+#include "wsrep/os/threads.hpp"
 #include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
@@ -50,12 +50,12 @@ class data_folder final : private folder_disk {
   void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;
-  std::mutex mutex_;
+  os::mutex mutex_;
   folder_state state_;
   std::atomic<position_t> replays_after_{0};
-  std::deque<std::future<void>> doubts_;  // of the applier whose turn it is
-  bool has_warned_ = false;               // of the thread that saves
-  std::future<void> saving_;              // of the applier whose turn it is
+  bool has_warned_ = false;           // of the thread that saves
+  std::deque<os::thread> doubts_;     // of the applier whose turn it is
+  std::optional<os::thread> saving_;  // of the applier whose turn it is
 };
 
 }  // namespace hauberk::wsrep

@@ -1,15 +1,12 @@
 #include "wsrep/folder/position_file.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
 #include <charconv>
-#include <fstream>
+#include <sstream>
 #include <string_view>
 
 #include "base/format.hpp"
+#include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -101,8 +98,7 @@ std::vector<uuid> servers_of(std::string_view text) {
 }  // namespace
 
 std::optional<saved_position> position_file::load() const {
-  std::ifstream from(path_);
-  if (!from) return std::nullopt;
+  std::istringstream from(os::read_file(path_).value_or(""));
   saved_position made;
   made.is_own = false;
   bool has_history = false;
@@ -136,20 +132,7 @@ std::optional<saved_position> position_file::load() const {
   return has_history ? std::optional(made) : std::nullopt;
 }
 
-bool position_file::is_usable() const {
-  const int file = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
-  if (file >= 0) return ::close(file) == 0;
-  return errno == ENOENT && ::faccessat(AT_FDCWD, folder_.c_str(), W_OK, AT_EACCESS) == 0;
-}
-
-// In place: whoever watches the file keeps it, and what Galera writes fits one sector.
-bool position_file::save(const saved_position& now) const {
-  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0660);
-  if (file < 0) return false;
-  const std::string text = text_of(now);
-  const bool is_written = ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
-                          ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
-  return (::close(file) == 0) && is_written;
-}
+// In place: what Galera writes fits one sector.
+bool position_file::save(const saved_position& now) const { return os::write_file(path_, text_of(now)); }
 
 }  // namespace hauberk::wsrep

@@ -12,18 +12,16 @@ namespace hauberk::wsrep {
 
 class position_file {
  public:
-  explicit position_file(const std::string& folder) : folder_(folder), path_(folder + "/grastate.dat") {}
+  explicit position_file(const std::string& folder) : path_(folder + "/grastate.dat") {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
   /// False where the disk refuses: errno says why.
   [[nodiscard]] bool save(const saved_position& now) const;
-  /// Changes nothing. False where `load` or `save` would be refused: errno says why.
-  [[nodiscard]] bool is_usable() const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
  private:
-  std::string folder_, path_;
+  std::string path_;
 };
 
 }  // namespace hauberk::wsrep

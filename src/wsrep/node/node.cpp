@@ -1,24 +1,174 @@
 #include "wsrep/node/node.hpp"
 
-#include <sys/prctl.h>
-
 #include <algorithm>
-#include <csignal>
-#include <cstdlib>
+#include <array>
+
+#include "wsrep/options/live_options.hpp"
+#include "wsrep/os/files.hpp"
+#include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
-namespace {
 
-/// Of a change where one server stands alone, `code` being its error.
-std::string how_it_went(const std::string& where, std::uint32_t code) {
-  if (code == 0) return " succeeded " + where + ", and failed at most servers";
-  return " failed " + where + " with error " + std::to_string(code) + ", and not so at other servers";
+// ---- for the core ----
+
+// The interface tells the method only with a request, and that changes the server's state.
+found_data node::look_at_data() {
+  found_data data = folder.with([](const folder_state& state) {
+    return found_data{state.here(),
+                      state.history(),
+                      state.is_apart(),
+                      state.cut_in().has_value(),
+                      state.has_lone_commits(),
+                      state.is_unplaced()};
+  });
+  data.file = folder.file.load();
+  data.is_file_missing = os::is_missing(folder.file.path());
+  if (host.names.sst_method != nullptr && *host.names.sst_method != nullptr)
+    data.sst_method = *host.names.sst_method;
+  return data;
 }
 
-}  // namespace
+surroundings look_around(const group& in) {
+  const auto timeout = [&](const char* key) {
+    return duration_of(option_of(in, key)).value_or(std::chrono::seconds(0));
+  };
+  const auto is_set = [&](const char* key) { return is_true(option_of(in, key)); };
+  return {os::now(),
+          {timeout("evs.suspect_timeout"), timeout("evs.inactive_timeout"), is_set("pc.durable"),
+           is_set("pc.ignore_sb"), is_set("gmcast.isolate")},
+          reach_of(in)};
+}
+
+// ---- its effects ----
+
+void node::carry_out(std::unique_lock<os::mutex>& hold) {
+  if (life_.load(std::memory_order_relaxed) != core_.life()) life_ = core_.life();
+  if (const bool is_open = core_.handle(&votes::is_open); is_open != has_votes_) has_votes_ = is_open;
+  if (core_.handle(&votes::is_waited_for)) decided_.notify_all();
+  const std::vector<effect::any> all = core_.take_effects();
+  hold.unlock();
+  for (const effect::any& one : all) std::visit([this](const auto& what) { carry_out(what); }, one);
+}
+
+// In the form that tools for Galera's logs read.
+void node::carry_out(const effect::shift& what) const {
+  constexpr std::array names{"OPEN", "JOINER", "DONOR/DESYNCED", "JOINED", "SYNCED"};
+  const position_t at = applied.passed();  // 0 until a copy has been opened
+  host.log(log_level::info, std::string("Shifting ") + names.at(static_cast<std::size_t>(what.from)) +
+                                " -> " + names.at(static_cast<std::size_t>(what.to)) +
+                                (at == 0 ? "" : " (TO: " + std::to_string(at) + ")"));
+}
+
+void node::carry_out(const effect::start_at& what) {
+  committed.start(what.at);
+  applied.start(what.at);
+}
+
+void node::carry_out(const effect::pass& what) {
+  for (position_t at = what.first; at <= what.last; ++at) pass(at);
+}
+
+void node::carry_out(const effect::send_ballot& what) {
+  write_set nothing;
+  wire::Message rest;
+  wire::Ballot& cast = *rest.mutable_ballot();
+  cast.set_position(what.at);
+  cast.set_code(what.own.code);
+  cast.mutable_others()->Add(what.own.others.begin(), what.own.others.end());
+  cast.set_by_code(true);
+  nothing.seal(rest);
+  if (out.send(nothing) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
+}
+
+void node::carry_out(const effect::keep& what) {
+  if (!what.is_queued) return void(keep(what.change));
+  queue_alone([this, change = what.change](void* /*applier*/, bool& /*is_last*/) {
+    if (!has_failed()) keep(change);
+  });
+}
+
+void node::carry_out(effect::order what) {
+  using enum effect::order;
+  switch (what) {
+    case stop_joining:
+      return void(joining.request_stop());
+    case leave_group:
+      return out.leave();
+    case forget_group:
+      out.use(nullptr);
+      return out.lose_all();
+    case force_half: {
+      const auto in = out.to();
+      const bool is_forced = in->force_half().has_value();
+      return decide(&views::end_forcing, is_forced, look_around(*in));
+    }
+    case tell_holders:
+      return this->tell_holders();
+    case tell_no_quorum:
+      return out.lose_quorum();
+    case end_parts:
+      return out.end_parts();
+    case resend_rollbacks:
+      return voided.lose_sent();
+    case read_on:
+    case read_as_usual:
+      return queue.set_endless(what == read_on);
+    case release_tasks:
+      return queue.release();
+    case discard_tasks:
+      return queue.discard();
+    case close_queue:
+      return queue.close();
+    case close_queue_now: {
+      task last{.is_alone = true,
+                .run = [this](void* applier, bool& is_last) { show_last({}, applier, is_last); }};
+      if (const position_t dropped = queue.close_with(std::move(last)); dropped != 0) lose(dropped);
+      return;
+    }
+    case tell_synced:
+      if (!host.synced())
+        host.log(log_level::warning, "the server did not accept the report that it is synced");
+      return;
+    case say_inconsistent:
+      return void(decide(&server_life::fail, true));
+    case end_for_restart:
+      os::end_for_restart();
+  }
+}
+
+void node::tell_holders() {
+  const std::lock_guard hold(holders_mutex_);
+  if (const auto group = out.to())
+    static_cast<void>(group->set_desynced(life().holders() != 0));  // it may have left
+}
+
+// It never waits for room: whoever reads the stream may be the only applier.
+void node::queue_alone(std::function<void(void*, bool&)> run, position_t at, position_t after) {
+  if (!queue.push({.at = at, .after = after, .is_alone = true, .run = std::move(run)}, false) && at != 0)
+    lose(at);
+}
+
+// ---- for transactions ----
+
+std::uint64_t node::waiting(const metrics& now) const {
+  return queue.size() + now.committed - std::min<position_t>(now.committed, ask(&views::last));
+}
+
+bool node::is_shared(position_t at, const abi::buffer* words) {
+  if (words == nullptr || words->size == 0) return true;
+  // The tables have its position already.
+  if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
+  decide(&votes::cast, at, ballot::of_failure({static_cast<const char*>(words->bytes), words->size}));
+  {
+    std::unique_lock hold(mutex_);
+    decided_.wait(hold, [&] { return core_.handle(&votes::is_decided, at); });
+  }
+  return decide(&votes::conclude, at) == votes::tally::failed && keep(&folder_state::end_change);
+}
 
 bool node::begin_change(position_t at) {
   schema.begin_change();
+  schema.keep_turn(at);
   if (!has_failed() && keep([at](folder_state& data) { return data.begin_change(at); })) return true;
   schema.end_change();
   return false;
@@ -35,125 +185,6 @@ bool node::write_position(const recovered_position& at, void* applier, bool& is_
   const abi::meta about{
       to_abi(at), {to_abi(host.card.server), 0, 0}, static_cast<abi::seqno>(at.position - 1)};
   return host.apply(applier, {0, nullptr}, abi::begins | abi::rolls_back, {nullptr, 0}, about, is_last) == 0;
-}
-
-task node::farewell_task(bool is_failure) {
-  task one;
-  one.is_alone = true;
-  one.after = has_failed() ? 0 : last.load();
-  one.run = [this, is_failure](void* applier, bool& is_last) {
-    life.change(&server_life::show_last_view);
-    folder.await_threads();
-    const position_t end = last;
-    const recovered_position at{folder.with(&folder_state::history),
-                                end != 0 && end == parted_at ? end - 1 : end};
-    const bool is_known = !has_failed() && applied.passed() == end && write_position(at, applier, is_last);
-    folder.with([&](folder_state& data) {
-      if (!is_known) return data.lose_track();
-      static_cast<void>(
-          data.stop(at.position, last_message, members().size() == 1));  // else it looks like a crash
-    });
-    if (life.now().must_restart()) end_for_restart();
-    if (is_failure) life.change(&server_life::fail, false);
-    view_image last;
-    last.status = abi::disconnected;
-    if (!host.show(last, applier)) host.log(log_level::warning, "the server did not accept its last view");
-  };
-  return one;
-}
-
-bool node::send_ballot(position_t at, const ballot& own) {
-  write_set nothing;
-  wire::Message rest;
-  rest.mutable_ballot()->set_position(at);
-  rest.mutable_ballot()->set_code(own.code);
-  rest.mutable_ballot()->mutable_others()->Add(own.others.begin(), own.others.end());
-  rest.mutable_ballot()->set_by_code(true);
-  nothing.seal(rest);
-  return out.send(nothing) == abi::ok;
-}
-
-bool node::is_shared(position_t at, const abi::buffer* words) {
-  if (words == nullptr || words->size == 0) return true;
-  const std::string_view said(static_cast<const char*>(words->bytes), words->size);
-  const ballot own = ballot::of_failure(said);
-  // The tables have its position already.
-  if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
-  const votes::tally end = errors.ask(at, own);
-  if (end == votes::tally::failed) return keep(&folder_state::end_change);
-  if (end != votes::tally::unknown) {
-    fail_alone(at, own.code);
-    return false;
-  }
-  if (!has_failed()) life.change(&server_life::need_restart);
-  fail("the change at position " + std::to_string(at) + " failed here with error " +
-       std::to_string(own.code) +
-       ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy of "
-       "the "
-       "state, unless no other has newer data");
-  return false;
-}
-
-// Else its own log alone would say why it left.
-void node::tell_unlike(const std::string& member, position_t at, std::uint32_t code) const {
-  const auto in = out.to();
-  const auto own = in ? in->get_option("node.name") : error(errc::closed, "");
-  if (!own || *own == member) return;
-  host.log(log_level::info,
-           member + " leaves the group, since its data differ from the others': the change at position " +
-               std::to_string(at) + how_it_went("there", code) +
-               ". Start it again, and it takes a new copy of the state");
-}
-
-// Both kinds begin with the words that watchers of Galera's logs look for.
-void node::fail_alone(position_t at, std::uint32_t code) {
-  const std::string change = to_string(history()) + ":" + std::to_string(at);
-  const std::string outvoted =
-      code != 0 ? "" : "Vote 0 (success) on " + change + " is inconsistent with group. Leaving cluster. ";
-  fail_for_good(outvoted + "Inconsistency detected: Inconsistent by consensus on " + change +
-                ": the data of this server differ from the others'. This change" + how_it_went("here", code));
-}
-
-waits node::waits_by(const metrics& now) const {
-  const std::shared_lock hold(mutex_);
-  const auto since = [](std::uint64_t value, std::uint64_t before) {
-    return value - std::min(value, before);
-  };
-  waits made{since(now.throttled_times, waits_before_.times),
-             since(now.awaited_times, waits_before_.for_this_server),
-             since(now.throttled_ns, waits_before_.ns), 0};
-  const std::chrono::duration<double, std::nano> passed = gate::clock::now() - waits_since_;
-  made.share = std::min(1.0, static_cast<double>(made.ns) / std::max(passed.count(), 1.0));
-  return made;
-}
-
-void node::begin_waits(const metrics& from) {
-  const std::lock_guard hold(mutex_);
-  waits_before_ = {from.throttled_times, from.awaited_times, from.throttled_ns, 0};
-  waits_since_ = gate::clock::now();
-}
-
-void node::fail_for_good(const std::string& why) {
-  folder.with(&folder_state::spoil);
-  if (life.change(&server_life::fail, true))
-    give_up(why + ". This server has left the group: start it again, and it takes a new copy of the state");
-}
-
-void node::fail(const std::string& why) {
-  if (life.change(&server_life::fail, false)) give_up(why);
-}
-
-void node::give_up(const std::string& why) {
-  host.log(log_level::error, why);
-  if (const position_t dropped = queue.close_with(farewell_task()); dropped != 0) lose(dropped);
-  errors.stop();
-  out.leave();
-}
-
-void end_for_restart() {
-  ::prctl(PR_SET_DUMPABLE, 0);
-  static_cast<void>(std::signal(SIGABRT, SIG_DFL));  // the server would report a bug
-  std::abort();
 }
 
 }  // namespace hauberk::wsrep

@@ -1,77 +1,88 @@
-// What the parts of the provider share. Two kinds of threads meet here: the server's clients, who send
-// transactions and wait for their order, and its appliers, who apply those of others. One that waits takes
-// the group's events and judges them, one after the other (reading_duty.hpp). No lock is held over a call
-// into the server.
+// The shell around the core: its lock, and the parts that carry out its effects. Two kinds of threads meet
+// here: the server's clients, who send transactions and wait for their order, and its appliers, who apply
+// those of others. One that waits takes the group's events and judges them, one after the other
+// (reading_duty.hpp). No lock is held over a call into the server.
 #pragma once
 
 #include <atomic>
-#include <functional>
-#include <mutex>
-#include <shared_mutex>
+#include <stop_token>
 #include <string>
-#include <vector>
+#include <type_traits>
+#include <utility>
 
-#include "wsrep/apply/apply_queue.hpp"
-#include "wsrep/apply/votes.hpp"
 #include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/rollbacks.hpp"
 #include "wsrep/commit/sender.hpp"
 #include "wsrep/commit/transaction.hpp"
+#include "wsrep/core/core.hpp"
 #include "wsrep/folder/data_folder.hpp"
-#include "wsrep/life/shared_life.hpp"
+#include "wsrep/os/threads.hpp"
+#include "wsrep/server/prepare_order.hpp"
 #include "wsrep/server/server.hpp"
+#include "wsrep/sync/apply_queue.hpp"
 #include "wsrep/sync/baton.hpp"
 #include "wsrep/sync/gate.hpp"
 #include "wsrep/sync/schema_hold.hpp"
 
 namespace hauberk::wsrep {
 
-/// For somebody's application, or for the history window.
-struct waits {
-  std::uint64_t times = 0, for_this_server = 0, ns = 0;
-  double share = 0;  ///< of the time that has passed
-};
+/// For the core.
+[[nodiscard]] surroundings look_around(const group& in);
 
-struct node {
+/// Safe from any thread, as each of its members is.
+class node {
+ public:
   explicit node(const abi::start& from) : host(from) {}
 
   server host;
+  prepare_order prepares{host};
   data_folder folder{host};
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
-  shared_life life{[this](local_state from, local_state to) { log_shift(from, to); }};
-  sender out{committed, life, counted, [this] { return voided.pay(); }};
+  sender out{host.names, committed, life_, counted, [this] { return voided.pay(); }};
   rollbacks voided{out, host.card.server};
   transactions running;
   reading_duty duty;
   apply_queue queue;
   schema_hold schema;
-  votes errors{{[this](position_t at, const ballot& own) { return send_ballot(at, own); },
-                [this](position_t at) { fail_alone(at, 0); },
-                [this](bool appliers) { queue.set_endless(appliers); },
-                [this](const std::string& member, position_t at, std::uint32_t code) {
-                  tell_unlike(member, at, code);
-                }}};
+  baton turn;  ///< taken for each event, and for as long as the server wants all to hold still
+  os::mailbox<abi::status> connected;  ///< what `connect` returns
+  std::stop_source joining;            ///< a new one with each `connect`
 
-  /// Taken for each event, and for as long as the server wants all to hold still.
-  baton turn;
-  std::atomic<bool> is_optimistic{true};    ///< `cert.optimistic_pa`
-  std::atomic<position_t> last{0};          ///< of the group's events that was handled
-  std::atomic<position_t> last_message{0};  ///< only changes of membership and the like came after it
-  std::atomic<position_t> parted_at{0};  ///< the view that has let this server go, and that it is not shown
-  /// Of a transaction that creates a table. Its own server writes no position for it, and the others make the
-  /// table before they commit. So it keeps its turn until the provider has had its position written.
-  std::atomic<position_t> creating{0};
-  std::atomic<std::size_t> index_size{0};  ///< paths that certification remembers
-  std::atomic<unsigned> weight{0};         ///< of all members of the view; 0 without a quorum
+  /// Gives the core this input, carries out its effects on this thread, and returns the answer.
+  template <typename Input, typename... Arguments>
+  auto decide(Input input, Arguments&&... arguments) {
+    std::unique_lock hold(mutex_);
+    if constexpr (std::is_void_v<decltype(core_.handle(input, std::forward<Arguments>(arguments)...))>) {
+      core_.handle(input, std::forward<Arguments>(arguments)...);
+      carry_out(hold);
+    } else {
+      auto answer = core_.handle(input, std::forward<Arguments>(arguments)...);
+      carry_out(hold);
+      return answer;
+    }
+  }
+  /// For a member that is `const`.
+  template <typename Part, typename Answer, typename... Parameters, typename... Arguments>
+  [[nodiscard]] Answer ask(Answer (Part::*question)(Parameters...) const,
+                           const Arguments&... arguments) const {
+    const std::lock_guard hold(mutex_);
+    return core_.handle(question, arguments...);
+  }
+  /// Waits for no other thread.
+  [[nodiscard]] server_life life() const noexcept { return life_; }
 
-  [[nodiscard]] bool has_failed() const noexcept { return life.now().has_failed(); }
-  /// Call it after `server_life::holders` has changed: while there are any, the group does not wait for this
-  /// server.
-  void tell_holders();
+  /// For the core.
+  [[nodiscard]] found_data look_at_data();
+
+  [[nodiscard]] bool has_failed() const noexcept { return life().has_failed(); }
+  void fail(const std::string& why) { decide(&failures::fail, why); }
+  [[nodiscard]] uuid history() const { return ask(&views::history); }
+  [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
   /// Positions that the group has committed, and that no applier has begun.
   [[nodiscard]] std::uint64_t waiting(const metrics& now) const;
+  void tell_holders();
 
   /// It will not be applied here, and nothing after it.
   void lose(position_t at) {
@@ -82,50 +93,13 @@ struct node {
     committed.pass(at);
     applied.pass(at);
   }
-
-  [[nodiscard]] uuid history() const {
-    const std::shared_lock hold(mutex_);
-    return history_;
+  /// More was applied: ballots that are owed go out.
+  void pay_ballots() {
+    if (has_votes_) decide(&votes::pay, applied.passed());
   }
-  [[nodiscard]] std::vector<server_card> members() const {
-    const std::shared_lock hold(mutex_);
-    return members_;
-  }
-  /// How often and how long senders had to wait since `begin_waits`, as the group counts it.
-  [[nodiscard]] waits waits_by(const metrics& now) const;
-  void begin_waits(const metrics& from);
-  void set_history(const uuid& now) {
-    const std::lock_guard hold(mutex_);
-    history_ = now;
-  }
-  void set_members(std::vector<server_card> now) {
-    const std::lock_guard hold(mutex_);
-    members_ = std::move(now);
-  }
-  /// What the server is shown as its view without a quorum; empty with one.
-  [[nodiscard]] std::vector<server_card> in_reach() const {
-    const std::shared_lock hold(mutex_);
-    return in_reach_;
-  }
-  void set_in_reach(std::vector<server_card> now) {
-    const std::lock_guard hold(mutex_);
-    in_reach_ = std::move(now);
-  }
-  [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
-
-  /// Has the server told that it is synced, as soon as it has nearly caught up.
-  void queue_synced() { queue_synced(0, {}); }
-  /// After each event that was read. `is_sound`: nothing waits for the verdicts of other servers.
-  void note_read(bool is_sound);
-  /// This server's data can no longer be trusted, or it is out for good: it says why, shows the server a last
-  /// view, and has its appliers end. The server goes on without the group, and takes no clients.
-  void fail(const std::string& why);
-  /// The same, and most servers have other data: it takes a copy when it is started again.
-  void fail_for_good(const std::string& why);
-  /// An error while applying: false, after `fail`, where the others had none, or another one.
+  /// An error while applying is put to the vote. False, and the server has failed, where the others had none,
+  /// or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
-  /// The last view, after which appliers end. `is_failure`: they tell the server so.
-  [[nodiscard]] task farewell_task(bool is_failure = false);
 
   /// Changes what grastate.dat says. False, after `fail`, where the disk refuses.
   template <typename Change>
@@ -141,30 +115,40 @@ struct node {
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
 
+  /// A task for an applier, beside which nothing runs. `at` and `after`: see `task`.
+  void queue_alone(std::function<void(void* applier, bool& is_last)> run, position_t at = 0,
+                   position_t after = 0);
+
  private:
-  /// `goal` was the newest committed position at the time `since`; 0 = this is the first look.
-  void queue_synced(position_t goal, gate::clock::time_point since);
-  void look_if_synced(position_t goal, gate::clock::time_point since);
-  void queue_next_look();
-  void log_shift(local_state from, local_state to) const;
-  void give_up(const std::string& why);
-  bool send_ballot(position_t at, const ballot& own);
-  void fail_alone(position_t at, std::uint32_t code);
-  void tell_unlike(const std::string& member, position_t at, std::uint32_t code) const;
+  /// Publishes the state, and frees the lock first.
+  void carry_out(std::unique_lock<os::mutex>& hold);
+  void carry_out(const effect::say& what) const { host.log(what.level, what.text); }
+  void carry_out(const effect::shift& what) const;
+  void carry_out(const effect::answer_connect& what) { connected.put(what.with); }
+  void carry_out(const effect::start_at& what);
+  void carry_out(const effect::pass& what);
+  void carry_out(const effect::lose& what) { lose(what.at); }
+  void carry_out(const effect::send_ballot& what);
+  void carry_out(const effect::keep& what);
+  void carry_out(effect::order what);
+  // node_tasks.cpp
+  void carry_out(const effect::introduce& what);
+  void carry_out(const effect::show& what);
+  void carry_out(const effect::show_last& what);
+  void carry_out(const effect::connect_again& what);
+  void carry_out(const effect::look& what);
+  void introduce(const recovered_position& here, void* applier);
+  [[nodiscard]] bool show(const effect::show& what, void* applier, bool& is_last);
+  void show_last(const effect::show_last& what, void* applier, bool& is_last);
 
-  std::atomic<bool> is_sound_{false};
-  std::atomic<position_t> sync_goal_{0};  // the next look is queued once this was read; 0 = none is due
-  std::atomic<gate::clock::time_point> sync_goal_since_{};
-  std::mutex holders_mutex_;
-
-  mutable std::shared_mutex mutex_;  // who reads waits for no other reader: the status is asked all the time
-  uuid history_;
-  std::vector<server_card> members_, in_reach_;
-  waits waits_before_;
-  gate::clock::time_point waits_since_ = gate::clock::now();
+  mutable os::mutex mutex_;  // never held over an effect
+  os::condition decided_;
+  mutable core core_{host.card, folder.file.path()};
+  std::atomic<server_life> life_{};
+  std::atomic<bool> has_votes_{false};
+  os::mutex holders_mutex_;
+  static_assert(sizeof(server_life) == 8, "else it is read under a lock");
+  static_assert(alignof(server_life) == 8, "else clang needs libatomic");
 };
-
-/// Ends the process by a signal, after which service managers start it again, and without a core dump.
-[[noreturn]] void end_for_restart();
 
 }  // namespace hauberk::wsrep

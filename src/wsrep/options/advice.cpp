@@ -29,16 +29,12 @@ log_level level_of_risk(std::string_view own_address) {
 }
 
 void advise_on_security(const server& to, const group& in) {
-  const auto now = [&](std::string_view key) {
-    const auto value = in.get_option(key);
-    return value ? *value : std::string();
-  };
   const auto is_given = [given = split_options(to.options)](std::string_view key) {
     return std::ranges::any_of(given, [&](const auto& one) { return one.first == key; });
   };
-  if (now("socket.ssl") == "no") {
-    const bool is_closed =
-        is_loopback_only(now("gmcast.listen_addr")) || is_loopback_only(now("gmcast.allowed"));
+  if (option_of(in, "socket.ssl") == "no") {
+    const bool is_closed = is_loopback_only(option_of(in, "gmcast.listen_addr")) ||
+                           is_loopback_only(option_of(in, "gmcast.allowed"));
     if (is_closed && !is_given("gmcast.listen_addr"))
       to.log(log_level::info,
              "only this machine can connect to this server, since wsrep_node_address and "
@@ -52,7 +48,7 @@ void advise_on_security(const server& to, const group& in) {
             "that while it runs: SET GLOBAL wsrep_provider_options='socket.ssl_cert=FILE;socket.ssl_key=FILE;"
             "socket.ssl_ca=FILE' at each server, then 'socket.ssl=yes' at one. Then add the three files to "
             "wsrep_provider_options in each configuration");
-  } else if (now("socket.ssl_identity") == "ca" && !is_given("socket.ssl_identity")) {
+  } else if (option_of(in, "socket.ssl_identity") == "ca" && !is_given("socket.ssl_identity")) {
     to.log(log_level::info,
            "any certificate that this group trusts may join under any name (socket.ssl_identity=ca). Better: "
            "give each server a certificate for its wsrep_node_name, then SET GLOBAL "

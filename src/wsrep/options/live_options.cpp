@@ -143,6 +143,11 @@ bool is_true(std::string_view text) {
   return is_it("yes") || is_it("true") || is_it("on") || is_it("1");
 }
 
+std::string option_of(const group& in, std::string_view key) {
+  const auto value = in.get_option(key);
+  return value ? *value : std::string();
+}
+
 live_options::live_options(std::string_view at_start) : at_start_(without_withheld(at_start)) {
   own_[read_timeout_key] = "PT30S";
   for (auto& [key, value] : split_options(at_start))

@@ -3,9 +3,9 @@
 // read.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "hauberk/group.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -24,6 +25,9 @@ namespace hauberk::wsrep {
 
 /// Yes, true, on or 1, in capitals or not.
 [[nodiscard]] bool is_true(std::string_view text);
+
+/// The value in force; empty where there is none.
+[[nodiscard]] std::string option_of(const group& in, std::string_view key);
 
 class live_options {
  public:
@@ -43,14 +47,18 @@ class live_options {
 
   /// How long a read waits for what was committed before it, where the server does not say.
   [[nodiscard]] std::chrono::milliseconds read_timeout() const;
+  /// `cert.optimistic_pa`, for each transaction.
+  [[nodiscard]] bool is_optimistic() const noexcept { return is_optimistic_; }
+  void set_optimistic(bool is_so) noexcept { is_optimistic_ = is_so; }
 
  private:
   static result<void> evict(const std::string& whom, group& in);
 
-  mutable std::mutex mutex_;
+  mutable os::mutex mutex_;
   std::map<std::string, std::string> own_;  // not the group's
   std::string at_start_, lasting_;
   std::string expected_;  // of the group, before it is there
+  std::atomic<bool> is_optimistic_{true};
 };
 
 }  // namespace hauberk::wsrep

@@ -1,23 +1,21 @@
 #include "wsrep/options/member_name.hpp"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <array>
-#include <cerrno>
 #include <chrono>
-#include <cstring>
-#include <fstream>
 #include <functional>
 #include <memory>
 #include <mutex>
-#include <random>
+#include <sstream>
 #include <stop_token>
 #include <utility>
 
 #include "base/format.hpp"
 #include "hauberk/config.hpp"
 #include "wsrep/options/settings.hpp"
+#include "wsrep/os/files.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -29,7 +27,7 @@ std::string name_file_of(const server& from) { return from.folder + "/hauberk.na
 
 /// The file has the host name and the folder, too: in a copy of the folder it does not count.
 std::optional<std::string> load_name(const server& from) {
-  std::ifstream file(name_file_of(from));
+  std::istringstream file(os::read_file(name_file_of(from)).value_or(""));
   std::string name, host_name, folder;
   if (!std::getline(file, name) || !std::getline(file, host_name) || !std::getline(file, folder)) return {};
   const bool is_own = host_name == from.card.name && folder == from.folder && name.starts_with(host_name);
@@ -39,14 +37,8 @@ std::optional<std::string> load_name(const server& from) {
 result<void> save_name(const server& from, const std::string& name) {
   const std::string path = name_file_of(from),
                     text = name + '\n' + from.card.name + '\n' + from.folder + '\n';
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0660);
-  const bool is_written = file >= 0 &&
-                          ::write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
-                          ::fsync(file) == 0;
-  const int reason = errno;
-  if (file >= 0) ::close(file);
-  if (is_written) return {};
-  return error(errc::bad_file, path + " cannot be written: " + std::strerror(reason));
+  if (os::write_file(path, text)) return {};
+  return error(errc::bad_file, path + " cannot be written: " + os::last_cause());
 }
 
 /// The name of a server that nobody gave one, before any suffix; nothing if somebody did. Servers on one
@@ -61,7 +53,7 @@ std::optional<std::string> default_name(const config& how, const server& from) {
 }
 
 std::string with_suffix(const std::string& name) {
-  return fmt::format("{}{}{:08x}", name, suffix_mark, std::random_device()());
+  return fmt::format("{}{}{:08x}", name, suffix_mark, os::random_number());
 }
 
 /// Ends a `join` under a name that this folder never had, as soon as a peer shows that others have it, too.
@@ -94,7 +86,7 @@ class namesake_watch {
   const std::string name_;
   std::stop_source stop_;
   const std::stop_callback<std::function<void()>> follows_host_;
-  std::mutex mutex_;
+  os::mutex mutex_;
   bool is_settled_ = false, has_namesake_ = false;
 };
 

@@ -1,7 +1,5 @@
 #include "wsrep/server/exports.hpp"
 
-#include <dlfcn.h>
-
 #include <cerrno>
 #include <string_view>
 #include <type_traits>
@@ -62,11 +60,6 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_gtids(gtids.read_again, "_Z15wsrep_init_gtidv");
   want(gtids.take_position, "_Z25wsrep_start_position_initPKc",
        "a cluster that it begins with wsrep_gtid_mode goes on from the last GTID of its binary log");
-}
-
-const server_exports& server_exports::of_this_process() {
-  static const server_exports found([](const char* name) { return ::dlsym(RTLD_DEFAULT, name); });
-  return found;
 }
 
 }  // namespace hauberk::wsrep

@@ -34,7 +34,6 @@ struct server_exports {
   /// The address of a name in the server, or null.
   using finder = std::function<void*(const char*)>;
   explicit server_exports(const finder& find);
-  [[nodiscard]] static const server_exports& of_this_process();
 
   struct text {
     const char* begin = nullptr;

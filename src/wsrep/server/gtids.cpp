@@ -1,18 +1,19 @@
 #include "wsrep/server/gtids.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
-#include <cerrno>
-#include <cstring>
-#include <fstream>
+#include <sstream>
 #include <stdexcept>
 #include <utility>
+
+#include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
 namespace {
 
 constexpr std::string_view gtid_key = "gtid:", stopped_word = "stopped", running_word = "running";
+
+std::string word_for(const recovered_position& at) {
+  return to_string(at.history) + ":" + std::to_string(at.position);
+}
 
 }  // namespace
 
@@ -20,7 +21,7 @@ constexpr std::string_view gtid_key = "gtid:", stopped_word = "stopped", running
 gtids::gtids(const std::string& folder, const gtid_exports& names, logger log)
     : path_(folder + "/hauberk.gtid.gvwstate.dat"), log_(std::move(log)), counter_(names) {
   if (!is_at_work_) {
-    ::unlink(path_.c_str());  // it would be out of date when it is read again
+    os::remove_file(path_);  // it would be out of date when it is read again
     return;
   }
   if (!counter_.lacks().empty())
@@ -40,27 +41,27 @@ std::optional<gtid_origin> gtids::founds_with() const {
 // ---- the file ----
 
 std::optional<gtids::memory> gtids::load() const {
-  std::ifstream from(path_);
+  const std::string text = os::read_file(path_).value_or("");
+  std::istringstream from(text.substr(0, text.find('\n')));
   std::string key, gtid, state;
   if (!(from >> key >> gtid >> state) || key != gtid_key) return std::nullopt;
   const auto last = binlog_gtid::parse(gtid);
   if (!last || (state != stopped_word && state != running_word)) return std::nullopt;
-  return memory{*last, state == stopped_word};
+  memory made{*last, state == stopped_word};
+  from >> made.rested_at;
+  return made;
 }
 
 // In place, within one sector; what an older and longer line leaves behind is not read.
-void gtids::save(const memory& now) const {
+void gtids::save(const memory& now) {
+  remembered_ = now;
   const std::string text = std::string(gtid_key) + " " + now.last.text() + " " +
-                           std::string(now.is_final ? stopped_word : running_word) + "\n";
-  const int file = ::open(path_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0660);
-  const bool is_written = file >= 0 &&
-                          ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
-                          ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
-  const int why = errno;
-  if (file >= 0) ::close(file);
-  if (is_written) return;
-  ::unlink(path_.c_str());
-  log_(log_level::warning, path_ + " cannot be written: " + std::strerror(why) +
+                           std::string(now.is_final ? stopped_word : running_word) +
+                           (now.rested_at.empty() ? "" : " " + now.rested_at) + "\n";
+  if (os::write_file(path_, text)) return;
+  const std::string why = os::last_cause();
+  os::remove_file(path_);
+  log_(log_level::warning, path_ + " cannot be written: " + why +
                                ". Before the next start see to it that this server's configuration has " +
                                "wsrep_gtid_domain_id=" + std::to_string(now.last.origin.domain));
 }
@@ -71,7 +72,7 @@ void gtids::expect_copy() {
   is_copied_ = true;
   remembered_.reset();
   in_force_.reset();  // a dump may come while the server runs
-  ::unlink(path_.c_str());
+  os::remove_file(path_);
 }
 
 // Domain 0 in the tables proves nothing: it is also what a server has that was never told the domain.
@@ -82,7 +83,7 @@ std::uint32_t gtids::domain_of(const std::optional<binlog_gtid>& tables) const {
 }
 
 // With wsrep_sst_method=mysqldump or skip the server has read its GTID before it loaded the provider.
-void gtids::go_on_as_member() const {
+void gtids::go_on_as_member(const recovered_position& at) const {
   const auto tables = counter_.in_tables();
   const std::uint32_t domain = domain_of(tables);
   if (tables && !remembered_ && tables->origin.domain != domain)
@@ -92,6 +93,10 @@ void gtids::go_on_as_member() const {
                                  "set it here with SET GLOBAL");
   counter_.set_domain(domain);
   counter_.read_again();
+  // Without a GTID in the tables it has asked its binary log, which lacks statements that failed.
+  if (remembered_ && remembered_->rested_at == word_for(at) &&
+      counter_.in_tables().value_or(binlog_gtid{}).number < remembered_->last.number)
+    static_cast<void>(counter_.set(remembered_->last));
 }
 
 // The server has put its own choice into the tables. Its binary log lacks statements that failed, and all
@@ -135,6 +140,11 @@ void gtids::notice_change() {
              "also at those that come back, before the next transaction");
 }
 
+void gtids::rest(const recovered_position& at) {
+  if (const auto tables = is_at_work_ ? counter_.in_tables() : std::nullopt)
+    save({{counter_.origin(), tables->number}, false, word_for(at)});
+}
+
 void gtids::before(const view_image& view) {
   if (!is_at_work_) {
     if (counter_.lacks().empty() && counter_.is_on() && !std::exchange(has_told_, true))
@@ -159,7 +169,7 @@ void gtids::after(const view_image& view) {
     else if (is_founder_)
       go_on_as_founder();
     else
-      go_on_as_member();
+      go_on_as_member(view.at);
     follow_founder(view);
   }
   if (view.status == abi::primary) {
@@ -179,7 +189,8 @@ void gtids::after(const view_image& view) {
     save({{now, tables.value_or(binlog_gtid{}).number}, tables.has_value()});
     is_saved_ = false;
   } else if (!std::exchange(is_saved_, true)) {
-    save({{now, 0}, false});
+    const memory before = remembered_ && !remembered_->is_final ? *remembered_ : memory();
+    save({{now, before.last.number}, false, before.rested_at});
   }
 }
 

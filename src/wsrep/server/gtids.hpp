@@ -30,6 +30,9 @@ class gtids {
 
   /// The data are replaced, and the donor's GTID comes with them.
   void expect_copy();
+  /// The tables have this position on the disk. For a view of another history the server erases it there, and
+  /// the GTID with it.
+  void rest(const recovered_position& at);
   /// Around showing a view. The server opens its tables within the first.
   void before(const view_image& view);
   void after(const view_image& view);
@@ -40,12 +43,13 @@ class gtids {
     binlog_gtid last;
     bool is_final =
         false;  ///< of a regular stop; else the number means nothing, and the tables may know more
+    std::string rested_at{};  ///< of the last `rest`: there the number holds all the same
   };
 
   [[nodiscard]] std::optional<memory> load() const;
-  void save(const memory& now) const;
+  void save(const memory& now);
   [[nodiscard]] std::uint32_t domain_of(const std::optional<binlog_gtid>& tables) const;
-  void go_on_as_member() const;
+  void go_on_as_member(const recovered_position& at) const;
   void go_on_as_founder() const;
   void follow_founder(const view_image& view);
   void notice_change();

@@ -9,7 +9,7 @@ namespace {
 
 /// Where the server keeps `innodb_flush_log_at_trx_commit`; null if it does not tell.
 const volatile unsigned long* find_flush_setting(const server& host) {
-  const server_exports& names = server_exports::of_this_process();
+  const server_exports& names = host.names;
   if (names.find_variable == nullptr || names.value_of == nullptr) return nullptr;
   constexpr std::string_view name = "innodb_flush_log_at_trx_commit";
   const void* const variable = names.find_variable(name.data(), name.size());
@@ -24,11 +24,10 @@ const volatile unsigned long* find_flush_setting(const server& host) {
 
 }  // namespace
 
-bool must_prepare_in_order(const server& host) {
-  static const bool* const has_binary_log = server_exports::of_this_process().has_binary_log;
-  if (has_binary_log == nullptr || !*has_binary_log) return false;
-  static const volatile unsigned long* const setting = find_flush_setting(host);
-  const unsigned long flush = setting == nullptr ? 0 : *setting;
+bool prepare_order::is_needed() {
+  if (host_.names.has_binary_log == nullptr || !*host_.names.has_binary_log) return false;
+  std::call_once(has_looked_, [this] { flush_setting_ = find_flush_setting(host_); });
+  const unsigned long flush = flush_setting_ == nullptr ? 0 : *flush_setting_;
   return flush != 1 && flush != 3;
 }
 

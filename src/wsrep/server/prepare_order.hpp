@@ -5,10 +5,23 @@
 
 #include "wsrep/server/server.hpp"
 
+#include <mutex>
+
 namespace hauberk::wsrep {
 
-/// The server has a binary log and does not sync each prepare. So a transaction must not be prepared before
-/// those in front of it are committed. Only once its tables are open.
-[[nodiscard]] bool must_prepare_in_order(const server& host);
+/// Safe from any thread.
+class prepare_order {
+ public:
+  explicit prepare_order(const server& host) : host_(host) {}
+
+  /// The server has a binary log and does not sync each prepare. So a transaction must not be prepared before
+  /// those in front of it are committed. Only once its tables are open.
+  [[nodiscard]] bool is_needed();
+
+ private:
+  const server& host_;
+  std::once_flag has_looked_;
+  const volatile unsigned long* flush_setting_ = nullptr;
+};
 
 }  // namespace hauberk::wsrep

@@ -1,10 +1,8 @@
 #include "wsrep/server/server.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <cstdlib>
 #include <cstring>
-#include <random>
 #include <stdexcept>
 
 #include "wsrep/server/capabilities.hpp"
@@ -17,9 +15,8 @@ std::string given(const char* from) { return from == nullptr ? "" : from; }
 
 /// For the life of this process.
 uuid random_id() {
-  std::random_device chance;
   uuid made;
-  for (std::uint8_t& byte : made.bytes) byte = static_cast<std::uint8_t>(chance());
+  for (std::uint8_t& byte : made.bytes) byte = static_cast<std::uint8_t>(os::random_number());
   made.bytes[6] = static_cast<std::uint8_t>((made.bytes[6] & 0x0fU) | 0x40U);
   made.bytes[8] = static_cast<std::uint8_t>((made.bytes[8] & 0x3fU) | 0x80U);
   return made;
@@ -80,9 +77,7 @@ std::optional<recovered_position> from_abi(const abi::gtid& at) noexcept {
 server::server(const abi::start& from)
     : card{random_id(), given(from.name), given(from.incoming),
            std::min(protocol_max, static_cast<std::uint32_t>(std::max(from.protocol, 0))),
-           static_cast<std::uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(
-                                          std::chrono::system_clock::now().time_since_epoch())
-                                          .count())},
+           os::milliseconds_since_1970()},
       address(given(from.address)),
       folder(given(from.folder)),
       options(given(from.options)),
@@ -94,7 +89,6 @@ server::server(const abi::start& from)
 }
 
 const server_exports& server::checked_exports() const {
-  const server_exports& names = server_exports::of_this_process();
   if (!names.is_mariadb) {
     log(log_level::info, "this program is not MariaDB's server: the provider uses the wsrep interface alone");
     return names;

@@ -10,6 +10,7 @@
 
 #include "hauberk/events.hpp"
 #include "hauberk/log.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/server/abi.hpp"
 #include "wsrep/server/gtids.hpp"
 #include "wsrep/server/view_image.hpp"
@@ -33,10 +34,14 @@ class server {
   const std::string folder;
   const std::string options;
   const std::optional<recovered_position> recovered;
+  const server_exports names{os::find_symbol};
 
   void log(log_level level, std::string_view text) const;
   /// A line of the group's.
   void log(const log_line& line) const;
+
+  /// See `gtids::rest`.
+  void rest(const recovered_position& at) const { gtids_.rest(at); }
 
   // Each false or not 0 where the server could not.
   [[nodiscard]] bool connected(const view_image& to) const;

@@ -7,11 +7,9 @@
 namespace hauberk::wsrep {
 
 /// SIGTERM or SIGQUIT has come, and no thread of the server takes it.
-[[nodiscard]] bool is_stop_signal_pending();
+[[nodiscard]] bool is_stop_signal_pending(const server& host);
 /// The server has taken such a signal, and will shut down when its main thread returns.
-[[nodiscard]] bool is_shutting_down();
-/// A child process runs, as the script that takes a copy is one.
-[[nodiscard]] bool has_child_process();
+[[nodiscard]] bool is_shutting_down(const server& host);
 /// Ends the process with success, as any stop does. Only for a server that has not opened its tables.
 [[noreturn]] void end_for_stop_signal(const server& host);
 

@@ -3,30 +3,17 @@
 #include <algorithm>
 #include <array>
 
-#include "wsrep/server/exports.hpp"
-
 namespace hauberk::wsrep {
-namespace {
 
-const void* own_session() {
-  const auto ask = server_exports::of_this_process().own_session;
-  return ask == nullptr ? nullptr : ask();
+bool is_statement_killed(const server_exports& names) {
+  const void* const session = names.own_session == nullptr ? nullptr : names.own_session();
+  return session != nullptr && names.kill_level(session) != 0;
 }
 
-}  // namespace
-
-bool is_statement_killed() {
-  const auto ask = server_exports::of_this_process().kill_level;
-  const void* const session = own_session();
-  return ask != nullptr && session != nullptr && ask(session) != 0;
-}
-
-std::uint32_t error_of_kill() {
+std::uint32_t error_of_kill(const server_exports& names) {
   // A stop, KILL QUERY, KILL CONNECTION, max_statement_time.
   constexpr std::array<std::uint32_t, 4> by_kill{1053, 1317, 1927, 1969};
-  const auto ask = server_exports::of_this_process().error_number;
-  const void* const session = own_session();
-  const std::uint32_t code = ask != nullptr && session != nullptr ? ask(session) : 0;
+  const std::uint32_t code = names.error_number(names.own_session());
   return std::ranges::find(by_kill, code) == by_kill.end() ? 0 : code;
 }
 

@@ -39,10 +39,10 @@ struct server_card {
 
 /// A view for the server.
 struct view_image {
-  recovered_position at;
+  recovered_position at{};
   std::uint64_t number = 0;
   abi::view_status status = abi::primary;
-  std::vector<server_card> members;
+  std::vector<server_card> members{};
 };
 
 /// In the order in which a server is shown them.

@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <charconv>
 #include <memory>
-#include <random>
 #include <system_error>
-#include <thread>
 #include <utility>
 
 #include "base/format.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
-#include "wsrep/server/exports.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/sst/tunnel.hpp"
 
@@ -19,7 +17,6 @@ namespace hauberk::wsrep {
 namespace {
 
 using namespace std::chrono_literals;
-using clock = std::chrono::steady_clock;
 
 /// Who starts the server, as systemd, takes a line in its log for a sign of life.
 constexpr auto progress_period = 10s;
@@ -29,29 +26,12 @@ constexpr auto request_patience = 900s;
 constexpr auto answer_patience = 8s;
 /// The links with the members come one after the other.
 constexpr auto first_choice_for = 1s;
-/// A donor whose copy has failed comes last for so long, and for ten times as long as it has tried.
-constexpr auto avoided_for = 1h;
 /// What a joiner tells its donor if its own script has failed: the donor's may be the cause.
 constexpr const char* failure_word = "failed";
 
 /// Ends a state when the last of its owners lets go.
 std::shared_ptr<void> at_end(std::function<void()> end) {
   return {nullptr, [end = std::move(end)](void*) { end(); }};
-}
-
-/// The interface tells the method only with a request, and that changes the server's state.
-std::string configured_method() {
-  const char* const* const method = server_exports::of_this_process().sst_method;
-  return method == nullptr || *method == nullptr ? "" : *method;
-}
-
-error skip_refused() {
-  return {
-      errc::bad_option,
-      "this server needs a copy of the state. With wsrep_sst_method=skip it would become Synced with other "
-      "data than the cluster's, so it does not join, and its data are unchanged. Set wsrep_sst_method to "
-      "mariabackup or rsync. If the data are a backup of this cluster, write the position of that backup "
-      "to grastate.dat instead"};
 }
 
 unsigned segment_of(const std::string& text) {
@@ -80,20 +60,22 @@ void say_waiting(const server& host, const donor_list& list, const std::vector<s
 
 result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
                                          bool needs_other) {
-  const auto begun = clock::now();
+  const auto begun = os::now();
   auto told = begun;
   for (;;) {
     // Once the joiner's script has ended the server opens its tables, and then takes the signal itself.
-    if (needs_other && is_stop_signal_pending() && has_child_process()) end_for_stop_signal(of_.host);
+    if (needs_other && is_stop_signal_pending(of_.host) && os::has_child_process())
+      end_for_stop_signal(of_.host);
     {
       std::unique_lock hold(mutex_);
-      changed_.wait_for(hold, 100ms, [&] { return is_stopping_ || end; });
+      changed_.wait(
+          hold, [&] { return is_stopping_ || end; }, os::now() + 100ms);
       if (end) return *std::exchange(end, std::nullopt);
       if (is_stopping_) return error(errc::interrupted, "the server stops");
     }
     if (const auto why = way.ended(); why && needs_other) return *why;
-    if (clock::now() - told < progress_period) continue;
-    told = clock::now();
+    if (os::now() - told < progress_period) continue;
+    told = os::now();
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(told - begun).count();
     of_.host.log(log_level::info,
                  what + ": " + size_of(way.bytes()) + " in " + std::to_string(seconds) + " s");
@@ -112,14 +94,11 @@ void copies::taken(const std::optional<recovered_position>& upto, int code) {
 void copies::given(int code) { end_with(given_, {code, {}}); }
 
 void copies::stop() {
-  std::vector<std::future<void>> givers;
-  {
-    const std::lock_guard hold(mutex_);
-    is_stopping_ = true;
-    changed_.notify_all();
-    givers.swap(givers_);
-  }
-  for (const std::future<void>& giver : givers) giver.wait();
+  std::list<os::thread> givers;  // joined once the lock is free
+  const std::lock_guard hold(mutex_);
+  is_stopping_ = true;
+  changed_.notify_all();
+  givers.swap(givers_);
 }
 
 bool copies::is_stopping() const {
@@ -130,7 +109,6 @@ bool copies::is_stopping() const {
 void copies::resume() {
   const std::lock_guard hold(mutex_);
   is_stopping_ = false;
-  has_dump_ = false;
 }
 
 // ---- the joiner ----
@@ -138,46 +116,21 @@ void copies::resume() {
 void copies::choose_donors(const donor_list& list, const config& options, host& hooks) const {
   hooks.donors = list.names;
   hooks.choose_donors = [this, list, segment = segment_of(*options.get("gmcast.segment")),
-                         linked = std::optional<clock::time_point>(),
-                         told = clock::now()](const std::vector<std::string>& members) mutable {
+                         linked = std::optional<os::instant>(),
+                         told = os::now()](const std::vector<std::string>& members) mutable {
     if (members.empty()) {
       linked.reset();
       return std::vector<donor_request>();
     }
-    if (!linked) linked = clock::now();
-    if (!list.allows_others && clock::now() - told >= progress_period) {
-      told = clock::now();
+    if (!linked) linked = os::now();
+    if (!list.allows_others && os::now() - told >= progress_period) {
+      told = os::now();
       say_waiting(of_.host, list, members);
     }
-    auto round = donor_requests(list, segment, members, std::random_device()());
+    auto round = donor_requests(list, segment, members, os::random_number());
     if (of_.folder.with(&folder_state::has_given_up)) add_given_up(round);
-    return clock::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
+    return os::now() - *linked < first_choice_for ? first_choice(list, std::move(round)) : round;
   };
-}
-
-std::optional<error> copies::refusal_to_take() {
-  return configured_method() == "skip" ? std::optional(skip_refused()) : std::nullopt;
-}
-
-bool copies::can_refill() const { return !of_.has_failed() && configured_method() == "mysqldump"; }
-
-// At a last view the server drops the fragments of transactions that it has, and later reads those of the
-// dump. It is connected again at once: else it would not tell the provider when it is shut down.
-void copies::prepare_refill() {
-  of_.host.log(log_level::info, "this server takes a dump (wsrep_sst_method=mysqldump), and joins again");
-  of_.queue.push(of_.farewell_task(), false);
-  has_dump_ = false;
-  task one;
-  one.is_alone = true;
-  one.run = [this](void*, bool&) {
-    view_image image;
-    image.at = {of_.history(), 0};
-    image.members = {of_.host.card};
-    of_.creating = of_.parted_at = 0;
-    of_.life.change(&server_life::begin_taking);
-    if (!of_.host.connected(image)) of_.fail("the server did not accept that it is connected again");
-  };
-  of_.queue.push(std::move(one), false);
 }
 
 void copies::expect(const view& group) {
@@ -190,26 +143,17 @@ void copies::expect(const view& group) {
 
 // The server starts its script from an applier, which exists once `connect` has returned.
 std::optional<std::string> copies::ask_server(const recovered_position& at) {
-  const auto request = std::make_shared<std::promise<std::optional<std::string>>>();
-  auto answer = request->get_future();
-  task one;
-  one.is_alone = true;
-  one.run = [this, request, at, members = members_](void* applier, bool&) {
-    // The history did not lead on from the dump before. See `prepare_refill`.
-    if (has_dump_.exchange(false) && !of_.host.show({{}, 0, abi::disconnected, {}}, applier))
-      return request->set_value(std::nullopt);
-    view_image image;
-    image.at = at;
-    image.members = members;
-    of_.life.change(&server_life::begin_taking);
-    request->set_value(of_.host.connected(image) ? of_.host.request_copy() : std::nullopt);
-  };
-  of_.queue.push(std::move(one));
-  while (answer.wait_for(100ms) != std::future_status::ready) {
-    const std::lock_guard hold(mutex_);
-    if (is_stopping_) return std::nullopt;
+  const auto request = std::make_shared<os::mailbox<std::optional<std::string>>>();
+  of_.queue_alone([this, request, at, members = members_](void* applier, bool& /*is_last*/) {
+    const bool is_ready =
+        !of_.decide(&stays::begin_copy) || of_.host.show({.status = abi::disconnected}, applier);
+    request->put(is_ready && of_.host.connected({.at = at, .members = members}) ? of_.host.request_copy()
+                                                                                : std::nullopt);
+  });
+  for (;;) {
+    if (auto answer = request->take(os::now() + 100ms)) return *answer;
+    if (is_stopping()) return std::nullopt;
   }
-  return answer.get();
 }
 
 void copies::lead(tunnel& way, const std::string& request) const {
@@ -250,7 +194,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   if (request->empty())
     return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
   const std::string method = method_of(*request);
-  if (method == "trivial") return skip_refused();
+  if (method == "trivial") return error(errc::bad_option, skip_refusal);
   if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
     return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
   tunnel way(from);
@@ -269,24 +213,17 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
                                     std::to_string(end->code) + ": the reason is above");
   }
   way.drain(10s);
-  has_dump_ = method == "mysqldump";
-  of_.life.change(&server_life::end_taking);
-  // The server names the last transaction in its tables; the donor had applied all up to `at` before. A
-  // custom script may have brought something older, such as a backup.
-  return is_stock_method(method) && end->upto->history == at.history ? std::max(*end->upto, at) : *end->upto;
+  return of_.decide(&stays::end_copy, at, *end->upto, method);
 }
 
 // ---- the donor ----
 
 bool copies::refuses(stream& to) const {
-  const auto group = of_.out.to();
-  const auto segment = group ? group->get_option("gmcast.segment") : error(errc::closed, "");
-  bool is_stateless = false;
+  donor_state own;
+  if (const auto group = of_.out.to()) own.segment = segment_of(option_of(*group, "gmcast.segment"));
   for (const auto& [key, value] : split_options(of_.host.options))
-    if (key == "gcs.stateless") is_stateless = is_true(value);
-  const donor_state state{of_.life.now().state() == local_state::synced, clock::now() < avoided_until_.load(),
-                          segment ? segment_of(*segment) : 0, is_stateless};
-  const auto refusal = refusal_to_donate(state, to.purpose());
+    if (key == "gcs.stateless") own.is_stateless = is_true(value);
+  const auto refusal = of_.ask(&donation::refusal, to.purpose(), own, os::now());
   if (refusal) to.close(*refusal);
   return refusal.has_value();
 }
@@ -301,13 +238,12 @@ void copies::give(state_request asked) {
                                       std::to_string(asked.has->position) +
                                       ". What follows that is not found from cache, falling back to SST: no "
                                       "history (gcache.size) leads from there to now");
-  std::erase_if(givers_, [](const auto& giver) { return giver.wait_for(0s) == std::future_status::ready; });
+  givers_.remove_if([](const os::thread& giver) { return giver.is_done(); });
   try {
-    givers_.push_back(std::async(std::launch::async,
-                                 [this, to = std::move(asked.to), at = asked.at.position]() mutable noexcept {
-                                   stream own = std::move(to);  // it ends with this call, not with the future
-                                   serve(own, at);
-                                 }));
+    givers_.emplace_back([this, request = std::make_shared<state_request>(std::move(asked))] {
+      stream own = std::move(request->to);  // it ends with this call, not with the thread
+      serve(own, request->at.position);
+    });
   } catch (const std::system_error& why) {  // the joiner asks another server
     of_.host.log(log_level::warning,
                  std::string("no thread is left to give a copy of the state: ") + why.what());
@@ -317,36 +253,27 @@ void copies::give(state_request asked) {
 void copies::serve(stream& to, position_t at) {
   // The joiner gives up its data once it is answered. By then the tables here have all that it counts on: it
   // may have been the only one with some of that.
-  for (const auto until = clock::now() + answer_patience;
-       of_.applied.wait(at, nullptr, clock::now() + 100ms) != gate::end::passed;)
-    if (is_stopping() || of_.has_failed() || clock::now() > until) return;
+  for (const auto until = os::now() + answer_patience;
+       of_.applied.wait(at, nullptr, os::now() + 100ms) != gate::end::passed;)
+    if (is_stopping() || of_.has_failed() || os::now() > until) return;
   if (refuses(to)) return;
   tunnel way(to);
-  of_.life.change(&server_life::begin_giving);
-  of_.tell_holders();
-  const auto begun = clock::now();
+  of_.decide(&server_life::begin_giving);
+  const auto begun = os::now();
   const auto end = serve(way, to.peer());
-  // A joiner that has died is not this server's fault.
-  const auto note_failure = [&](bool has_script_failed) {
-    if (way.take_text() != failure_word &&
-        (!has_script_failed || way.ended() || !of_.life.now().is_primary()))
-      return;
-    const auto now = clock::now();
-    avoided_until_ = now + avoided_for + 10 * (now - begun);
-  };
   const bool is_sent = end && end->code == 0;
-  if (is_sent) avoided_until_ = clock::time_point();
-  note_failure(!is_sent);
-  of_.life.change(&server_life::end_giving);
-  of_.tell_holders();
-  of_.queue_synced();
+  const auto hear_blame = [&] {
+    if (way.take_text() == failure_word) of_.decide(&donation::blame, begun, os::now());
+  };
+  of_.decide(&donation::end, is_sent, way.ended().has_value(), begun, os::now());
+  hear_blame();
   if (!is_sent)
     return of_.host.log(log_level::warning,
                         "State transfer to " + to.peer() + " failed: " +
                             (end ? "the server's script has failed: the reason is above" : end.error().text));
   // What the script has sent may still be on its way: the joiner ends the stream.
-  while (!way.ended() && !is_stopping()) std::this_thread::sleep_for(20ms);
-  note_failure(false);
+  while (!way.ended() && !is_stopping()) os::sleep(20ms);
+  hear_blame();
 }
 
 result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
@@ -354,12 +281,12 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
   if (!port) return port.error();
   way.run();
   std::string request;
-  for (const auto until = clock::now() + request_patience; request.empty();) {
+  for (const auto until = os::now() + request_patience; request.empty();) {
     if (const auto why = way.ended()) return *why;
     request = way.take_text().value_or("");
     if (is_stopping()) return error(errc::interrupted, "the server stops");
-    if (clock::now() > until) return error(errc::timed_out, "no request came");
-    std::this_thread::sleep_for(5ms);
+    if (os::now() > until) return error(errc::timed_out, "no request came");
+    os::sleep(5ms);
   }
   const bool is_backup = is_of_mariabackup(request);
   if (const auto script = script_address::find(request))
@@ -374,17 +301,14 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
   if (is_dump && !commits_.pause()) return error(errc::closed, "this server has left the group");
   // Until the script has ended.
   const auto hold = std::make_shared<std::shared_ptr<void>>(is_dump ? at_end(commits_.resume) : nullptr);
-  task one;
-  one.is_alone = true;
-  one.run = [this, request, what, is_backup, hold](void* applier, bool&) {
+  of_.queue_alone([this, request, what, is_backup, hold](void* applier, bool&) {
     if (is_backup) {
       of_.schema.begin_copy();
       *hold = at_end([this] { of_.schema.end_copy(); });
     }
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
-    if (!of_.life.now().is_primary() || !of_.host.give_copy(applier, request, of_.position())) given(-1);
-  };
-  of_.queue.push(std::move(one));
+    if (!of_.life().is_primary() || !of_.host.give_copy(applier, request, of_.position())) given(-1);
+  });
   // A server that gives a copy may be nothing else until its script has ended, which it soon does without the
   // joiner.
   return watch(given_, way, what, false);

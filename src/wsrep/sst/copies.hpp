@@ -3,19 +3,17 @@
 // same way.
 #pragma once
 
-#include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <functional>
-#include <future>
-#include <mutex>
+#include <list>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "hauberk/events.hpp"
+#include "wsrep/core/donor_choice.hpp"
 #include "wsrep/node/node.hpp"
-#include "wsrep/sst/donor_choice.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -35,12 +33,6 @@ class copies {
 
   /// Sets `host::donors` and `host::choose_donors`.
   void choose_donors(const donor_list& list, const config& options, host& hooks) const;
-  /// Why this server's `wsrep_sst_method` lets it take no copy.
-  [[nodiscard]] static std::optional<error> refusal_to_take();
-  /// Whether its method fills a server whose tables are open.
-  [[nodiscard]] bool can_refill() const;
-  /// The server is out of the group, and is to take a copy while it runs.
-  void prepare_refill();
 
   /// `host::before_copy`.
   void expect(const view& group);
@@ -78,14 +70,11 @@ class copies {
   node& of_;
   const brake commits_;
   std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
-  mutable std::mutex mutex_;
-  std::condition_variable changed_;
+  mutable os::mutex mutex_;
+  os::condition changed_;
   std::optional<script_end> taken_, given_;
   bool is_stopping_ = false;
-  std::atomic<bool> has_dump_{false};  // the server has taken one, and has had no last view since
-  /// After a copy from here has failed, joiners prefer other servers until then.
-  std::atomic<std::chrono::steady_clock::time_point> avoided_until_{};
-  std::vector<std::future<void>> givers_;
+  std::list<os::thread> givers_;
 };
 
 }  // namespace hauberk::wsrep

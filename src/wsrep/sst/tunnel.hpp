@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "hauberk/stream.hpp"
-#include "wsrep/sst/copy_request.hpp"
+#include "wsrep/core/copy_request.hpp"
 #include "wsrep/sst/own_port.hpp"
 
 namespace hauberk::wsrep {

@@ -1,4 +1,5 @@
-// What an applier does in the server for the reader of the stream: it applies transactions and shows views.
+// What an applier does in the server for the reader of the stream: it applies transactions, and has positions
+// written.
 #pragma once
 
 #include <cstdint>
@@ -20,16 +21,11 @@ struct remote_set {
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last);
 
-/// For a client here that creates a table: only an applier can have the server write a position.
-task creation_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where);
+/// Ends a change of the schema by a client here, where that needs an applier: the server writes no position
+/// for a table that a transaction has created, and may have void parts to drop.
+task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where);
 
 /// The barrier for a checkpoint, at the position of a note behind it.
 task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where);
-
-/// Shows the server where it is, before the group's events go on from there.
-void introduce(node& at, void* applier, const recovered_position& here);
-
-/// `behind`: the last position that it was given before.
-bool show_view(node& at, const view_image& image, position_t behind, void* applier, bool& is_last);
 
 }  // namespace hauberk::wsrep

@@ -1,44 +1,47 @@
 // Reads the group's events, and does with the sequence that comes of them (sequencer.hpp) what the server
-// needs: wakes the clients whose transactions they are, and queues the others and the views for the appliers.
+// needs: wakes the clients whose transactions they are, queues the others for the appliers, and hands all
+// else to the core.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
-#include <vector>
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/sequencer.hpp"
-#include "wsrep/certify/write_set.hpp"
 #include "wsrep/node/node.hpp"
-#include "wsrep/quorum/hiccup.hpp"
-#include "wsrep/quorum/reach.hpp"
+#include "wsrep/options/live_options.hpp"
 #include "wsrep/sst/copies.hpp"
-#include "wsrep/stream/fragment_watch.hpp"
-#include "wsrep/stream/half_watch.hpp"
 
 namespace hauberk::wsrep {
 
 class stream_reader final : private sequence_taker {
  public:
   /// `is_chosen`: by an operator, to begin the cluster with its data.
-  stream_reader(node& of, copies& state, bool is_chosen) : of_(of), copies_(state), is_chosen_(is_chosen) {}
+  stream_reader(node& of, copies& state, const live_options& options, group& from, bool is_chosen,
+                const certify_sizes& sizes)
+      : of_(of),
+        copies_(state),
+        options_(options),
+        from_(from),
+        is_chosen_(is_chosen),
+        order_(*this, of.out.refusals, sizes.index, sizes.checkpoints) {}
 
-  /// Where the server's data are; nothing: the group begins with this server. `is_copy`: they have just come
-  /// as one, and the server has opened them. `index` is the certifier's at that position.
-  void start(const std::optional<recovered_position>& here, bool is_copy, std::optional<rebuilt_index> index);
+  /// Where the server's data are; nothing: the group begins with this server. `index` is the certifier's at
+  /// that position.
+  void start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index);
   /// Until the group has nothing more to tell. True: the server is to take a copy, in this process.
-  [[nodiscard]] bool run(group& from);
+  [[nodiscard]] bool run();
 
  private:
   /// An exception in the middle would leave nobody to read: it ends the process, and that is started again.
-  reading_duty::found read_next(group& from) noexcept;
-  void handle(event& one);
+  reading_duty::found read_next() noexcept;
   void take(event& one);
   void take(const message& one);
   void end(const farewell& last);
+  /// What this server has to tell the others.
+  void pay();
+  [[nodiscard]] bool is_owing() const;
 
   void take_nothing(position_t at) override;
   void take_note(const ordered& one, const received_set& got) override;
@@ -49,63 +52,28 @@ class stream_reader final : private sequence_taker {
   void set_apart(bool is_so) override;
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
-  [[nodiscard]] bool may_skip() const override;
-  [[nodiscard]] bool keeps_history() const override { return is_durable(*from_); }
+  [[nodiscard]] bool may_skip() const override { return is_chosen_ || !keeps_history(); }
+  [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
+  [[nodiscard]] bool keeps_history() const override { return is_true(option_of(from_, "pc.durable")); }
 
+  [[nodiscard]] bool has_parted() const { return of_.life().is(quorum::parted); }
+  void learn_servers(const view& now);
   void queue_set(const ordered& one, const received_set& got, position_t after);
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
-  [[nodiscard]] bool may_have_parts() const;
-  [[nodiscard]] server_life life() const { return of_.life.now(); }
-  void lose_quorum(bool is_awaited = true);
-  void show_reach();
-  [[nodiscard]] bool is_seamless(const view& now) const;
-  void lose_notes();
-  void begin_view(const view& now, bool is_own);
-  void show_returned(position_t at);
-  [[nodiscard]] bool is_told(const view& now) const;
-  void show(const view& now, bool has_quorum);
-  void show(view_image image, bool has_quorum);
-  void queue(view_image image, position_t passes, std::optional<bool> has_quorum);
-  template <typename Change>
-  void queue_change(Change change);
   void push(task one);
-  void release();
-  void pay();
-  [[nodiscard]] bool is_owing() const;
 
   node& of_;
-  group* from_ = nullptr;
   copies& copies_;
+  const live_options& options_;
+  group& from_;
   const bool is_chosen_;
-  sequencer order_{*this, of_.out.refusals};
-  half_watch half_{of_};
-  hiccup hiccup_;
-  reach_watch reach_;
+  sequencer order_;
   received_set got_;
-  fragment_watch fragments_;
   std::map<std::string, abi::id, std::less<>> servers_;
-  std::vector<std::string> members_;  // that grastate.dat is to name
-  struct returned_view {
-    std::uint64_t number = 0;
-    std::vector<server_card> members;
-  };
-  std::optional<returned_view> returned_;  // with the quorum: shown at the next note of this server
-  std::set<uuid> shown_;
-  std::uint64_t view_number_ = 0;  // of the newest that this server is in
-  position_t before_view_ = 0;     // the last one that was given before the newest
-  /// A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
-  /// none, or much has gathered.
-  struct held_back {
-    std::vector<task> tasks;
-    std::size_t bytes = 0;
-  };
-  std::optional<held_back> held_;
+  position_t last_message_ = 0;
+  std::optional<bool> takes_copy_;  // once the stay is over
+  std::atomic<bool> owes_note_{false};
   bool may_wait_ = true;  // who reads now, while the queue is full
-  bool founds_ = false;
-  bool has_applied_ = false;
-  bool owes_returned_ = false;
-  bool takes_copy_ = false;
-  bool is_over_ = false;
 };
 
 }  // namespace hauberk::wsrep

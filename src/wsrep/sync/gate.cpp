@@ -5,13 +5,13 @@
 namespace hauberk::wsrep {
 namespace {
 
-void wake_all(const std::vector<wake_word*>& those) {
-  for (wake_word* const one : those) one->wake();
+void wake_all(const std::vector<os::wake_word*>& those) {
+  for (os::wake_word* const one : those) one->wake();
 }
 
 }  // namespace
 
-void gate::let_go(position_t upto, std::vector<wake_word*>& to_wake) {
+void gate::let_go(position_t upto, std::vector<os::wake_word*>& to_wake) {
   while (!waiting_.empty() && waiting_.begin()->first <= upto) {
     waiter& one = *waiting_.begin()->second;
     waiting_.erase(waiting_.begin());
@@ -20,40 +20,48 @@ void gate::let_go(position_t upto, std::vector<wake_word*>& to_wake) {
   }
 }
 
-void gate::start(position_t upto) {
-  std::vector<wake_word*> to_wake;
-  {
-    const std::lock_guard hold(mutex_);
-    beyond_.clear();
-    lost_ = std::numeric_limits<position_t>::max();
-    passed_.store(upto, std::memory_order_release);
-    let_go(upto, to_wake);
-  }
+void gate::advance(std::unique_lock<os::mutex>& hold) {
+  position_t upto = passed_.load(std::memory_order_relaxed);
+  for (; !is_shut_ && !beyond_.empty() && beyond_.front(); ++upto) beyond_.pop_front();
+  passed_.store(upto, std::memory_order_release);
+  std::vector<os::wake_word*> to_wake;
+  let_go(upto, to_wake);
+  hold.unlock();
   wake_all(to_wake);
+}
+
+void gate::start(position_t upto) {
+  std::unique_lock hold(mutex_);
+  beyond_.clear();
+  lost_ = std::numeric_limits<position_t>::max();
+  is_shut_ = false;
+  passed_.store(upto, std::memory_order_release);
+  advance(hold);
+}
+
+void gate::shut() {
+  const std::lock_guard hold(mutex_);
+  is_shut_ = true;
+}
+
+void gate::open() {
+  std::unique_lock hold(mutex_);
+  is_shut_ = false;
+  advance(hold);
 }
 
 void gate::pass(position_t at) {
-  std::vector<wake_word*> to_wake;
-  {
-    const std::lock_guard hold(mutex_);
-    position_t upto = passed_.load(std::memory_order_relaxed);
-    if (at <= upto || at >= lost_) return;
-    const std::size_t place = at - upto - 1;
-    if (place >= beyond_.size()) beyond_.resize(place + 1);
-    beyond_[place] = true;
-    if (place != 0) return;
-    while (!beyond_.empty() && beyond_.front()) {
-      beyond_.pop_front();
-      ++upto;
-    }
-    passed_.store(upto, std::memory_order_release);
-    let_go(upto, to_wake);
-  }
-  wake_all(to_wake);
+  std::unique_lock hold(mutex_);
+  const position_t upto = passed_.load(std::memory_order_relaxed);
+  if (at <= upto || at >= lost_) return;
+  const std::size_t place = at - upto - 1;
+  if (place >= beyond_.size()) beyond_.resize(place + 1);
+  beyond_[place] = true;
+  if (place == 0) advance(hold);
 }
 
 void gate::lose(position_t at) {
-  std::vector<wake_word*> to_wake;
+  std::vector<os::wake_word*> to_wake;
   {
     const std::lock_guard hold(mutex_);
     lost_ = std::min(lost_, at);
@@ -66,9 +74,9 @@ void gate::lose(position_t at) {
   wake_all(to_wake);
 }
 
-gate::end gate::wait(position_t upto, const std::atomic<bool>* stop, clock::time_point until) {
+gate::end gate::wait(position_t upto, const std::atomic<bool>* stop, os::instant until) {
   if (passed() >= upto) return end::passed;
-  wake_word& mine = wake_word::mine();
+  os::wake_word& mine = os::wake_word::mine();
   waiter me{stop, &mine, {}};
   std::multimap<position_t, waiter*>::iterator place;
   {

@@ -7,7 +7,7 @@ namespace hauberk::wsrep {
 void reading_duty::begin(std::function<found()> read, std::function<void()> arm) {
   read_ = std::move(read);
   arm_ = std::move(arm);
-  own_ = &wake_word::mine();
+  own_ = &os::wake_word::mine();
 }
 
 void reading_duty::give_away() {
@@ -21,7 +21,7 @@ void reading_duty::give_away() {
 
 // Who waits longest has its message first; the applier that slept last is still warm.
 void reading_duty::call() noexcept {
-  wake_word* to_wake = own_;
+  os::wake_word* to_wake = own_;
   {
     const std::lock_guard hold(mutex_);
     list& from = clients_.empty() ? appliers_ : clients_;

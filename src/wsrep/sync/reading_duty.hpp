@@ -6,9 +6,8 @@
 #include <boost/intrusive/list.hpp>
 
 #include <functional>
-#include <mutex>
 
-#include "wsrep/sync/wake_word.hpp"
+#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
@@ -21,7 +20,7 @@ class reading_duty {
   /// One that sleeps, and may be woken for this.
   class idler : public hook {
     friend class reading_duty;
-    wake_word& word_ = wake_word::mine();
+    os::wake_word& word_ = os::wake_word::mine();
     bool is_called_ = false;
   };
   enum class kind { client, applier, spare };  ///< in the order in which they are called
@@ -60,9 +59,9 @@ class reading_duty {
 
   std::function<found()> read_;
   std::function<void()> arm_;
-  std::mutex mutex_;
+  os::mutex mutex_;
   list clients_, appliers_;
-  wake_word* own_ = nullptr;
+  os::wake_word* own_ = nullptr;
   bool is_own_called_ = false;
 };
 

@@ -2,8 +2,10 @@
 // pass the backup's lock, and the copy may then lack a table's definition, or have one without its rows.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
+#include "hauberk/types.hpp"
+#include "wsrep/os/threads.hpp"
+
+#include <atomic>
 
 namespace hauberk::wsrep {
 
@@ -24,12 +26,17 @@ class schema_hold {
   void begin_pause();
   void end_pause();
 
+  /// The change at this position keeps its turn to commit until it is on the disk with its position; 0: none.
+  void keep_turn(position_t at) noexcept { kept_turn_ = at; }
+  [[nodiscard]] bool keeps_turn(position_t at) const noexcept { return kept_turn_ == at; }
+
  private:
   void add(int& count, int step);
 
-  std::mutex mutex_;
-  std::condition_variable changed_;
+  os::mutex mutex_;
+  os::condition changed_;
   int copies_ = 0, changes_ = 0, pauses_ = 0;
+  std::atomic<position_t> kept_turn_{0};
 };
 
 }  // namespace hauberk::wsrep

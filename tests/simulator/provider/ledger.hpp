@@ -3,46 +3,78 @@
 
 #include <array>
 #include <cstdint>
+#include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "hauberk/types.hpp"
+#include "wsrep/server/binlog_gtid.hpp"
 
 namespace hauberk::simulator::provider {
 
-inline constexpr std::size_t rows_max = 8;
+/// Two tables.
+inline constexpr std::size_t rows_max = 8, rows_per_table = 4;
 /// From 1.
 using transaction_id = std::uint32_t;
 
+enum class statement : std::uint8_t {
+  rows,
+  streamed_rows,  ///< sent in parts
+  alter,          ///< runs alone, rewrites a table, and is not written together with its position
+  failing_alter,
+  create_select,  ///< makes a table of its own
+  read,           ///< with `wsrep_sync_wait`
+};
+
 struct transaction {
-  std::vector<std::size_t> rows;
-  std::vector<transaction_id> read;  ///< who had written each of them last
-  bool is_ddl = false;               ///< runs alone, is never refused, and is not written with its position
+  statement kind = statement::rows;
+  std::vector<std::size_t> rows{};
+  std::vector<transaction_id> read{};  ///< who had written each of them last; none for DDL
   bool is_acknowledged = false, is_refused = false;
-  bool was_seen = false;  ///< committed at a server that was Synced
+  bool was_seen = false;  ///< committed at a server that took clients
+};
+
+/// What the tables have of a transaction that is sent in parts.
+struct fragments {
+  uuid server;
+  std::size_t rows = 0;
 };
 
 /// What a server's tables have. Copying it is a backup.
 struct tables {
-  recovered_position at;  ///< as they say themselves; nil: they do not
+  recovered_position at;       ///< as they say themselves; nil: they do not
+  wsrep::binlog_gtid counter;  ///< is written with it
   std::array<transaction_id, rows_max> writers{};
   std::uint32_t content = 0;  ///< names all that was committed, in its order: see `ledger::commit`
+  wsrep::binlog_gtid logged;  ///< of the last of that
+  std::map<transaction_id, fragments> parts;
+  uuid view_history;  ///< of the last primary view
+  std::set<uuid> view_members;
+  bool is_mixed = false;  ///< files of a copy and older ones
 };
 
-/// Each call throws a `violation` where a promise is broken.
+/// Each call ends the run where a promise is broken.
 class ledger {
  public:
-  transaction_id begin(transaction one);
+  transaction_id begin(statement kind);
   [[nodiscard]] transaction& operator[](transaction_id id) { return all_.at(id - 1); }
 
   /// It has to find its rows as its own server had them.
   void commit(const std::string& server, tables& into, transaction_id id);
-  /// The server says Synced with these data.
-  void show(const std::string& server, const tables& has, const recovered_position& at);
-  /// All are Synced with these. `is_durable`: each commit was synced to its disk.
-  void close(const tables& last, bool is_durable);
+  /// The server takes clients with these data, at the position that they name.
+  void show(const std::string& server, const tables& has);
+  /// `content` is that of its server right behind it.
+  void acknowledge(transaction_id id, std::uint32_t content);
+
+  /// What a read that begins now has to see.
+  [[nodiscard]] std::uint32_t acknowledged() const { return acknowledged_; }
+  void read(const std::string& server, const tables& has, std::uint32_t due) const;
+
+  /// All are Synced with these.
+  void close(const tables& last, bool loses_nothing);
 
  private:
   struct link {
@@ -51,10 +83,11 @@ class ledger {
   };
   [[nodiscard]] std::string newest_of(std::uint32_t content) const;
 
-  std::vector<transaction> all_;
-  std::vector<link> contents_{link()};
+  std::deque<transaction> all_;
+  std::vector<link> contents_{link()};  // each behind the one that it continues
   std::map<std::pair<std::uint32_t, transaction_id>, std::uint32_t> longer_;
-  std::map<std::pair<uuid, position_t>, std::uint32_t> shown_;
+  std::map<std::pair<uuid, position_t>, std::pair<std::uint32_t, wsrep::binlog_gtid>> shown_;
+  std::uint32_t acknowledged_ = 0;
 };
 
 }  // namespace hauberk::simulator::provider

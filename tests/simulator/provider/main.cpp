@@ -1,19 +1,24 @@
-// The provider's decisions on simulated replicas, under random faults.
-//   hauberk_provider_sim --from N --seeds K [--mutant NAME]
+// The provider on simulated machines, under random faults.
+//   hauberk_provider_sim --from N --seeds K [--jobs J] [--mutant NAME]
 //   hauberk_provider_sim --seed N --trace
 // With --no-replay no server recovers from its history file. With --durable the group has pc.durable=yes.
-// With --meets SITUATION it names the seeds that meet that situation (site.hpp), and fails if none does.
+//
+// A server that crashes frees nothing. So the seeds run in child processes, a few in each.
+#include <sys/mman.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <charconv>
-#include <csignal>
 #include <iostream>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/assert.hpp"
 #include "simulator/mutants.hpp"
 #include "simulator/provider/trial.hpp"
 
@@ -25,18 +30,20 @@ using hauberk::simulator::has_mutant;
 using hauberk::simulator::world;
 
 /// So many seeds reach every moment.
-constexpr std::uint64_t seeds_for_moments = 2000;
+constexpr std::uint64_t seeds_for_moments = 500;
+constexpr std::uint64_t seeds_per_child = 100, jobs_max = 256;
 
 struct command {
-  std::uint64_t from = 1, seeds = 1;
+  std::uint64_t from = 1, seeds = 1, jobs = 1;
   bool is_traced = false;
   provider::trial_kind kind = provider::trial_kind::usual;
   std::string_view flag;  ///< that has chosen it
-  std::optional<provider::situation> wanted;
 };
 
 std::optional<command> parse(const std::vector<std::string_view>& words) {
   command made;
+  const std::map<std::string_view, std::uint64_t*> numbers{
+      {"--seed", &made.from}, {"--from", &made.from}, {"--seeds", &made.seeds}, {"--jobs", &made.jobs}};
   for (auto word = words.begin(); word != words.end(); ++word) {
     const std::string_view key = *word;
     if (key == "--trace") {
@@ -48,35 +55,74 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
       return std::nullopt;
     } else if (key == "--mutant") {
       if (!choose_mutant(*word)) return std::nullopt;
-    } else if (key == "--meets") {
-      const auto* const name = std::ranges::find(provider::situation_names, *word);
-      if (name == provider::situation_names.end()) return std::nullopt;
-      made.wanted = static_cast<provider::situation>(name - provider::situation_names.begin());
     } else {
-      if (key != "--seed" && key != "--from" && key != "--seeds") return std::nullopt;
-      const auto read =
-          std::from_chars(word->begin(), word->end(), key == "--seeds" ? made.seeds : made.from);
+      if (!numbers.contains(key)) return std::nullopt;
+      const auto read = std::from_chars(word->begin(), word->end(), *numbers.at(key));
       if (read.ec != std::errc() || read.ptr != word->end()) return std::nullopt;
     }
   }
-  return made;
+  return made.jobs == 0 || made.jobs > jobs_max ? std::nullopt : std::optional(made);
 }
 
-bool is_one_missed(const provider::moment_counts& reached, provider::trial_kind kind) {
-  const auto* const durable = reached.begin() + static_cast<std::size_t>(provider::moment::started_in_change);
-  if (kind == provider::trial_kind::durable) return std::count(durable, reached.end(), 0U) != 0;
-  return kind == provider::trial_kind::usual && std::count(reached.begin(), durable, 0U) != 0;
+/// In memory that all processes share.
+struct progress {
+  std::atomic<std::uint64_t> taken{0}, violations{0};
+  std::array<std::atomic<std::uint64_t>, provider::moment_names.size()> reached{};
+  std::array<std::atomic<std::uint64_t>, jobs_max> seed_of_job{};
+
+  [[nodiscard]] bool is_cut_short() const { return has_mutant() && violations != 0; }
+};
+
+void report(const command& how, progress& all, std::uint64_t seed, const std::string& violation) {
+  ++all.violations;
+  const std::string number = std::to_string(seed);
+  std::cout << "seed " + number + ": " + violation + "\n  replay: hauberk_provider_sim --seed " + number +
+                   " --trace " + std::string(how.flag) + "\n";
 }
 
-/// What is said if an assertion ends the process.
-std::string& last_words() {
-  static std::string words;
-  return words;
+void run_seeds(const command& how, progress& all, std::size_t job) {
+  const world::listener trace = [](const std::string& line) { std::cout << line + '\n'; };
+  for (std::uint64_t count = 0; count < seeds_per_child && !all.is_cut_short(); ++count) {
+    const std::uint64_t number = all.taken++, seed = how.from + number;
+    if (number >= how.seeds) return;
+    all.seed_of_job.at(job) = seed;
+    provider::trial_result result = provider::run_trial(seed, how.kind, how.is_traced ? trace : nullptr);
+    for (std::size_t i = 0; i < result.reached.size(); ++i) all.reached.at(i) += result.reached.at(i);
+    if (number == 0 && provider::run_trial(seed, how.kind).hash != result.hash)
+      result.violation = "determinism: the same seed runs in another way";
+    if (!result.violation.empty()) report(how, all, seed, result.violation);
+  }
 }
 
-extern "C" void say_last_words(int /*signal*/) {
-  const ssize_t written = ::write(STDOUT_FILENO, last_words().data(), last_words().size());
-  ::_exit(written < 0 ? 2 : 1);
+/// True in a child, which has done its part.
+bool run_children(const command& how, progress& all) {
+  std::vector<pid_t> children(how.jobs);  // 0: none
+  for (;;) {
+    const auto free = std::ranges::find(children, 0);
+    if (free != children.end() && all.taken < how.seeds && !all.is_cut_short()) {
+      *free = ::fork();
+      HAUBERK_ASSERT(*free >= 0, "no process can be started");
+      if (*free != 0) continue;
+      run_seeds(how, all, static_cast<std::size_t>(free - children.begin()));
+      return true;
+    }
+    int status = 0;
+    const auto ended = std::ranges::find(children, ::wait(&status));
+    if (ended == children.end()) return false;
+    *ended = 0;
+    if (status != 0)
+      report(how, all, all.seed_of_job.at(static_cast<std::size_t>(ended - children.begin())),
+             "the process ends with " + (WIFSIGNALED(status)
+                                             ? "signal " + std::to_string(WTERMSIG(status))
+                                             : "exit code " + std::to_string(WEXITSTATUS(status))));
+  }
+}
+
+bool is_one_missed(const progress& all, provider::trial_kind kind) {
+  const auto* const durable =
+      all.reached.begin() + static_cast<std::size_t>(provider::moment::started_in_change);
+  if (kind == provider::trial_kind::durable) return std::count(durable, all.reached.end(), 0U) != 0;
+  return kind == provider::trial_kind::usual && std::count(all.reached.begin(), durable, 0U) != 0;
 }
 
 }  // namespace
@@ -84,41 +130,22 @@ extern "C" void say_last_words(int /*signal*/) {
 int main(int count, char** words) {
   const auto how = parse({words + 1, words + count});
   if (!how) {
-    std::cerr << "usage: hauberk_provider_sim --from N --seeds K [--mutant NAME] | --seed N --trace; "
-                 "[--no-replay | --durable] [--meets SITUATION]\n";
+    std::cerr
+        << "usage: hauberk_provider_sim --from N --seeds K [--jobs J] [--mutant NAME] | --seed N --trace; "
+           "[--no-replay | --durable]\n";
     return 2;
   }
   std::cout << std::unitbuf;
-  static_cast<void>(std::signal(SIGABRT, say_last_words));
-  const world::listener trace = [](const std::string& line) { std::cout << line + '\n'; };
-  provider::moment_counts reached{};
-  std::uint64_t violations = 0;
-  bool is_unmet = how->wanted.has_value();
-  for (std::uint64_t seed = how->from; seed < how->from + how->seeds; ++seed) {
-    last_words() = "seed " + std::to_string(seed) + ": the process ends with signal 6\n";
-    const provider::trial_result result =
-        provider::run_trial(seed, how->kind, how->is_traced ? trace : nullptr);
-    std::ranges::transform(reached, result.reached, reached.begin(), std::plus());
-    if (seed == how->from && provider::run_trial(seed, how->kind).hash != result.hash) {
-      std::cout << "seed " << seed << ": determinism: the same seed runs in another way\n";
-      return 1;
-    }
-    if (how->wanted && result.met.contains(*how->wanted)) {
-      is_unmet = false;
-      std::cout << "seed " << seed << " meets the situation\n";
-    }
-    if (result.violation.empty()) continue;
-    ++violations;
-    std::cout << "seed " << seed << ": " << result.violation << "\n  replay: hauberk_provider_sim --seed "
-              << seed << " --trace " << how->flag << "\n";
-    if (has_mutant()) return 1;
-  }
-  for (std::size_t i = 0; i < reached.size(); ++i)
-    std::cout << "  " << provider::moment_names.at(i) << ' ' << reached.at(i) << '\n';
-  std::cout << how->seeds << " seeds, " << violations << " violations\n";
-  const bool has_missed =
-      !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(reached, how->kind);
+  void* const shared =
+      ::mmap(nullptr, sizeof(progress), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  HAUBERK_ASSERT(shared != MAP_FAILED, "no memory");
+  progress& all = *std::construct_at(static_cast<progress*>(shared));
+  if (run_children(*how, all)) return 0;
+  if (all.is_cut_short()) return 1;
+  for (std::size_t i = 0; i < all.reached.size(); ++i)
+    std::cout << "  " << provider::moment_names.at(i) << ' ' << all.reached.at(i) << '\n';
+  std::cout << how->seeds << " seeds, " << all.violations << " violations\n";
+  const bool has_missed = !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(all, how->kind);
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
-  if (is_unmet) std::cout << "the situation was not met: look for another seed with more --seeds\n";
-  return violations != 0 || has_missed || is_unmet ? 1 : 0;
+  return all.violations != 0 || has_missed ? 1 : 0;
 }

@@ -1,12 +1,14 @@
-// A database server on a machine, from its start to its end: it joins with what its folder has, or takes a
-// copy first, as provider.cpp and `group::join` have it do.
+// A machine with a database server: its folder, and the process that runs there. server.cpp defines
+// wsrep/os/process.hpp with it.
 #pragma once
 
 #include <deque>
-#include <memory>
-#include <optional>
 
-#include "simulator/provider/stay.hpp"
+#include "simulator/provider/machine/membership.hpp"
+#include "simulator/provider/machine/process.hpp"
+#include "simulator/provider/machine/volume.hpp"
+#include "simulator/provider/mariadb/mariadb.hpp"
+#include "simulator/provider/site.hpp"
 
 namespace hauberk::simulator::provider {
 
@@ -17,65 +19,49 @@ struct backup {
 
 class server {
  public:
-  server(site& around, machine_index index, bool is_arbitrator);
+  server(site& its_site, machine_index its_index, bool is_only_arbitrator);
+
+  site& around;
+  machine& home;
+  const machine_index index;
+  const bool is_arbitrator;
+  volume disk;
+  membership* member = nullptr;  ///< of its process, while that has a replica
+  copy_line* taking = nullptr;   ///< the newest copy that its process has asked for
+  position_t saved = 0;          ///< a durable group's history file may have dropped all up to here
 
   void start(bool founds);
-  void stop();
-  void kill();
+  void kill() { end(false); }
   /// Also of a server that has stopped.
   void cut_power();
   void pause();
   void resume();
-  /// Its appliers do nothing for so long.
-  void stall(duration span) { stalled_until_ = time_.now() + span; }
-  void write(bool is_ddl);
+  /// From its process. A service manager starts it again, unless it has ended with an error.
+  [[noreturn]] void exit(bool is_error);
+
   /// It is down, and gets another folder.
   void restore(const backup& from);
   /// A snapshot of its volume.
-  [[nodiscard]] backup back_up() const { return {disk_.now, home_.file()}; }
+  [[nodiscard]] backup back_up() const { return {disk.now, home.file()}; }
 
-  [[nodiscard]] bool is_arbitrator() const { return is_arbitrator_; }
-  [[nodiscard]] bool is_up() const { return is_arbitrator_ ? home_.is_running() : state_.has_value(); }
-  /// Null unless it is in the group.
-  [[nodiscard]] const stay* inside() const { return stay_.get(); }
-  [[nodiscard]] bool is_synced() const { return stay_ && stay_->is_synced() && !is_paused_; }
-  [[nodiscard]] const tables& data() const { return disk_.now.data; }
+  [[nodiscard]] bool is_up() const;
+  [[nodiscard]] bool is_paused() const { return is_paused_; }
+  [[nodiscard]] bool reaches(const server& other) const;
+  /// Null unless it is up, and no arbitrator.
+  [[nodiscard]] mariadb* database() { return is_up() && !is_arbitrator ? &databases_.back() : nullptr; }
+  [[nodiscard]] const process& running_process() const { return processes_.back(); }
+  void reach(moment what) const { around.reach(what, index); }
 
  private:
-  /// Unless this process has ended by then; a paused one does it later.
-  void after(duration wait, std::function<void()> what);
-  void enter(const std::optional<recovered_position>& here, bool founds, const replica::view_ptr& copied_in);
-  [[nodiscard]] std::optional<wsrep::rebuilt_index> rebuild(const recovered_position& here);
-  void ask_for_copy(time_point until);
-  void stand_in();
-  void take_copy(machine_index from);
-  [[nodiscard]] bool reaches(machine_index other) const;
-  void soon(duration wait);
-  void work();
-  void read();
   void end(bool is_silent);
 
-  site& around_;
-  world& time_;
-  machine& home_;
-  machine_index index_;
-  bool is_arbitrator_;
   base::random chance_;
-  volume disk_;
-
-  std::uint64_t life_ = 0;
-  std::optional<wsrep::folder_state> state_;
-  std::unique_ptr<stay> stay_;
-  std::deque<replica::event> events_;
-  std::optional<recovered_position> here_;  // what it joins with
-  std::optional<wsrep::rebuilt_index> index_at_start_;
-  time_point stalled_until_{};
-  bool is_copy_ = false, is_paused_ = false, is_due_ = false;
-  std::optional<position_t> cached_at_;  // where its tables were at its start, if only the cache had that
-  bool was_cut_behind_start_ = false;
-  bool has_left_for_copy_ = false;  // and has neither begun one nor been in a group since
-  bool is_refused_ = false;         // the group has sent it for a copy
-  bool stands_in_ = false;          // as an arbitrator, while it waits for that
+  std::deque<process> processes_;  // those that have ended stay: events of the world still name them
+  std::deque<mariadb> databases_;
+  bool is_paused_ = false;
 };
+
+/// Whose thread runs now.
+[[nodiscard]] inline server& this_server() { return process::current().home; }
 
 }  // namespace hauberk::simulator::provider

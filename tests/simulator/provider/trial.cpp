@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <initializer_list>
-#include <numeric>
 #include <vector>
 
 #include "simulator/provider/server.hpp"
@@ -17,22 +16,38 @@ Value pick(base::random& chance, std::initializer_list<Value> values) {
   return *std::next(values.begin(), static_cast<std::ptrdiff_t>(chance.below(values.size())));
 }
 
-enum class blow : std::uint8_t { kill, cut_power, stop, pause, stall, partition, one_way, replace };
+/// Those up to `stall` may hit several machines. Those from `replace` on come alone, while all is well.
+enum class blow : std::uint8_t {
+  kill,
+  cut_power,
+  stop,
+  pause,
+  stall,
+  command,
+  partition,
+  one_way,
+  replace,
+  mishap
+};
 
 struct layout {
   std::size_t machines = 3;
   bool has_arbitrator = false;  ///< the last machine
+  /// `pc.ignore_sb` at two servers. Only the second is ever hit, and never so that both halves run.
+  bool ignores_split = false;
   replica::settings settings;
   weather wires;
   std::vector<blow> blows;  ///< a part of them, some more than once
   duration write_gap{}, fault_gap{}, down_max{};
-  std::uint64_t percent_ddl = 0, percent_aimed = 0;
+  std::uint64_t percent_ddl = 0, percent_streamed = 0, percent_aimed = 0;
 };
 
-layout draw_layout(base::random& chance) {
+layout draw_layout(base::random& chance, trial_kind kind) {
   layout made;
   made.machines = pick<std::size_t>(chance, {2, 2, 3, 3, 3, 3, 3, 4, 5});
   made.has_arbitrator = made.machines < 5 && chance.percent(35);
+  made.ignores_split =
+      made.machines == 2 && !made.has_arbitrator && kind != trial_kind::durable && chance.percent(20);
   made.settings.suspect_timeout = 500ms;
   made.settings.keepalive_period = 150ms;
   made.settings.inactive_timeout = made.settings.peer_timeout = 1500ms;
@@ -45,21 +60,17 @@ layout draw_layout(base::random& chance) {
   made.wires.give_up_min = 1s;
   made.wires.give_up_max = 3s;
   made.blows = {pick(chance, {blow::kill, blow::cut_power})};
-  for (const blow one : {blow::kill, blow::cut_power, blow::stop, blow::pause, blow::stall, blow::partition,
-                         blow::one_way, blow::replace})
-    made.blows.insert(made.blows.end(), chance.below(3), one);
+  for (const blow one : {blow::kill, blow::cut_power, blow::stop, blow::pause, blow::stall, blow::command,
+                         blow::partition, blow::one_way, blow::replace, blow::mishap})
+    made.blows.insert(made.blows.end(), chance.below(one == blow::mishap ? 2 : 3), one);
+  if (made.ignores_split) made.blows = {blow::kill, blow::cut_power, blow::stall};
   made.write_gap = pick<duration>(chance, {40ms, 150ms, 400ms});
   made.fault_gap = pick<duration>(chance, {1s, 3s, 6s});
   made.down_max = pick<duration>(chance, {200ms, 1s, 4s});
   made.percent_ddl = pick<std::uint64_t>(chance, {0, 3, 20});
+  made.percent_streamed = pick<std::uint64_t>(chance, {0, 5, 40});
   made.percent_aimed = pick<std::uint64_t>(chance, {0, 5, 25});
   return made;
-}
-
-std::string state_of(const server& one) {
-  if (!one.is_synced()) return "is not Synced";
-  return (one.inside()->is_idle() ? "is at " : "has work left at ") +
-         std::to_string(one.inside()->applied().position);
 }
 
 bool is_keeper(const machine& home) {
@@ -73,53 +84,74 @@ class trial {
  public:
   trial(std::uint64_t seed, base::random chance, trial_kind kind, moment_counts& reached)
       : chance_(chance),
-        drawn_(draw_layout(chance_)),
+        drawn_(draw_layout(chance_, kind)),
         group_(seed, drawn_.machines, drawn_.settings, drawn_.wires, 100, false),
         reached_(reached) {
     group_.record().judge_bounds_only(drawn_.settings);  // the protocol has its own runs
     if (chance_.percent(50)) group_.set_disks({1us + chance_.below(duration(5ms)), 0});
-    site_.is_durable = chance_.percent(85);
-    site_.apply_time = pick<duration>(chance_, {200us, 3ms, 20ms});
     site_.reach = [this](moment what, machine_index where) { reach(what, where); };
     for (machine_index i = 0; i < drawn_.machines; ++i)
       servers_.emplace_back(site_, i, drawn_.has_arbitrator && i + 1 == drawn_.machines);
     is_starting_.resize(drawn_.machines);
+    draw_servers();
     if (kind == trial_kind::durable) draw_keepers();
     if (kind == trial_kind::usual && seed % 3 != 0) draw_replay();
   }
 
   world& time() { return group_.time(); }
-  [[nodiscard]] const std::set<situation>& met() const { return site_.met; }
 
   void play() {
+    time().say("", site_.options + ", " + site_.sst_method +
+                       (site_.syncs_commits ? ", commits are synced" : "") +
+                       (site_.has_perfect_files ? ", perfect history files" : ""));
     servers_.front().start(true);
     manage();
     write();
     demand([this] { return is_whole(); });
     for (const server& one : servers_) backups_.push_back(one.back_up());
-    is_stormy_ = true;
+    site_.is_stormy = true;
     storm();
     time().run_until(time().now() + faults_last);
-    is_stormy_ = false;
+    site_.is_stormy = false;
     time().say("", "-- the faults are over --");
     group_.heal();
     for (server& one : servers_) one.resume();
     demand([this] { return is_whole(); });
-    for (server& one : servers_) one.write(false);
+    for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
-    demand([this] { return is_whole() && is_level(); });
-    site_.book.close(servers_.front().data(), site_.is_durable || site_.has_perfect_files);
+    demand([this] { return say_synced(); });
+    site_.book.close(servers_.front().disk.now.data, site_.loses_nothing());
+    for_all([](mariadb& one) {
+      if (!one.store().is_clean())
+        fail("parts", one.store().home.home.name() + " keeps parts or locks for ever");
+    });
   }
 
  private:
+  void draw_servers() {
+    site_.options = "evs.suspect_timeout=PT0.5S;evs.inactive_timeout=PT1.5S;evs.keepalive_period=PT0.15S";
+    if (drawn_.ignores_split) site_.options += ";pc.ignore_sb=true";
+    if (chance_.percent(20)) site_.options += ";cert.optimistic_pa=no";
+    site_.sst_method = pick(chance_, {"rsync", "rsync", "mariabackup", "mariabackup", "mysqldump"});
+    site_.syncs_commits = chance_.percent(85);
+    site_.has_gtids = chance_.percent(50);
+    site_.appliers = pick<std::uint64_t>(chance_, {1, 2, 4});
+    site_.threads = {pick<duration>(chance_, {20us, 200us, 2ms}), pick<std::uint64_t>(chance_, {0, 2, 20}),
+                     pick<duration>(chance_, {100us, 2ms, 20ms})};
+    site_.step_max = pick<duration>(chance_, {100us, 1ms, 8ms});
+    site_.sync_max = pick<duration>(chance_, {100us, 1ms, 5ms});
+    if (chance_.percent(30)) site_.queue_max = 6;
+  }
+
   // With perfect history files nothing may be lost, although no server syncs its commits.
   void draw_replay() {
     site_.has_perfect_files = chance_.percent(40);
     site_.percent_replays = site_.has_perfect_files ? 100 : pick<std::uint64_t>(chance_, {50, 100});
-    site_.index = {pick<position_t>(chance_, {6, 20, 32'768}), pick<std::size_t>(chance_, {4, 7, 1000})};
-    site_.checkpoints.positions = pick<position_t>(chance_, {5, 12, 1000});
+    site_.sizes.index = {pick<position_t>(chance_, {6, 20, 32'768}),
+                         pick<std::size_t>(chance_, {7, 10, 1000})};
+    site_.sizes.checkpoints.positions = pick<position_t>(chance_, {5, 12, 1000});
     if (!site_.has_perfect_files) return;
-    site_.is_durable = false;
+    site_.syncs_commits = false;
     drawn_.blows.push_back(blow::cut_power);
     for (machine_index i = 0; i < drawn_.machines; ++i) group_.at(i).perfect_history_file();
   }
@@ -127,11 +159,12 @@ class trial {
   // Nothing may be lost, whatever the servers sync. The history files are large, and lose what is not synced.
   void draw_keepers() {
     draw_replay();
+    site_.options += ";pc.durable=yes";
     site_.has_keepers = site_.has_perfect_files = true;
     site_.percent_replays = 100;
-    site_.index.paths = pick<std::size_t>(chance_, {7, 8, 1000});
-    site_.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
-    site_.is_durable = chance_.percent(20);
+    site_.sizes.index.paths = pick<std::size_t>(chance_, {10, 11, 1000});
+    site_.sizes.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
+    site_.syncs_commits = chance_.percent(20);
     drawn_.blows.push_back(blow::cut_power);
     drawn_.percent_ddl = pick<std::uint64_t>(chance_, {0, 3, 20, 50});
     percent_blackouts_ = pick<std::uint64_t>(chance_, {0, 10, 40});
@@ -145,38 +178,54 @@ class trial {
     }
   }
 
+  template <typename Call>
+  void for_all(Call call) {
+    for (server& one : servers_)
+      if (one.database() != nullptr) call(*one.database());
+  }
+
   template <typename Condition>
   void demand(Condition is_so) {
     for (const time_point until = time().now() + healing_max; !is_so();
          time().run_until(time().now() + 100ms)) {
       if (time().now() < until) continue;
       std::string states;
-      for (machine_index i = 0; i < servers_.size(); ++i)
-        if (!servers_[i].is_arbitrator())
-          states += " " + group_.at(i).name() + " " + state_of(servers_[i]) + ";";
-      throw violation("no_person", "they do not settle:" + states);
+      for_all([&](mariadb& one) {
+        states += " " + one.store().home.home.name() + (one.is_ready() ? " is ready" : " is not ready") +
+                  " at " + std::to_string(one.store().data.at.position) +
+                  (one.is_idle() ? ";" : ", and a client waits;");
+      });
+      fail("no_person", "they do not settle:" + states);
     }
   }
 
   bool is_whole() {
-    for (machine_index i = 0; i < servers_.size(); ++i) {
-      const machine& home = group_.at(i);
-      if (!home.is_running() || home.is_paused() || !home.core()->current().primary) return false;
-      const auto& members = home.core()->current_view()->members;
-      if (members.size() != servers_.size() || std::ranges::any_of(members, &replica::member::catching_up))
-        return false;
-      if (!servers_[i].is_arbitrator() && !servers_[i].is_synced()) return false;
-      if (site_.has_keepers && !is_keeper(home)) return false;
-    }
-    return true;
+    return std::ranges::all_of(servers_, [this](server& one) {
+      if (!one.home.is_running() || one.is_paused() || !one.home.core()->current().primary) return false;
+      const auto& members = one.home.core()->current_view()->members;
+      return members.size() == servers_.size() &&
+             std::ranges::none_of(members, &replica::member::catching_up) &&
+             (one.is_arbitrator || one.database()->is_ready()) && (!site_.has_keepers || is_keeper(one.home));
+    });
   }
 
-  /// All have applied the same, and nothing waits.
-  [[nodiscard]] bool is_level() const {
-    return std::ranges::all_of(servers_, [&](const server& one) {
-      return one.is_arbitrator() ||
-             (one.inside()->is_idle() && one.inside()->applied() == servers_.front().inside()->applied());
+  /// All have the same, and no client is at work.
+  bool is_level() {
+    bool is_so = is_whole();
+    for_all([&](mariadb& one) {
+      is_so = is_so && one.is_idle() && one.store().data.content == servers_.front().disk.now.data.content;
     });
+    return is_so;
+  }
+
+  /// By their status, at the end of the log.
+  bool say_synced() {
+    bool is_so = is_level();
+    for_all([&](mariadb& one) {
+      is_so = is_so && one.synced_at() == servers_.front().home.core()->current().committed;
+      if (one.is_idle()) one.ask_status();
+    });
+    return is_so;
   }
 
   // As a service manager.
@@ -184,39 +233,55 @@ class trial {
     for (machine_index i = 0; i < servers_.size(); ++i) {
       if (servers_[i].is_up() || is_starting_[i]) continue;
       is_starting_[i] = true;
-      const bool is_long = site_.has_keepers && is_stormy_ && chance_.percent(15);
+      const bool is_long = site_.has_keepers && site_.is_stormy && chance_.percent(15);
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
         servers_[i].start(false);
       });
     }
+    if (calm_until_ && time().now() > *calm_until_ && (site_.has_mishap ? is_level() : is_whole())) {
+      calm_until_.reset();
+      site_.has_mishap = false;
+    }
     time().after(100ms, [this] { manage(); });
   }
 
-  // Several at once, so that they meet.
+  // Several at once, so that they meet. Without faults they are fewer: the slowest server has to catch up.
   void write() {
     if (is_quiet_) return;
-    for (std::uint64_t left = 1 + chance_.below(3); left > 0; --left)
-      servers_[any()].write(chance_.percent(drawn_.percent_ddl));
-    time().after(chance_.below(drawn_.write_gap), [this] { write(); });
+    for (std::uint64_t left = 1 + chance_.below(3); left > 0; --left) run_one(servers_[any()]);
+    time().after(chance_.below(drawn_.write_gap * (site_.is_stormy ? 1 : 3)), [this] { write(); });
+  }
+
+  void run_one(server& at) {
+    statement kind = chance_.percent(10) ? statement::read : statement::rows;
+    if (chance_.percent(drawn_.percent_streamed)) kind = statement::streamed_rows;
+    if (chance_.percent(drawn_.percent_ddl))
+      kind = pick(chance_,
+                  {statement::alter, statement::alter, statement::failing_alter, statement::create_select});
+    if (at.database() != nullptr) at.database()->run(kind);
   }
 
   machine_index any() { return chance_.below(servers_.size()); }
 
+  // ---- faults ----
+
   void reach(moment what, machine_index where) {
     ++reached_.at(static_cast<std::size_t>(what));
-    time().mix(static_cast<std::uint64_t>(what) + 32 * where);
+    time().mix(static_cast<std::uint64_t>(what) + 64 * where);
     time().say(group_.at(where).name(), moment_names.at(static_cast<std::size_t>(what)));
-    if (site_.has_keepers && is_stormy_ && (what == moment::change_half_done || what == moment::copy_begun))
+    if (site_.has_keepers && site_.is_stormy &&
+        (what == moment::change_half_done || what == moment::copy_begun))
       black_out(where);
-    const bool is_common = what <= moment::too_old;
-    if (!is_stormy_ || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5))) return;
+    const bool is_common = what <= moment::parts_rolled_back;
+    if (!site_.is_stormy || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5)))
+      return;
     time().after(chance_.below(pick<duration>(chance_, {10us, 2ms, 50ms})), [this, where] { strike(where); });
   }
 
   // Of all, while that server is at it, and perhaps others.
   void black_out(machine_index where) {
-    servers_[where].stall(chance_.below(duration(100ms)));
+    servers_[where].database()->store().stalled_until = time().now() + chance_.below(duration(100ms));
     if (!chance_.percent(percent_blackouts_)) return;
     time().after(chance_.below(duration(80ms)), [this] {
       for (machine_index i = 0; i < servers_.size(); ++i) hit(blow::cut_power, i);
@@ -224,9 +289,10 @@ class trial {
   }
 
   void storm() {
-    if (!is_stormy_) return;
+    if (!site_.is_stormy) return;
     time().after(chance_.below(drawn_.fault_gap), [this] {
-      for (server& one : servers_) one.write(false);
+      if (!is_quiet_)
+        for (server& one : servers_) run_one(one);
       time().after(chance_.below(drawn_.wires.delay_max * 3), [this] { strike(any()); });
       storm();
     });
@@ -238,34 +304,37 @@ class trial {
     const std::size_t count =
         how > blow::stall ? 1 : pick<std::size_t>(chance_, {1, 1, 2, 2, servers_.size()});
     const auto gap = pick<duration>(chance_, {0ms, 0ms, 5ms, 300ms, 1500ms});
-    const std::size_t stride = pick<std::size_t>(chance_, {1, servers_.size() - 1});
+    const auto stride = pick<std::size_t>(chance_, {1, servers_.size() - 1});
     duration wait{};
     for (std::size_t i = 0; i < count; ++i, wait += chance_.below(gap))
       time().after(wait, [this, how, whom = (first + i * stride) % servers_.size()] { hit(how, whom); });
   }
 
   void hit(blow how, machine_index whom) {
-    if (is_replacing_) is_replacing_ = !is_whole();
-    if (!is_stormy_ || is_replacing_) return;
+    if (!site_.is_stormy || calm_until_ || (drawn_.ignores_split && whom == 0)) return;
     server& one = servers_[whom];
-    switch (how) {
-      case blow::kill:
-        return one.kill();
-      case blow::cut_power:
-        return one.cut_power();
-      case blow::stop:
-        return one.stop();
-      case blow::pause:
-        time().after(chance_.below(duration(2s)), [&one] { one.resume(); });
-        return one.pause();
-      case blow::stall:
-        return one.stall(chance_.below(duration(3s)));
-      case blow::partition:
-      case blow::one_way:
-        return cut(whom, how == blow::partition);
-      case blow::replace:
-        return replace(whom);
+    mariadb* const database = one.database();
+    if (how == blow::kill) one.kill();
+    if (how == blow::cut_power) one.cut_power();
+    if (how == blow::partition || how == blow::one_way) cut(whom, how == blow::partition);
+    if (how == blow::pause) {
+      time().after(chance_.below(duration(2s)), [&one] { one.resume(); });
+      one.pause();
     }
+    if (database == nullptr) return;
+    if (how == blow::stop) database->shut_down();
+    if (how == blow::stall) database->store().stalled_until = time().now() + chance_.below(duration(3s));
+    if (how == blow::command) command(*database);
+    if (how < blow::replace || cuts_ != 0 || !is_level()) return;
+    how == blow::replace ? replace(one) : befall(one);
+  }
+
+  void command(mariadb& at) {
+    const std::uint64_t which = chance_.below(4);
+    if (which == 0) at.reconnect();
+    if (which == 1) at.desync_for(chance_.below(duration(3s)));
+    if (which == 2) at.hold_still_for(chance_.below(duration(3s)));
+    if (which == 3) at.set_weight(static_cast<unsigned>(chance_.between(1, 2)));
   }
 
   void cut(machine_index whom, bool is_both_ways) {
@@ -282,24 +351,35 @@ class trial {
     });
   }
 
-  // While the others are well and have all that it has.
-  void replace(machine_index whom) {
-    server& one = servers_[whom];
-    const std::size_t with_data = servers_.size() - (drawn_.has_arbitrator ? 1 : 0);
-    if (servers_.size() < 3 || with_data < 2 || one.is_arbitrator() || cuts_ != 0 || !is_whole() ||
-        !is_level())
-      return;
-    backup older = backups_[whom];
+  void replace(server& one) {
+    if (servers_.size() < 3) return;
+    backup older = backups_[one.index];
     const bool is_wiped = chance_.percent(25);
     // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL.
-    if (chance_.percent(30) && !(older.files.file && older.files.file->is_in_doubt)) {
+    if (chance_.percent(30) && older.files.files[position_path].find("# in doubt") == std::string::npos) {
       const tables data = older.files.data;
-      older = {{data, wsrep::saved_position{data.at.history, data.at.position}}, {}};
+      const std::string says =
+          "uuid: " + to_string(data.at.history) + "\nseqno: " + std::to_string(data.at.position);
+      older = {{data, {{position_path, says}}}, {}};
     }
-    is_replacing_ = true;
+    calm_until_ = time().now();
     one.kill();
     one.restore(is_wiped ? backup() : older);
-    reach(is_wiped ? moment::wiped : moment::restored, whom);
+    reach(is_wiped ? moment::wiped : moment::restored, one.index);
+  }
+
+  /// Something goes wrong at this server alone, for a second.
+  void befall(server& one) {
+    calm_until_ = time().now() + 2s;
+    site_.has_mishap = true;
+    storage& at = one.database()->store();
+    at.next_mishap = pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success});
+    one.disk.is_full = at.next_mishap == mishap::none;
+    if (mariadb* const other = servers_[any()].database()) other->run(statement::failing_alter);
+    time().after(1s, [&one, &at] {
+      at.next_mishap = mishap::none;
+      one.disk.is_full = false;
+    });
   }
 
   base::random chance_;
@@ -309,10 +389,11 @@ class trial {
   site site_{group_, servers_};
   moment_counts& reached_;
   std::vector<bool> is_starting_;
-  std::vector<backup> backups_;  // from before the faults
+  std::vector<backup> backups_;           // from before the faults
+  std::optional<time_point> calm_until_;  // no further fault until then, and until all is well again
   std::uint64_t percent_blackouts_ = 0;
   int cuts_ = 0;
-  bool is_stormy_ = false, is_replacing_ = false, is_quiet_ = false;
+  bool is_quiet_ = false;
 };
 
 }  // namespace
@@ -326,7 +407,6 @@ trial_result run_trial(std::uint64_t seed, trial_kind kind, const world::listene
   } catch (const violation& broken) {
     result.violation = broken.what();
   }
-  result.met = one.met();
   result.hash = one.time().hash();
   return result;
 }

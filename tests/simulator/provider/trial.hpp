@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <set>
 #include <string>
 
 #include "simulator/provider/site.hpp"
@@ -19,7 +18,6 @@ enum class trial_kind : std::uint8_t {
 struct trial_result {
   std::string violation;  ///< empty: all promises were kept
   moment_counts reached{};
-  std::set<situation> met;
   std::uint64_t hash = 0;
 };
 

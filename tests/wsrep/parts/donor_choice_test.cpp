@@ -1,12 +1,12 @@
 // Which server gives a joiner its copy, and what is made of a script's address.
-#include "wsrep/sst/donor_choice.hpp"
+#include "wsrep/core/donor_choice.hpp"
 
 #include <gmock/gmock.h>
 
 #include <map>
 #include <set>
 
-#include "wsrep/sst/copy_request.hpp"
+#include "wsrep/core/copy_request.hpp"
 
 namespace hauberk::wsrep {
 namespace {

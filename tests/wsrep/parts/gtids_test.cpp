@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -86,6 +87,21 @@ TEST_F(Gtids, AfterACrashThatLeftNoGtidInTheTablesTheBinaryLogIsAskedForTheRemem
   played.last_logged = {{7, 3}, 60};
   start();
   EXPECT_EQ(played.counter.text(), "7-3-60");
+}
+
+TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
+  names["_Z25wsrep_start_position_initPKc"] = reinterpret_cast<void*>(+[](const char* text) {
+    played.counter = *binlog_gtid::parse(std::strchr(text, ',') + 1);
+    return false;
+  });
+  played.tables = {{7, 3}, 61};
+  start().rest({});
+  played.tables = {};
+  played.last_logged = {{7, 3}, 60};
+  for (int crashes = 0; crashes < 2; ++crashes) {
+    start();
+    EXPECT_EQ(played.counter.text(), "7-3-61");
+  }
 }
 
 TEST_F(Gtids, DomainZeroInTheTablesYieldsToTheConfigurationWithAWarning) {

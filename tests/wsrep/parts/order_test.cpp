@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "support/poll.hpp"
-#include "wsrep/apply/apply_queue.hpp"
+#include "wsrep/sync/apply_queue.hpp"
 #include "wsrep/sync/gate.hpp"
 
 namespace hauberk::wsrep {
@@ -32,7 +32,7 @@ TEST(Gate, who_waits_can_be_stopped) {
   stop = true;
   one.look_again(&stop);
   EXPECT_EQ(waiting.get(), gate::end::stopped);
-  EXPECT_EQ(one.wait(1, nullptr, gate::clock::now()), gate::end::timed_out);
+  EXPECT_EQ(one.wait(1, nullptr, os::now()), gate::end::timed_out);
 }
 
 TEST(Gate, a_start_further_on_wakes_who_waits) {
@@ -44,14 +44,14 @@ TEST(Gate, a_start_further_on_wakes_who_waits) {
 
 // Whoever has woken a thread too late may mean one that has ended: another one has its word by then.
 TEST(Gate, a_wake_that_comes_too_late_opens_nothing) {
-  wake_word* word = nullptr;
-  std::thread([&] { word = &wake_word::mine(); }).join();
+  os::wake_word* word = nullptr;
+  std::thread([&] { word = &os::wake_word::mine(); }).join();
   word->wake();
   gate one;
   one.start(10);
-  std::promise<wake_word*> next;
+  std::promise<os::wake_word*> next;
   auto waiting = std::async(std::launch::async, [&] {
-    next.set_value(&wake_word::mine());
+    next.set_value(&os::wake_word::mine());
     return one.wait(11);
   });
   EXPECT_EQ(next.get_future().get(), word);

@@ -53,7 +53,7 @@ class ReadingDuty : public testing::Test {
 
   struct client {
     std::atomic<int> got{0};
-    std::atomic<wake_word*> sleeper{nullptr};
+    std::atomic<os::wake_word*> sleeper{nullptr};
   };
 
   reading_duty::found read_one() {
@@ -62,7 +62,7 @@ class ReadingDuty : public testing::Test {
     if (one == last) is_over_ = true;
     if (one && *one >= 0) {
       ++all_[static_cast<std::size_t>(*one)].got;
-      if (wake_word* const sleeper = all_[static_cast<std::size_t>(*one)].sleeper) sleeper->wake();
+      if (os::wake_word* const sleeper = all_[static_cast<std::size_t>(*one)].sleeper) sleeper->wake();
     }
     is_read_ = false;
     if (is_over_ || (one && *one % 5 == 4)) return reading_duty::found::obstacle;
@@ -79,7 +79,7 @@ class ReadingDuty : public testing::Test {
   }
   void run_client(std::size_t which, reading_duty::kind kind) {
     client& me = all_[which];
-    wake_word& mine = wake_word::mine();
+    os::wake_word& mine = os::wake_word::mine();
     me.sleeper = &mine;
     for (int round = 1; round <= rounds; ++round) {
       from_.add(static_cast<int>(which));
@@ -90,7 +90,7 @@ class ReadingDuty : public testing::Test {
         duty_.serve(idle, is_over);
         if (is_over()) break;
         duty_.offer(idle, kind);
-        const bool is_woken = mine.sleep(futex::clock::now() + std::chrono::seconds(20));
+        const bool is_woken = mine.sleep(os::now() + std::chrono::seconds(20));
         ASSERT_TRUE(is_woken) << "nobody reads";
       }
       duty_.leave(idle);

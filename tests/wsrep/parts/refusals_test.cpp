@@ -8,7 +8,7 @@
 
 #include "support/certificates.hpp"
 #include "wsrep/certify/refusals.hpp"
-#include "wsrep/folder/mapped_file.hpp"
+#include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -56,7 +56,7 @@ class JudgedPage : public testing::Test {
   }
 
   test::temp_dir folder_;
-  std::deque<mapped_file> mapped_;
+  std::deque<os::mapped_file> mapped_;
   judged_page copy_;
   bool is_copy_open_ = false;
 };
@@ -218,7 +218,7 @@ TEST_F(JudgedPage, of_something_else_says_nothing) {
 
 TEST_F(JudgedPage, is_not_needed) {
   refusals_to_tell one;
-  EXPECT_EQ(mapped_file().open(folder_ / "nowhere/page", judged_page::bytes), nullptr);
+  EXPECT_EQ(os::mapped_file().open(folder_ / "nowhere/page", judged_page::bytes), nullptr);
   one.start({history, 10});
   one.note(11, true);
   EXPECT_EQ(one.is_refused(11), true);

@@ -1,4 +1,4 @@
-#include "wsrep/life/server_life.hpp"
+#include "wsrep/core/server_life.hpp"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "wsrep/life/shared_life.hpp"
+#include "wsrep/core/common.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -15,7 +15,7 @@ server_life synced_server() {
   server_life made;
   made.gain_quorum();
   made.show_view(true);
-  EXPECT_TRUE(made.sync());
+  made.sync();
   return made;
 }
 
@@ -34,7 +34,8 @@ std::vector<reached_life> successors_of(const server_life& from, unsigned givers
                            &server_life::end_taking, &server_life::need_restart})
     add(input);
   add(&server_life::gain_quorum);
-  add(&server_life::sync);
+  if (from.may_sync()) add(&server_life::sync);
+  if (from.is(quorum::held)) add(&server_life::part);
   for (const bool flag : {false, true}) {
     add(&server_life::resync, flag);
     add(&server_life::lose_quorum, flag);
@@ -84,10 +85,10 @@ TEST(ServerLife, StaysSyncedInAHiccupUntilItHasMissedSomething) {
   EXPECT_EQ(one.state(), local_state::synced);
   EXPECT_TRUE(one.counts_on_quorum());
   one.fall_behind();
-  EXPECT_FALSE(one.sync());
+  EXPECT_FALSE(one.may_sync());
   EXPECT_FALSE(one.gain_quorum()) << "the server was not told";
   EXPECT_EQ(one.state(), local_state::joined);
-  EXPECT_TRUE(one.sync());
+  EXPECT_TRUE(one.may_sync());
 }
 
 TEST(ServerLife, IsNotSyncedByAViewThatTheReaderKnowsToBeOver) {
@@ -95,7 +96,7 @@ TEST(ServerLife, IsNotSyncedByAViewThatTheReaderKnowsToBeOver) {
   one.lose_quorum(true);
   one.catch_up();
   ASSERT_TRUE(one.is_primary());
-  EXPECT_FALSE(one.sync());
+  EXPECT_FALSE(one.may_sync());
 }
 
 TEST(ServerLife, ALostQuorumEndsADesyncAndNotACopy) {
@@ -130,13 +131,15 @@ TEST(ServerLife, AServerThatIsStoppedDoesNotEndForARestart) {
   EXPECT_FALSE(one.must_restart());
 }
 
-TEST(SharedLife, TellsOfEachShiftOnce) {
-  std::vector<local_state> told;
-  shared_life one([&](local_state, local_state to) { told.push_back(to); });
+TEST(ServerLife, EachShiftIsAnEffect) {
+  common one;
   EXPECT_TRUE(one.change(&server_life::gain_quorum));
   one.change(&server_life::desync);
   one.change(&server_life::desync);
   one.change(&server_life::leave);
+  std::vector<local_state> told;
+  for (const effect::any& each : one.take_effects())
+    if (const auto* shift = std::get_if<effect::shift>(&each)) told.push_back(shift->to);
   EXPECT_EQ(told, (std::vector{local_state::joined, local_state::donor, local_state::undefined}));
 }
 

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "support/certificates.hpp"
-#include "wsrep/apply/votes.hpp"
 #include "wsrep/certify/key_path.hpp"
 #include "wsrep/certify/write_set.hpp"
 #include "wsrep/folder/position_file.hpp"
@@ -77,122 +76,6 @@ TEST(WriteSet, what_is_cut_off_is_none) {
   received_set got;
   for (std::size_t size = 1; size < 10; ++size) EXPECT_FALSE(read(whole.first(size), got)) << size;
   EXPECT_FALSE(read(whole.first(whole.size() - 1), got));
-}
-
-view three() {
-  view made;
-  for (const char* name : {"a", "b", "c"}) {
-    member one;
-    one.name = name;
-    made.members.push_back(one);
-  }
-  return made;
-}
-
-TEST(Votes, most_of_those_who_apply_a_change_decide) {
-  std::set<position_t> lost;
-  std::vector<std::string> alone;
-  votes one({[](position_t, const ballot&) { return true; }, [&](position_t at) { lost.insert(at); },
-             [](bool) {},
-             [&](const std::string& member, position_t at, std::uint32_t code) {
-               alone.push_back(member + " at " + std::to_string(at) + " with " + std::to_string(code));
-             }});
-  one.begin(three(), true);
-  one.count("a", 5, {1050}, 5);
-  EXPECT_TRUE(lost.empty());
-  one.count("b", 5, {1050}, 5);
-  EXPECT_EQ(lost, std::set<position_t>{5}) << "two have failed, and this one has not";
-  one.count("a", 6, {1050}, 6);
-  one.count("b", 6, {0}, 6);
-  one.count("c", 6, {0}, 6);
-  EXPECT_EQ(lost.size(), 1U);
-  EXPECT_EQ(alone, std::vector<std::string>{"a at 6 with 1050"});
-  one.count("c", 5, {0}, 6);
-  EXPECT_EQ(alone.back(), "c at 5 with 0") << "it has told of it after the others had decided";
-  EXPECT_EQ(alone.size(), 2U);
-}
-
-TEST(Votes, servers_with_different_errors_outvote_nobody_together) {
-  std::set<position_t> lost;
-  votes one({[](position_t, const ballot&) { return true; }, [&](position_t at) { lost.insert(at); },
-             [](bool) {}, [](const std::string&, position_t, std::uint32_t) {}});
-  one.begin(three(), true);
-  for (const position_t at : {5U, 6U, 7U}) {
-    one.count("a", at, {1049}, 4);
-    one.count("b", at, {1050}, 4);
-  }
-  one.count("c", 5, {0}, 4);
-  EXPECT_EQ(one.ask(5, {1049}), votes::tally::succeeded);
-  one.count("c", 6, {1051}, 4);
-  EXPECT_EQ(one.ask(6, {1049}), votes::tally::failed) << "nothing has changed anywhere";
-  one.count("c", 7, {0}, 4, false);
-  EXPECT_EQ(one.ask(7, {1049}), votes::tally::failed) << "an older version has counted so, and has left";
-  EXPECT_TRUE(lost.empty());
-}
-
-TEST(Votes, an_error_that_most_do_not_have_is_of_other_data_and_warnings_are_not) {
-  std::vector<std::string> alone;
-  votes one({[](position_t, const ballot&) { return true; }, [](position_t) { ADD_FAILURE(); }, [](bool) {},
-             [&](const std::string& member, position_t, std::uint32_t) { alone.push_back(member); }});
-  const ballot warned = ballot::of_failure(" Error_code: 1286; Error_code: 1050;");
-  one.begin(three(), true);
-  one.count("a", 5, warned, 4);
-  one.count("b", 5, {1050}, 4);
-  for (const ballot& own : {warned, ballot{1050}, ballot{1286}, ballot::of_failure("no code")})
-    EXPECT_EQ(one.ask(5, own), votes::tally::failed) << own.code;
-  EXPECT_EQ(one.ask(5, {1146}), votes::tally::failed_otherwise);
-  one.count("c", 5, {1146}, 4);
-  EXPECT_EQ(alone, std::vector<std::string>{"c"});
-}
-
-TEST(Votes, on_what_a_server_had_when_it_started_prove_nothing_against_it) {
-  std::set<position_t> lost;
-  votes one({[](position_t, const ballot&) { return true; }, [&](position_t at) { lost.insert(at); },
-             [](bool) {}, [](const std::string&, position_t, std::uint32_t) {}});
-  one.start(5);
-  one.begin(three(), true);
-  for (const position_t at : {5U, 6U})
-    for (const char* voter : {"a", "b"}) one.count(voter, at, {1050}, 6);
-  EXPECT_EQ(lost, std::set<position_t>{6});
-}
-
-TEST(Votes, of_servers_that_are_gone_excuse_a_failure_and_without_any_nobody_knows) {
-  votes one({[](position_t, const ballot&) { return true; }, [](position_t) { ADD_FAILURE(); }, [](bool) {},
-             [](const std::string&, position_t, std::uint32_t) { ADD_FAILURE(); }});
-  one.count("a", 5, {1050}, 4);
-  view back = three();
-  back.start = 9;
-  back.joined = {"a", "b", "c"};
-  one.begin(back, true);
-  one.hear_answer("a", 6);
-  for (const char* voter : {"b", "c"}) one.count(voter, 6, {1050}, 4);
-  EXPECT_EQ(one.ask(5, {1050}), votes::tally::failed);
-  EXPECT_EQ(one.ask(6, {1050}), votes::tally::unknown) << "the tables of a have it";
-  for (const char* voter : {"b", "c", "a"}) one.count(voter, 7, {1050}, 4);
-  EXPECT_EQ(one.ask(7, {1050}), votes::tally::failed) << "no server had come so far, and it fails at all";
-  one.count("b", 8, {1050}, 4);
-  one.count("a", 8, {0}, 4);
-  EXPECT_EQ(one.ask(8, {1050}), votes::tally::unknown);
-}
-
-TEST(Votes, a_ballot_that_went_with_the_quorum_is_cast_again) {
-  std::vector<position_t> cast;
-  const auto send = [&](position_t at, const ballot&) {
-    cast.push_back(at);
-    return true;
-  };
-  votes one({send, [](position_t) {}, [](bool) {}, [](const std::string&, position_t, std::uint32_t) {}});
-  one.begin(three(), true);
-  for (const position_t at : {5U, 6U}) one.count("a", at, {1050}, 6);
-  one.note_counted(5);
-  one.lose_sent();
-  one.pay(6);
-  EXPECT_EQ(cast, (std::vector<position_t>{5, 6, 6}));
-}
-
-TEST(Votes, the_last_error_code_counts) {
-  EXPECT_EQ(ballot::of_failure("a, Error_code: 1; b, Error_code: 1050;").code, 1050U);
-  EXPECT_EQ(ballot::of_failure("no number").code, 1U);
 }
 
 TEST(AllowList, is_for_those_who_come) {

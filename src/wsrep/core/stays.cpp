@@ -1,0 +1,220 @@
+#include "wsrep/core/stays.hpp"
+
+#include <algorithm>
+
+#include "base/assert.hpp"
+#include "wsrep/core/copy_request.hpp"
+
+namespace hauberk::wsrep {
+
+void stays::connect(bool founds) {
+  HAUBERK_ASSERT(!is_connecting_, "a server connects twice at once");
+  common_.change(&server_life::connect);
+  way_ = founds ? way::founding : way::joining;
+  is_connecting_ = true;
+  has_dump_ = false;
+}
+
+void stays::leave() {
+  common_.change(&server_life::leave);
+  common_.add(effect::order::stop_joining);
+}
+
+void stays::answer_connect(abi::status with) {
+  if (std::exchange(is_connecting_, false)) common_.add(effect::answer_connect{with});
+}
+
+bool stays::can_refill(const found_data& data) const {
+  return !common_.life().has_failed() && data.sst_method == "mysqldump";
+}
+
+// ---- the way in ----
+
+std::optional<stays::plan> stays::begin(const found_data& data) {
+  stay_ = {.may_found = way_ == way::founding && is_chosen(data)};
+  if (comes_from_galera_ && way_ == way::founding && !stay_.may_found) {
+    give_up(
+        "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its Galera "
+        "cluster, or all were killed, and others may have newer data. Start the server whose " +
+        path_ +
+        " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
+        "server with the highest position (mariadbd --wsrep-recover shows it)");
+    return std::nullopt;
+  }
+  if (has_been_in_ && data.is_unplaced && way_ == way::joining) {  // the others may be waiting for these data
+    restart(
+        "this server has failed, and only its tables know their position. It ends, and joins with that at "
+        "its "
+        "next start");
+    return std::nullopt;
+  }
+  if (comes_from_galera_ && data.here)
+    common_.say(log_level::info, "takes over from Galera at position " + std::to_string(data.here->position) +
+                                     " of " + to_string(data.here->history));
+  const bool is_by_copy = way_ == way::by_copy;
+  return plan{!is_by_copy, stay_.may_found, is_by_copy, data.is_unplaced, comes_from_galera_};
+}
+
+// Operators and their tools decide that nobody has more: they write the 1 into grastate.dat, or delete it.
+// Galera leaves the 1 in a file that it marks as useless.
+bool stays::is_chosen(const found_data& data) {
+  if (data.file) return data.file->may_found && (data.file->is_own || !data.file->history.is_nil());
+  if (data.is_file_missing && data.here)
+    common_.say(log_level::warning, "Could not open state file for reading: " + path_ +
+                                        ": this server may begin a new cluster now, and then data that only "
+                                        "others have is lost");
+  return data.is_file_missing;
+}
+
+bool stays::replays(const found_data& data) const {
+  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change);
+}
+
+bool stays::accept_copy(const recovered_position& at, const found_data& data) {
+  if (data.has_lone_commits && data.history != at.history) {
+    stay_.why =
+        "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
+        "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
+        "To give them up, remove " +
+        path_ + " and start it again";
+  } else if (data.sst_method == "skip") {
+    stay_.why = skip_refusal;
+  } else {
+    answer_connect(abi::ok);  // the server starts its script from an applier
+    return true;
+  }
+  stay_.has = copy::refused;
+  common_.add(effect::order::stop_joining);
+  return false;
+}
+
+// The history did not lead on from the dump before: see `end`.
+bool stays::begin_copy() {
+  common_.change(&server_life::begin_taking);
+  return std::exchange(has_dump_, false);
+}
+
+// The server names the last transaction in its tables; the donor had applied all up to `at` before, and may
+// have come into a newer history since. A custom script may have brought something older, such as a backup.
+recovered_position stays::end_copy(const recovered_position& at, const recovered_position& upto,
+                                   const std::string& method) {
+  const bool is_stock = is_stock_method(method), is_of_history = upto.history == at.history;
+  const recovered_position here = is_stock && is_of_history ? std::max(upto, at) : upto;
+  stay_.has = (is_of_history ? here.position < at.position : is_stock) ? copy::unforeseen : copy::taken;
+  has_dump_ = method == "mysqldump";
+  common_.change(&server_life::end_taking);
+  common_.add(effect::keep{[here](folder_state& data) {
+    data.end_copy(here);
+    return true;
+  }});
+  return here;
+}
+
+// The server's script does not begin again with another donor.
+void stays::lose_copy(const std::string& why) {
+  stay_.has = copy::broken;
+  stay_.why = why;
+  common_.add(effect::order::stop_joining);
+}
+
+bool stays::fail_to_join(const error& why) {
+  const bool stays_up = !common_.life().is_leaving();
+  if (stay_.has == copy::unforeseen) {  // the history may lead on from there all the same
+    stay_.has = copy::taken;
+    return true;
+  }
+  if (stay_.has == copy::broken && stays_up) {
+    // The server asks for one copy only. It would wait for its script for ever, or end with an exit code.
+    restart("Will never receive state. Need to abort. The copy of the state broke off: " + stay_.why +
+            ". This server ends, and tries again at its next start");
+  } else if (stay_.has == copy::taken && why.code == errc::state_transfer_needed && stays_up) {
+    restart(why.text + ". This server ends, and takes a copy at its next start");
+  } else if (stay_.has == copy::none && way_ == way::founding && why.code == errc::refused) {
+    give_up("It may not be safe to bootstrap the cluster from this node: " + why.text +
+            ". If no other server has newer data, write safe_to_bootstrap: 1 to " + path_ +
+            " and start this one again");
+  } else {
+    give_up(stay_.why.empty() ? why.text : stay_.why);
+  }
+  return false;
+}
+
+void stays::give_up(const std::string& why) {
+  if (!is_connecting_) return failures_.fail(why);
+  common_.say(common_.life().is_leaving() ? log_level::info : log_level::error, why);
+  answer_connect(abi::node_failed);
+}
+
+void stays::restart(const std::string& why) {
+  common_.say(log_level::error, why);
+  common_.add(effect::order::end_for_restart);
+}
+
+bool stays::enter(const std::optional<recovered_position>& here, bool may_have_parts,
+                  std::vector<std::string> members) {
+  HAUBERK_ASSERT(stay_.why.empty(), "a server joins without the copy that it needs");
+  const bool is_copy = stay_.has != copy::none;
+  comes_from_galera_ = false;
+  has_been_in_ = true;
+  views_.start({here, is_copy, may_have_parts, std::move(members)});
+  answer_connect(abi::ok);
+  return is_copy;
+}
+
+// ---- the way out ----
+
+void stays::need_copy(const std::string& why, const found_data& data) {
+  if (common_.life().has_failed()) return;  // it has said why, and leaves
+  stay_.leaves_for_copy = common_.life().is_holding() || can_refill(data);
+  if (stay_.leaves_for_copy) {
+    common_.say(log_level::info, why + ": this server takes a copy of the state");
+  } else {
+    common_.say(log_level::error,
+                why + ". This server ends, and takes a copy of the state at its next start");
+    common_.change(&server_life::need_restart);
+  }
+  common_.add(effect::order::leave_group);
+}
+
+bool stays::end(const farewell& last, position_t last_message, const found_data& data) {
+  const server_life& life = common_.life();
+  effect::show_last view = views_.end(last_message);
+  common_.add(effect::order::forget_group);
+  votes_.stop();
+  const bool has_failed = last.reason && !life.is_leaving();
+  const bool needs_copy = has_failed && last.reason == errc::state_transfer_needed;
+  // A service manager would start it at once, and no person would have decided about its data.
+  const bool keeps_data = needs_copy && (last.is_overruled || data.has_lone_commits);
+  const bool can_take = life.is_holding() || (can_refill(data) && !keeps_data);
+  if ((stay_.leaves_for_copy || (needs_copy && can_take)) && !life.is_leaving() && !life.has_failed()) {
+    way_ = way::by_copy;
+    if (life.is_holding()) {
+      common_.add(effect::order::discard_tasks);
+      common_.change(&server_life::end_holding);
+      return true;
+    }
+    // At a last view the server drops the fragments of transactions that it has, and later reads those of the
+    // dump. It is connected again at once: else it would not tell the provider when it is shut down.
+    common_.say(log_level::info, "this server takes a dump (wsrep_sst_method=mysqldump), and joins again");
+    common_.add(view);
+    common_.add(effect::connect_again{views_.history()});
+    has_dump_ = false;
+    return true;
+  }
+  common_.change(&server_life::end_holding);
+  if (needs_copy && !keeps_data) common_.change(&server_life::need_restart);
+  if (has_failed && !life.has_failed())
+    common_.say(
+        log_level::error,
+        "this server is out of the group: " + last.text +
+            (keeps_data   ? ". The others were forced to go on without it, and may lack transactions that "
+                            "it has. It keeps its data: save what is needed, then start it again"
+             : needs_copy ? ". It ends, and takes a copy of the state at its next start"
+                          : ""));
+  view.is_failure = has_failed;
+  common_.add(view);
+  common_.add(effect::order::close_queue);
+  return false;
+}
+
+}  // namespace hauberk::wsrep

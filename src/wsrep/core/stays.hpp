@@ -1,0 +1,115 @@
+// How each stay in the group begins and ends: with which data the server joins, whether it takes a copy, and
+// what becomes of it once it is out.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "hauberk/result.hpp"
+#include "wsrep/core/failures.hpp"
+#include "wsrep/core/views.hpp"
+#include "wsrep/core/votes.hpp"
+
+namespace hauberk::wsrep {
+
+/// What the shell has looked up of the server's data.
+struct found_data {
+  std::optional<recovered_position> here;  ///< see `folder_state`, as the next ones
+  uuid history{};
+  bool is_apart = false, is_cut_in_change = false, has_lone_commits = false, is_unplaced = false;
+  std::optional<saved_position> file{};  ///< grastate.dat
+  bool is_file_missing = false;
+  std::string sst_method{};
+};
+
+class stays {
+ public:
+  stays(common& shared, failures& failed, votes& errors, views& shown, std::string position_path)
+      : common_(shared), failures_(failed), votes_(errors), views_(shown), path_(std::move(position_path)) {}
+
+  /// The server has loaded the provider. `file`: grastate.dat.
+  void load(const std::optional<saved_position>& file, bool has_galera_cache) {
+    comes_from_galera_ = file && !file->is_own && has_galera_cache;
+  }
+  /// It waits in `connect`. `founds`: --wsrep-new-cluster.
+  void connect(bool founds);
+  /// It disconnects, or is told to stop.
+  void leave();
+
+  /// For `group::join`.
+  struct plan {
+    bool may_bootstrap = false;  ///< `pc.bootstrap` counts as it is configured
+    bool may_found = false;      ///< an operator has chosen these data
+    bool asks_for_copy = false, has_unplaced_state = false;
+    bool takes_over = false;  ///< from Galera: its group goes on, and what this provider knew of one is over
+  };
+  /// Nothing: it does not join.
+  [[nodiscard]] std::optional<plan> begin(const found_data& data);
+  /// Whether it rebuilds the certifier's index from its history file.
+  [[nodiscard]] bool replays(const found_data& data) const;
+  /// With that index: whether the group may go on from the end of that file.
+  [[nodiscard]] bool claims_file(const found_data& data) const { return stay_.may_found || !data.is_apart; }
+
+  // A copy, while it joins.
+  /// A donor offers one from that position. False: this server keeps its data.
+  [[nodiscard]] bool accept_copy(const recovered_position& at, const found_data& data);
+  /// The server is about to be asked for its request. True: it needs a last view first.
+  [[nodiscard]] bool begin_copy();
+  /// `upto`: as the server's script names it. Returns the position of the data.
+  recovered_position end_copy(const recovered_position& at, const recovered_position& upto,
+                              const std::string& method);
+  void lose_copy(const std::string& why);
+
+  /// True: it tries again, with the position of its copy.
+  [[nodiscard]] bool fail_to_join(const error& why);
+  /// It has joined. Returns whether with a copy.
+  bool enter(const std::optional<recovered_position>& here, bool may_have_parts,
+             std::vector<std::string> members);
+
+  /// See `sequence_taker::tries_again`. Its history file may have reached its tables by now.
+  [[nodiscard]] bool try_again() {
+    return common_.life().is_holding() && !std::exchange(has_tried_again_, true);
+  }
+  /// The sequence cannot go on without a copy.
+  void need_copy(const std::string& why, const found_data& data);
+  /// True: another stay follows, for a copy. `last_message`: see `views::end`.
+  [[nodiscard]] bool end(const farewell& last, position_t last_message, const found_data& data);
+
+ private:
+  /// Whether its method fills a server whose tables are open.
+  [[nodiscard]] bool can_refill(const found_data& data) const;
+  [[nodiscard]] bool is_chosen(const found_data& data);
+  void answer_connect(abi::status with);
+  void give_up(const std::string& why);
+  void restart(const std::string& why);
+
+  enum class way : std::uint8_t { joining, founding, by_copy };
+  enum class copy : std::uint8_t {
+    none,
+    refused,  ///< by this server
+    broken,
+    taken,
+    unforeseen,  ///< taken, and not from the position that the group has offered
+  };
+  struct stay {
+    bool may_found = false;
+    copy has = copy::none;
+    std::string why{};  // it was refused, or has broken off
+    bool leaves_for_copy = false;
+  };
+
+  common& common_;
+  failures& failures_;
+  votes& votes_;
+  views& views_;
+  const std::string path_;
+  way way_ = way::joining;
+  stay stay_;
+  bool is_connecting_ = false;
+  bool has_been_in_ = false, has_tried_again_ = false;
+  bool comes_from_galera_ = false;
+  bool has_dump_ = false;  // the server has taken one, and has had no last view since
+};
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,231 @@
+#include "wsrep/core/views.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::wsrep {
+
+// A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
+// none.
+void views::start(const origin& from) {
+  const recovered_position at = from.here.value_or(recovered_position());
+  stay_ = {.last = at.position, .named = from.members, .founds = !from.here};
+  stay_.fragments.start(from.is_copy || from.may_have_parts);
+  history_ = at.history;
+  if (from.is_copy || last_message_ == 0 || last_message_ > at.position) last_message_ = at.position;
+  votes_.start(at);
+  common_.add(effect::start_at{at.position});
+  if (!from.here || from.is_copy) return;
+  common_.change(&server_life::begin_holding);
+  common_.add(effect::introduce{at});
+}
+
+effect::show_last views::end(position_t last_message) {
+  if (last_message != 0) last_message_ = last_message;
+  common_.change(&server_life::end_stay);
+  return {stay_.last, last_message_, cluster_.members.size() == 1};
+}
+
+// ---- messages ----
+
+bool views::take_set(position_t at, bool has_passed, bool is_part) {
+  stay_.last = at;
+  has_had_parts_ = has_had_parts_ || is_part;
+  if (!has_passed) return false;
+  if (!std::exchange(stay_.has_set, true)) queue_change(&folder_state::run);
+  return stay_.half.note_commit(common_);
+}
+
+bool views::take_note(const ordered& one, const wire::Message& said, position_t applied) {
+  stay_.last = one.at;
+  if (stay_.fragments.take_denial(one.sender, said.no_parts_before()))
+    queue_change(&folder_state::forget_earlier_parts);
+  if (said.answers() != 0) votes_.hear_answer(one.sender, said.seen());
+  if (said.has_ballot()) {
+    const wire::Ballot& cast = said.ballot();
+    if (one.is_mine) votes_.note_counted(one.sender, cast.position());
+    const auto others = cast.others().begin();
+    const int count = std::min(cast.others_size(), static_cast<int>(ballot::others_max));
+    votes_.count(one.sender, cast.position(), {cast.code(), {others, others + count}}, applied,
+                 cast.by_code());
+  }
+  if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;
+  show({{history_, one.at}, std::exchange(stay_.returned, 0), abi::primary, cluster_.members}, true);
+  catching_up_.begin();
+  return true;
+}
+
+views::news views::end_event(bool is_sound, position_t applied) {
+  votes_.pay(applied);
+  catching_up_.note_read(stay_.last, is_sound);
+  return {stay_.view_number, stay_.returned, stay_.owes_returned && life().counts_on_quorum()};
+}
+
+// ---- without a quorum ----
+
+bool views::note_missed(bool is_taken_back, instant now) {
+  common_.change(&server_life::fall_behind);
+  return stay_.pause.note_progress(is_taken_back, now);
+}
+
+void views::lose_quorum(const surroundings& around, bool is_awaited) {
+  stay_.pause.end();
+  common_.change(&server_life::lose_quorum, is_awaited);
+  stay_.returned = 0;
+  common_.add(effect::order::tell_no_quorum);
+  cluster_.weight = 0;
+  stay_.reached.emplace();
+  show_reach(around);
+}
+
+void views::handle_time(const surroundings& around) {
+  if (!life().awaits_quorum() || life().is_leaving()) return;
+  const hiccup::step next = stay_.pause.next_step(around.rules, around.now);
+  if (next == hiccup::step::force_half) common_.add(effect::order::force_half);
+  if (next == hiccup::step::tell && life().is(quorum::hiccup)) lose_quorum(around, true);
+  if (stay_.reached && around.now >= stay_.reach_due) show_reach(around);
+}
+
+void views::end_forcing(bool is_forced, const surroundings& around) {
+  if (is_forced) {
+    stay_.pause.note_force(around.now);
+    stay_.half.note_force(common_);
+  } else if (life().is(quorum::hiccup)) {
+    lose_quorum(around, true);
+  }
+}
+
+void views::show_reach(const surroundings& around) {
+  stay_.reach_due = around.now + std::chrono::milliseconds(250);
+  const std::vector<server_card> cards = around.linked.cards(own_);
+  if (std::exchange(stay_.reached, servers_in(cards)) == servers_in(cards)) return;
+  cluster_.in_reach = cards;
+  common_.add(effect::show{.image = {{}, 0, abi::non_primary, cards}, .has_quorum = false});
+}
+
+bool views::desync() {
+  if (cluster_.in_reach.empty()) common_.change(&server_life::desync);
+  return cluster_.in_reach.empty();
+}
+
+// ---- views ----
+
+void views::take_view(const view& now, const surroundings& around) {
+  if (!now.primary) {
+    if (now.members.empty()) return lose_quorum(around, false);  // the sequencer says that it cannot go on
+    if (life().is(quorum::held) && stay_.pause.begin(around.rules, around.now))
+      common_.change(&server_life::begin_hiccup);
+    if (!life().is(quorum::hiccup)) lose_quorum(around, true);
+    return;
+  }
+  common_.change(&server_life::end_holding);
+  const bool is_known =
+      now.start <= stay_.last;  // the one that it had before: it has no position to be shown at
+  if (life().is(quorum::hiccup) && !is_known && !stay_.pause.is_forcing() && !is_seamless(now))
+    lose_quorum(around, true);
+  const bool was_hiccup = life().is(quorum::hiccup);
+  stay_.pause.end();
+  stay_.reached.reset();
+  cluster_.in_reach.clear();
+  cluster_.weight = weight_of(now);
+  const bool is_back = common_.change(&server_life::gain_quorum);
+  if (is_known && !was_hiccup) stay_.returned = now.number;
+  if (is_back || is_known || was_hiccup) {  // what nobody waits for may have gone with the quorum
+    common_.add(effect::order::resend_rollbacks);
+    votes_.lose_sent();
+    stay_.owes_returned = stay_.returned != 0;
+  }
+  if (was_hiccup && life().state() == local_state::joined) catching_up_.begin();
+  if (!is_known) enter(now, std::exchange(stay_.returned, 0) != 0 || is_back, around);
+}
+
+/// `is_owed`: the server has been told that it has no quorum, or has not been shown any view.
+void views::enter(const view& now, bool is_owed, const surroundings& around) {
+  stay_.view_number = now.number;
+  stay_.half.take(now, around.rules.ignores_split_brain, common_);
+  const bool is_shown = is_owed || is_told(now);
+  if (stay_.founds) {
+    common_.add(effect::start_at{stay_.last = now.start - 1});
+    if (last_message_ == 0) last_message_ = now.start;
+  }
+  begin_view(now, true, around);
+  cluster_.members = sorted_cards(now);
+  if (is_shown)
+    show({{now.history, now.start}, now.number, abi::primary, cluster_.members}, true);
+  else
+    common_.add(effect::pass{now.start, now.start});
+  if (stay_.fragments.take_view(now, own_.text())) queue_change(&folder_state::forget_earlier_parts);
+  if (is_owed) catching_up_.begin();
+}
+
+// From before this server came back. It ends what was sent in parts by those who left, itself among them.
+//
+// With a quorum it is the view that has let this server go. The data end before it: the server is shown it
+// when it comes back.
+void views::take_past_view(const view& then, const surroundings& around) {
+  const bool is_beginning = then.history != history_ || then.joined.size() == then.members.size();
+  if (life().is(quorum::held) && !is_beginning) {
+    common_.change(&server_life::part);
+    return common_.add(effect::lose{then.start});
+  }
+  if (life().counts_on_quorum() &&
+      (stay_.returned != 0 || may_have_parts() || !is_seamless(then) || life().is(quorum::held)))
+    lose_quorum(around, true);
+  stay_.reached.reset();
+  common_.change(&server_life::catch_up);
+  const bool is_shown = is_told(then) && (is_beginning || may_have_parts());
+  begin_view(then, false, around);
+  // What was sent before it was removed is here by now, or was never ordered.
+  if (find_own(then, own_) == nullptr) common_.add(effect::order::end_parts);
+  if (is_shown)
+    show({{then.history, then.start}, then.number, abi::primary, sorted_cards(then)}, false);
+  else
+    common_.add(effect::pass{then.start, then.start});
+}
+
+void views::begin_view(const view& now, bool is_own, const surroundings& around) {
+  stay_.before_view = std::exchange(stay_.last, now.start);
+  // What was skipped, and the views that a founder left with.
+  common_.add(effect::pass{stay_.before_view + 1, now.start - 1});
+  history_ = now.history;
+  votes_.begin(now, is_own);
+  const auto names = around.rules.is_durable ? servers_of(now) : std::vector<std::string>();
+  if (std::exchange(stay_.named, names) != names)
+    queue_change([names](folder_state& data) { return data.set_members(names); });
+}
+
+// A server takes a primary view with the same members as the one before for a group that had died, and ends
+// all transactions that are sent in parts. So it is shown another one in between.
+void views::show(view_image image, bool has_quorum) {
+  const std::set<uuid> servers = servers_in(image.members);
+  if (std::exchange(stay_.shown, servers) == servers && (life().is_primary() || may_have_parts())) {
+    view_image between = image;
+    between.members.push_back(server_card::unknown());
+    common_.add(effect::show{.image = std::move(between), .behind = stay_.before_view});
+  }
+  const position_t at = image.at.position;
+  common_.add(effect::show{std::move(image), at, stay_.before_view,
+                           has_quorum ? std::optional(true) : std::nullopt,
+                           has_quorum && std::exchange(stay_.founds, false)});
+}
+
+// Whether the server can go on behind this view as if it had never been away. If the others have removed it
+// meanwhile, they have ended what it had sent in parts.
+bool views::is_seamless(const view& now) const {
+  if (now.history != history_) return false;
+  const member* const own = find_own(now, own_);
+  const bool has_kept_seat = own != nullptr && std::ranges::find(now.joined, own->name) == now.joined.end();
+  return has_kept_seat || (!may_have_parts() && now.joined.size() != now.members.size());
+}
+
+// A view in which only weights are others is none for servers.
+bool views::is_told(const view& now) const {
+  return !now.joined.empty() || !now.left.empty() || !now.lost.empty() || !now.evicted.empty() ||
+         now.history != history_;
+}
+
+void views::queue_change(std::function<bool(folder_state&)> change) {
+  common_.add(effect::keep{std::move(change), true});
+}
+
+}  // namespace hauberk::wsrep

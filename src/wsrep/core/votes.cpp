@@ -1,0 +1,230 @@
+#include "wsrep/core/votes.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "base/assert.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+constexpr std::size_t remembered_max = 1024;
+
+/// Of a change where one server stands alone, `code` being its error.
+std::string how_it_went(const std::string& where, std::uint32_t code) {
+  if (code == 0) return " succeeded " + where + ", and failed at most servers";
+  return " failed " + where + " with error " + std::to_string(code) + ", and not so at other servers";
+}
+
+template <typename Map>
+void forget_oldest(Map& of) {
+  while (of.size() > remembered_max) of.erase(of.begin());
+}
+
+}  // namespace
+
+bool votes::poll::is_against(const ballot& one) const {
+  if (one.has_failed() != (end == tally::failed)) return true;
+  return !majority.empty() &&
+         std::ranges::none_of(majority, [&](const ballot& each) { return one.is_like(each); });
+}
+
+void votes::cast(position_t at, const ballot& own) {
+  common_.add(effect::order::read_on);
+  own_[at] = owed_[at] = own;
+  forget_oldest(own_);
+  polls_.try_emplace(at);
+  is_quiet_ = false;
+  ++waiting_;
+  pay(0);
+}
+
+bool votes::is_decided(position_t at) const {
+  const auto one = polls_.find(at);
+  return one == polls_.end() || one->second.end || is_stopping_ || common_.life().has_failed();
+}
+
+votes::tally votes::conclude(position_t at) {
+  HAUBERK_ASSERT(waiting_ != 0 && is_decided(at), "a vote ends that is open, or that nobody waits for");
+  if (--waiting_ == 0) common_.add(effect::order::read_as_usual);
+  const poll& one = polls_[at];
+  const ballot own = own_[at];
+  tally end = one.end.value_or(tally::unknown);
+  if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
+  if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
+  if (end != tally::unknown || common_.life().has_failed()) return end;
+  common_.change(&server_life::need_restart);
+  failures_.fail(
+      "the change at position " + std::to_string(at) + " failed here with error " + std::to_string(own.code) +
+      ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy "
+      "of the state, unless no other has newer data");
+  return end;
+}
+
+// Both kinds begin with the words that watchers of Galera's logs look for.
+void votes::fail_alone(position_t at, std::uint32_t code) {
+  const std::string change = to_string(history_) + ":" + std::to_string(at);
+  const std::string outvoted =
+      code != 0 ? "" : "Vote 0 (success) on " + change + " is inconsistent with group. Leaving cluster. ";
+  failures_.fail_for_good(outvoted + "Inconsistency detected: Inconsistent by consensus on " + change +
+                          ": the data of this server differ from the others'. This change" +
+                          how_it_went("here", code));
+}
+
+void votes::start(const recovered_position& here) {
+  history_ = here.history;
+  started_at_ = here.position;
+  is_member_ = is_stopping_ = false;
+  polls_.clear();
+  voters_.clear();
+  seen_.clear();
+  own_.clear();
+  owed_.clear();
+  sent_.clear();
+}
+
+void votes::begin(const view& now, bool is_own) {
+  history_ = now.history;
+  is_member_ = is_member_ || is_own;
+  std::map<std::string, position_t, std::less<>> voters;
+  for (const member& one : now.members) {
+    if (one.arbitrator) continue;
+    for (auto& [at, each] : polls_)  // the group names a sender by its id until it has seen it in a view
+      if (const auto cast = each.ballots.extract(one.id)) each.ballots.emplace(one.name, cast.mapped());
+    const auto known = voters_.find(one.name);
+    const bool is_new = std::ranges::find(now.joined, one.name) != now.joined.end();
+    voters[one.name] = is_new ? now.start : known == voters_.end() ? 0 : known->second;
+  }
+  voters_ = std::move(voters);
+  std::erase_if(seen_, [&](const auto& each) {
+    const auto since = voters_.find(each.first);
+    return since == voters_.end() || since->second == now.start;
+  });
+  for (auto& [at, one] : polls_) decide(at, one);
+}
+
+void votes::hear_answer(std::string_view voter, position_t seen) {
+  if (!voters_.contains(voter)) return;
+  seen_[std::string(voter)] = seen;
+  for (auto& [at, one] : polls_)
+    if (!one.ballots.empty()) decide(at, one);
+}
+
+void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
+                  bool is_by_code) {
+  if (at <= started_at_) return;
+  poll& one = polls_[at];
+  is_quiet_ = false;
+  one.is_by_code = one.is_by_code && is_by_code;
+  if (one.ballots.empty()) owed_.emplace(at, ballot());  // an error of its own was told before
+  const bool is_news = one.ballots.emplace(voter, cast).second;
+  if (const auto since = voters_.find(voter); is_news && (since == voters_.end() || since->second < at)) {
+    ++one.first_ballots;
+    if (cast.has_failed()) ++one.first_errors;
+  }
+  if (!one.end)
+    decide(at, one);
+  else if (is_news && one.is_by_voters && one.is_against(cast))
+    unlike_.emplace(std::pair(at, std::string(voter)), cast.code);
+  if (polls_.size() > remembered_max && waiting_ == 0) forget_oldest(polls_);
+  pay(applied);
+}
+
+// Servers that fail with different errors have different data, so they outvote nobody together: the largest
+// number with one error stands against those that could apply it, and these win a tie. Among failures only a
+// majority proves anything.
+void votes::decide(position_t at, poll& one) {
+  if (one.end) return;
+  std::size_t voters = 0, succeeded = 0;
+  std::vector<ballot> failures;
+  for (const auto& [name, since] : voters_) {
+    if (since >= at) continue;
+    ++voters;
+    const auto cast = one.ballots.find(name);
+    if (cast == one.ballots.end()) continue;
+    if (cast->second.has_failed())
+      failures.push_back(one.is_by_code ? cast->second : ballot{ballot::unnamed});
+    else
+      ++succeeded;
+  }
+  if (voters == 0) return decide_without_voters(at, one);
+  std::vector<ballot> alike = most_alike(failures);
+  const bool is_majority = 2 * alike.size() > voters;
+  // Only what an older version decides, too, is decided before all have voted.
+  if (succeeded + failures.size() < voters && !is_majority && 2 * succeeded < voters) return;
+  one.end = alike.size() > succeeded ? tally::failed : tally::succeeded;
+  one.is_by_voters = true;
+  if (is_majority) one.majority = std::move(alike);
+  for (const auto& [name, cast] : one.ballots)
+    if (one.is_against(cast)) unlike_.emplace(std::pair(at, name), cast.code);
+}
+
+// All who were members at that position are gone. The ballots that they have left can excuse a failure, but
+// they prove nobody's data wrong. If they have left none, perhaps no server had come so far before all
+// crashed. Then it is excused if it fails at all members, none of which has it in its tables already.
+void votes::decide_without_voters(position_t at, poll& one) {
+  bool has_failed = one.first_ballots != 0 && one.first_errors == one.first_ballots;
+  if (one.first_ballots == 0) {
+    std::size_t failures = 0, successes = 0;
+    for (const auto& [name, since] : voters_) {
+      const auto cast = one.ballots.find(name);
+      const auto seen = seen_.find(name);
+      if (cast != one.ballots.end())
+        ++(cast->second.has_failed() ? failures : successes);
+      else if (seen != seen_.end() && seen->second >= at)
+        ++successes;
+    }
+    has_failed = failures != 0 && failures == voters_.size();
+    if (!has_failed && (successes == 0 || !is_member_)) return;
+  } else if (!is_member_) {
+    return;
+  }
+  one.end = has_failed ? tally::failed : tally::unknown;
+}
+
+// Who leaves is named: else its own log alone would say why.
+void votes::pay(position_t applied) {
+  if (is_quiet_) return;
+  for (const auto& [at, own] : std::map(owed_)) {
+    if (!own.has_failed() && at > applied) continue;
+    owed_.erase(at);
+    if (!own.has_failed() && own_.contains(at)) continue;
+    sent_[at] = own;
+    forget_oldest(sent_);
+    common_.add(effect::send_ballot{at, own});
+  }
+  is_quiet_ = owed_.empty();
+  for (const auto& [at, one] : polls_) {
+    if (!one.end || (one.end == tally::failed && at > applied))
+      is_quiet_ = false;
+    else if (one.end == tally::failed && one.is_by_voters && !own_.contains(at) &&
+             !common_.life().is_inconsistent())
+      fail_alone(at, 0);
+  }
+  for (const auto& [whose, code] : std::exchange(unlike_, {}))
+    if (whose.second != own_name_)
+      common_.say(log_level::info,
+                  whose.second +
+                      " leaves the group, since its data differ from the others': the change at position " +
+                      std::to_string(whose.first) + how_it_went("there", code) +
+                      ". Start it again, and it takes a new copy of the state");
+}
+
+void votes::note_counted(std::string_view own_name, position_t at) {
+  own_name_ = own_name;
+  sent_.erase(at);
+}
+
+void votes::note_unsent(position_t at, const ballot& own) {
+  owed_.emplace(at, own);
+  is_quiet_ = false;
+}
+
+void votes::lose_sent() {
+  if (!sent_.empty()) is_quiet_ = false;
+  owed_.merge(sent_);
+  sent_.clear();
+}
+
+}  // namespace hauberk::wsrep

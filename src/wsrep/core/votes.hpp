@@ -1,0 +1,94 @@
+// Errors while applying, put to the vote: a change that fails everywhere in the same way (a table that is
+// there already) is nobody's fault, but a server that alone fails, or alone does not, has other data than the
+// rest. Ballots are messages of the group, so all count the same.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "hauberk/events.hpp"
+#include "wsrep/core/ballot.hpp"
+#include "wsrep/core/failures.hpp"
+
+namespace hauberk::wsrep {
+
+class votes {
+ public:
+  votes(common& shared, failures& failed) : common_(shared), failures_(failed) {}
+
+  enum class tally {
+    failed,            ///< at all servers, or in one way at more than it succeeded at
+    failed_otherwise,  ///< at most servers in one way, which is not this server's
+    succeeded,         ///< at enough servers
+    unknown,           ///< those who applied it first are gone, or this server stops
+  };
+  /// This server has failed there, and one of its threads waits until that `is_decided`.
+  void cast(position_t at, const ballot& own);
+  [[nodiscard]] bool is_decided(position_t at) const;
+  /// Ends that wait. The server fails, unless the answer is `failed`.
+  tally conclude(position_t at);
+  [[nodiscard]] bool is_waited_for() const { return waiting_ != 0; }
+  /// `pay` may have something to do.
+  [[nodiscard]] bool is_open() const { return !is_quiet_; }
+
+  // By the reader, in the order of the stream.
+  /// What came up to here is in this server's data already, or in its copy.
+  void start(const recovered_position& here);
+  /// `is_own`: this server is in it.
+  void begin(const view& now, bool is_own);
+  /// `applied`: everything up to here was applied at this server, but for what it has told of. `is_by_code`:
+  /// that voter counts different errors apart, as this version does.
+  void count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
+             bool is_by_code = true);
+  /// That member answers a view, and has committed everything up to `seen`.
+  void hear_answer(std::string_view voter, position_t seen);
+  /// More was applied: ballots that are owed go out.
+  void pay(position_t applied);
+  /// This server's own ballot has come back.
+  void note_counted(std::string_view own_name, position_t at);
+  void note_unsent(position_t at, const ballot& own);
+  /// Those that have not may have gone with the quorum: they are owed again.
+  void lose_sent();
+  /// Nobody waits any more, until `start`.
+  void stop() { is_stopping_ = true; }
+
+ private:
+  struct poll {
+    std::map<std::string, ballot, std::less<>> ballots;
+    std::size_t first_ballots = 0, first_errors = 0;  // of those who were members there
+    std::optional<tally> end;
+    bool is_by_voters = false;
+    bool is_by_code = true;        // at all that have voted
+    std::vector<ballot> majority;  // more than half of the voters, if they have failed alike
+
+    /// Once it has ended.
+    [[nodiscard]] bool is_against(const ballot& one) const;
+  };
+  void decide(position_t at, poll& one);
+  void decide_without_voters(position_t at, poll& one);
+  void fail_alone(position_t at, std::uint32_t code);
+
+  common& common_;
+  failures& failures_;
+  uuid history_;
+  std::string own_name_;
+  std::map<position_t, poll> polls_;
+  std::map<std::string, position_t, std::less<>> voters_;               // since which position they apply
+  std::map<std::string, position_t, std::less<>> seen_;                 // by their answers
+  std::map<position_t, ballot> own_;                                    // errors of this server
+  std::map<position_t, ballot> owed_;                                   // ballots that are to be sent
+  std::map<position_t, ballot> sent_;                                   // and that have not come back
+  std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of
+  bool is_quiet_ = true;
+  position_t started_at_ = 0;
+  int waiting_ = 0;
+  bool is_member_ = false;
+  bool is_stopping_ = false;
+};
+
+}  // namespace hauberk::wsrep

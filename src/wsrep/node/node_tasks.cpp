@@ -1,0 +1,107 @@
+// The core's effects that need an applier: only its thread may show the server a view.
+#include "wsrep/node/node.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <vector>
+
+namespace hauberk::wsrep {
+
+// If the mark moved on first, the server would write its position again, with a GTID domain that is a guess.
+void node::carry_out(const effect::introduce& what) {
+  applied.shut();
+  queue.hold();
+  queue_alone([this, here = what.at](void* applier, bool& /*is_last*/) {
+    introduce(here, applier);
+    applied.open();
+  });
+}
+
+void node::introduce(const recovered_position& here, void* applier) {
+  if (!keep(&folder_state::open)) return;
+  view_image image{.at = here, .members = {host.card}};
+  decide(&server_life::catch_up);
+  const bool is_connected = host.connected(image);
+  // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
+  // takes the members that it was shown before for a group that had died.
+  if (const std::vector<uuid> servers = folder.with(&folder_state::servers_with_parts); !servers.empty()) {
+    image.members.clear();
+    for (const uuid& one : servers) image.members.push_back(server_card::unknown(one));
+    image.members.push_back(server_card::unknown());
+  }
+  if (!is_connected || !host.show(image, applier))
+    fail("the server did not accept the position that it was recovered to");
+}
+
+void node::carry_out(const effect::show& what) {
+  const auto run = [this, what, refusals = out.part_refusals()](void* applier, bool& is_last) {
+    if (!has_failed() && what.is_first && !host.connected(what.image))
+      fail("the server did not accept the group's first view");
+    if (has_failed() || !show(what, applier, is_last)) return what.passes != 0 ? lose(what.passes) : void();
+    if (what.has_quorum) decide(&server_life::show_view, *what.has_quorum);
+    if (what.has_quorum == true) out.take_parts(refusals);
+    if (what.passes != 0) pass(what.passes);
+  };
+  queue_alone(run, what.passes, what.image.at.position - std::min<position_t>(what.image.at.position, 1));
+}
+
+bool node::show(const effect::show& what, void* applier, bool& is_last) {
+  const view_image& image = what.image;
+  const recovered_position before{folder.with(&folder_state::history), what.behind};
+  if (image.status == abi::primary && !before.history.is_nil() && before.history != image.at.history &&
+      write_position(before, applier, is_last)) {
+    if (!keep([&](folder_state& data) { return data.rest(before.position); })) return false;
+    host.rest(before);
+  }
+  if (!host.show(image, applier)) {
+    fail("the server did not accept a view");
+    return false;
+  }
+  if (image.status != abi::primary) return true;
+  std::vector<uuid> servers;
+  for (const server_card& one : image.members)
+    if (!one.server.is_nil()) servers.push_back(one.server);
+  return keep([&](folder_state& data) { return data.show(image.at.history, servers); });
+}
+
+void node::carry_out(const effect::show_last& what) {
+  queue_alone([this, what](void* applier, bool& is_last) { show_last(what, applier, is_last); }, 0, what.at);
+}
+
+void node::show_last(const effect::show_last& what, void* applier, bool& is_last) {
+  decide(&server_life::show_last_view);
+  folder.await_threads();
+  const recovered_position at{folder.with(&folder_state::history), what.at};
+  const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
+  folder.with([&](folder_state& data) {
+    if (!is_known) return data.lose_track();
+    static_cast<void>(data.stop(what.at, what.last_message, what.was_alone));  // else it looks like a crash
+  });
+  decide(&failures::come_to_rest, what.is_failure);
+  if (!host.show({.status = abi::disconnected}, applier))
+    host.log(log_level::warning, "the server did not accept its last view");
+}
+
+void node::carry_out(const effect::connect_again& what) {
+  queue_alone([this, history = what.history](void* /*applier*/, bool& /*is_last*/) {
+    schema.keep_turn(0);
+    decide(&server_life::begin_taking);
+    if (!host.connected({.at = {history, 0}, .members = {host.card}}))
+      fail("the server did not accept that it is connected again");
+  });
+}
+
+void node::carry_out(const effect::look& what) {
+  queue_alone([this, what](void* /*applier*/, bool& /*is_last*/) {
+    const auto group = out.to();
+    if (!group || !life().may_sync()) return;
+    // A client of this server may still be committing. The wait is short, since this task stops all others.
+    applied.wait(what.goal, nullptr, os::now() + std::chrono::milliseconds(10));
+    const metrics measured = group->metrics();
+    if (!decide(&catching_up::judge, what,
+                catching_up::progress{measured.committed, applied.passed(), os::now()}))
+      counted.queued.add(waiting(measured));
+  });
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,108 @@
+#include "wsrep/os/files.hpp"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <sys/mman.h>
+#include <sys/statfs.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+
+namespace hauberk::wsrep::os {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Opens it, calls `use` with the descriptor, and closes it.
+template <typename Use>
+bool with_file(const std::string& path, int flags, Use use) {
+  const int file = ::open(path.c_str(), flags | O_CLOEXEC, 0660);
+  if (file < 0) return false;
+  const bool is_done = use(file);
+  const int why = errno;
+  if (::close(file) != 0 && is_done) return false;
+  errno = why;
+  return is_done;
+}
+
+std::string folder_of(const std::string& path) { return fs::path(path).parent_path(); }
+
+}  // namespace
+
+std::string last_cause() { return std::generic_category().message(errno); }
+
+std::optional<std::string> read_file(const std::string& path) {
+  constexpr std::uintmax_t bytes_max = 16U << 20U;
+  std::error_code failure;
+  const std::uintmax_t size = fs::file_size(path, failure);
+  if (failure || size > bytes_max) return std::nullopt;
+  std::string text(size, '\0');
+  if (!std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size)))
+    return std::nullopt;
+  return text;
+}
+
+bool write_file(const std::string& path, std::string_view text) {
+  return with_file(path, O_WRONLY | O_CREAT, [text](int file) {
+    errno = ENOSPC;  // of a write that is cut short
+    return ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
+           ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
+  });
+}
+
+bool replace_file(const std::string& path, const std::string& fresh, std::string_view text) {
+  return write_file(fresh, text) && std::rename(fresh.c_str(), path.c_str()) == 0 &&
+         with_file(folder_of(path), O_RDONLY | O_DIRECTORY, [](int folder) { return ::fsync(folder) == 0; });
+}
+
+bool remove_file(const std::string& path) { return ::unlink(path.c_str()) == 0 || errno == ENOENT; }
+
+bool is_missing(const std::string& path) { return ::access(path.c_str(), F_OK) != 0 && errno == ENOENT; }
+
+bool is_usable(const std::string& path) {
+  return with_file(path, O_RDWR, [](int /*file*/) { return true; }) ||
+         (errno == ENOENT && ::faccessat(AT_FDCWD, folder_of(path).c_str(), W_OK, AT_EACCESS) == 0);
+}
+
+bool sync_volume(const std::string& folder) {
+  return with_file(folder, O_RDONLY | O_DIRECTORY, [](int file) { return ::syncfs(file) == 0; });
+}
+
+// The server does not say where it is. Its own descriptor is used: closing another one would release its lock
+// on the file.
+bool sync_redo_log() {
+  std::error_code ignored;
+  for (fs::directory_iterator one("/proc/self/fd", ignored), end; one != end; one.increment(ignored))
+    if (fs::read_symlink(one->path(), ignored).filename() == "ib_logfile0")
+      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0 ||
+             errno != EIO;
+  return true;
+}
+
+mapped_file::~mapped_file() {
+  if (memory_ != nullptr) ::munmap(memory_, bytes_);
+}
+
+// With all of its room taken at once: a full disk is no signal later.
+void* mapped_file::open(const std::string& path, std::size_t bytes) {
+  with_file(path, O_RDWR | O_CREAT, [&](int file) {
+    // There each write takes new room, which may be lacking then.
+    struct statfs volume {};
+    const bool copies = ::fstatfs(file, &volume) == 0 && volume.f_type == BTRFS_SUPER_MAGIC;
+    errno = copies ? ENOTSUP : ::posix_fallocate(file, 0, static_cast<off_t>(bytes));
+    if (errno != 0) return false;
+    void* const at = ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    if (at == MAP_FAILED) return false;
+    memory_ = at;
+    bytes_ = bytes;
+    return true;
+  });
+  return memory_;
+}
+
+}  // namespace hauberk::wsrep::os

@@ -1,0 +1,49 @@
+// The provider's small files, and syncs of the server's. A call that fails leaves the cause in errno. The
+// simulator links its own definitions.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace hauberk::wsrep::os {
+
+/// errno as a text.
+[[nodiscard]] std::string last_cause();
+
+/// Nothing if it cannot be read, or has more than 16 MiB.
+[[nodiscard]] std::optional<std::string> read_file(const std::string& path);
+/// In place, so whoever watches the file keeps it. Returns once it is on the disk. A power cut may tear a
+/// text of more than a sector.
+[[nodiscard]] bool write_file(const std::string& path, std::string_view text);
+/// The same by way of the file `fresh`: a power cut leaves this text or the one before.
+[[nodiscard]] bool replace_file(const std::string& path, const std::string& fresh, std::string_view text);
+/// True also if it was not there.
+bool remove_file(const std::string& path);
+[[nodiscard]] bool is_missing(const std::string& path);
+/// Changes nothing. Whether it could be read and written, or made.
+[[nodiscard]] bool is_usable(const std::string& path);
+
+/// All that was written to the volume of that folder.
+[[nodiscard]] bool sync_volume(const std::string& folder);
+/// InnoDB's, on whichever volume it is.
+[[nodiscard]] bool sync_redo_log();
+
+/// A small file in memory: what is written there outlives the process, without a system call.
+class mapped_file {
+ public:
+  mapped_file() = default;
+  mapped_file(const mapped_file&) = delete;
+  mapped_file& operator=(const mapped_file&) = delete;
+  ~mapped_file();
+
+  /// Its first `bytes`; it is made if need be. Null where the disk refuses.
+  [[nodiscard]] void* open(const std::string& path, std::size_t bytes);
+
+ private:
+  void* memory_ = nullptr;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace hauberk::wsrep::os

@@ -1,0 +1,23 @@
+// What the provider asks of the process that has loaded it. The simulator links its own definitions.
+#pragma once
+
+#include <cstdint>
+
+namespace hauberk::wsrep::os {
+
+/// Ends it by a signal, after which service managers start it again, and without a core dump.
+[[noreturn]] void end_for_restart();
+/// Ends it at once: nothing else runs.
+[[noreturn]] void end_with(int exit_code);
+
+/// SIGTERM or SIGQUIT has come, and no thread has taken it.
+[[nodiscard]] bool has_stop_signal();
+/// One runs, as the script that takes a copy does.
+[[nodiscard]] bool has_child_process();
+/// The address of a name that the program exports, or null.
+[[nodiscard]] void* find_symbol(const char* name);
+
+[[nodiscard]] std::uint32_t random_number();
+[[nodiscard]] std::uint64_t milliseconds_since_1970();
+
+}  // namespace hauberk::wsrep::os

@@ -1,0 +1,233 @@
+#include "simulator/provider/mariadb/storage.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "simulator/provider/server.hpp"
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::simulator::provider {
+namespace {
+
+std::shared_ptr<holder> make_holder(holder::kind is, transaction_id id, const uuid& server = {}) {
+  auto made = std::make_shared<holder>();
+  made->is = is;
+  made->id = id;
+  made->server = server;
+  return made;
+}
+
+}  // namespace
+
+storage::storage(process& in, abi::provider& its_provider)
+    : threads(in), home(in.home), provider(its_provider), data(home.disk.now.data) {}
+
+duration storage::home_step() const { return home.around.step_max; }
+
+bool storage::is_clean() const {
+  return data.parts.empty() && streams_.empty() && std::ranges::count(locks_, nullptr) == rows_max;
+}
+
+// ---- locks ----
+
+void storage::unlock_all(const holder& of) {
+  for (auto& one : locks_)
+    if (one.get() == &of) one.reset();
+  notify();
+}
+
+void storage::seize(const std::shared_ptr<holder>& by, std::size_t row, abi::seqno at, bool is_ddl) {
+  while (const std::shared_ptr<holder> owner = locks_.at(row)) {
+    if (owner->is == holder::kind::stream && is_ddl) {
+      end_stream(owner->id);
+    } else if (owner->is != holder::kind::client) {
+      fail("certification", home.home.name() + " applies transaction " + std::to_string(by->id) + " beside " +
+                                std::to_string(owner->id) + ", and both want row " + std::to_string(row));
+    } else {
+      abort(*owner, at, is_ddl);
+      wait([&] { return locks_.at(row) != owner; });
+    }
+  }
+  lock(by, row);
+}
+
+void storage::abort(holder& victim, abi::seqno by, bool is_everywhere) {
+  const std::lock_guard hold(victim.mutex);
+  abi::seqno victim_at = 0;
+  if (victim.must_abort || victim.at == holder::stage::ending ||
+      provider.abort_certification(&provider, by, victim.id, &victim_at) != abi::ok)
+    return;
+  home.around.group.time().say(home.home.name(), "aborts transaction " + std::to_string(victim.id));
+  victim.must_abort = true;
+  victim.is_aborted_everywhere = is_everywhere;
+  if (victim.at == holder::stage::executing) take_back(victim);
+  notify();
+}
+
+// Its own fragments stay until the rollback has come back.
+void storage::take_back(holder& client) {
+  streaming_clients.erase(client.id);
+  notify();
+  if (!client.has_parts || std::exchange(client.is_taken_back, true) || client.is_aborted_everywhere) return;
+  if (has_recovered_streams_)
+    streams_.try_emplace(client.id, make_holder(holder::kind::stream, client.id, id));
+  provider.rollback(&provider, client.id, nullptr);
+}
+
+// ---- writing ----
+
+void storage::write_position(const recovered_position& at, bool is_judged) {
+  data.at = at;
+  data.counter = counter;
+  if (home.around.syncs_commits || threads.chance.percent(5)) home.disk.sync_redo_log();
+  const transaction_id last = std::exchange(unseen_, 0);
+  if (!is_ready || !is_judged) return;
+  home.around.book.show(home.home.name(), data);
+  if (last != 0) home.around.book[last].was_seen = true;
+}
+
+void storage::erase_position() {
+  data.at = {};
+  data.counter = {};
+  if (home.around.syncs_commits) home.disk.sync_redo_log();
+  home.reach(moment::position_erased);
+  work();
+}
+
+bool storage::in_order(const ordered_set& set, const std::function<void()>& change,
+                       const std::string& error) {
+  if (provider.commit_order_enter(&provider, &set.handle, &set.about) != abi::ok) return false;
+  work();
+  if (change) change();
+  write_position(*wsrep::from_abi(set.about.at), error.empty());
+  if (!error.empty()) home.reach(moment::vote_begun);
+  const abi::buffer words{error.data(), error.size()};
+  return provider.commit_order_leave(&provider, &set.handle, &set.about, &words) == abi::ok;
+}
+
+void storage::commit(transaction_id which, const abi::meta& about) {
+  const recovered_position at = *wsrep::from_abi(about.at);
+  home.around.group.time().say(home.home.name(), "commits transaction " + std::to_string(which) + " at " +
+                                                     std::to_string(at.position));
+  home.around.group.time().mix(which + at.position);
+  if (at.history == data.at.history && at.position <= data.at.position)
+    fail("sequence", home.home.name() + " commits at position " + std::to_string(at.position) + " again");
+  ledger& book = home.around.book;
+  book.commit(home.home.name(), data, which);
+  ++counter.number;
+  if (home.around.has_gtids) data.logged = counter;
+  data.parts.erase(which);
+  if (!book[which].read.empty()) unseen_ = which;  // DDL does not count until the provider has synced it
+}
+
+// One that fails takes a GTID, too.
+std::string storage::change_schema(transaction_id which, const abi::meta& about) {
+  const auto me = make_holder(holder::kind::applier, which);
+  const transaction& one = home.around.book[which];
+  for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
+  work();
+  std::string error;
+  if (one.kind == statement::failing_alter) {
+    ++counter.number;
+    if (next_mishap != mishap::lone_success) error = "Table exists, Error_code: 1050;";
+    if (error.empty()) next_mishap = mishap::none;
+  } else {
+    commit(which, about);
+    home.disk.sync_redo_log();
+    home.reach(moment::change_half_done);
+  }
+  wait([] { return false; }, stalled_until);
+  work();
+  unlock_all(*me);
+  return error;
+}
+
+int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffer& bytes, bool is_replay) {
+  wait([] { return false; }, stalled_until);
+  if ((flags & abi::rolls_back) != 0) {
+    const auto which = static_cast<transaction_id>(set.about.from.transaction);
+    if ((flags & abi::begins) != 0 || !streams_.contains(which)) return in_order(set, {}) ? 0 : 1;
+    home.reach(moment::parts_rolled_back);
+    return in_order(set, [&] { end_stream(which); }) ? 0 : 1;
+  }
+  event_bytes what;
+  std::memcpy(&what, bytes.bytes, sizeof what);
+  if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
+    return apply_rows(set, flags, what, is_replay);
+  const std::string error = change_schema(what.id, set.about);
+  return in_order(set, {}, error) ? 0 : 1;
+}
+
+// A part of a transaction that the server does not know is passed over.
+int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event_bytes& what,
+                        bool is_replay) {
+  const bool begins = (flags & abi::begins) != 0, ends = (flags & abi::ends) != 0;
+  const uuid from = wsrep::from_abi(set.about.from.server);
+  if (begins && ends && !is_replay && next_mishap == mishap::cannot_apply) {
+    next_mishap = mishap::none;
+    return in_order(set, {}, "The table is full, Error_code: 1114;") ? 0 : 1;
+  }
+  auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
+  if (begins && !ends && !streams_.try_emplace(what.id, me).second)
+    fail("once",
+         home.home.name() + " gets the first part of transaction " + std::to_string(what.id) + " again");
+  if (!begins && !is_replay) {
+    if (!streams_.contains(what.id)) return in_order(set, {}) ? 0 : 1;
+    me = streams_.at(what.id);
+  }
+  if (what.first != (data.parts.contains(what.id) ? data.parts.at(what.id).rows : 0))
+    fail("parts",
+         home.home.name() + " goes on with transaction " + std::to_string(what.id) + ", and lacks a part");
+  for (std::size_t i = is_replay ? 0 : what.first; i < what.end; ++i) {
+    seize(me, home.around.book[what.id].rows.at(i), set.about.at.position, false);
+    work();
+  }
+  const bool is_done = in_order(set, [&] {
+    if (!ends) return void(data.parts[what.id] = {from, what.end});
+    commit(what.id, set.about);
+    streams_.erase(what.id);
+    unlock_all(*me);
+  });
+  if (ends) unlock_all(*me);
+  return is_done ? 0 : 1;
+}
+
+// ---- parts of other servers' transactions ----
+
+void storage::end_stream(transaction_id which) {
+  home.around.group.time().say(home.home.name(), "drops the parts of transaction " + std::to_string(which));
+  data.parts.erase(which);
+  if (const auto one = streams_.extract(which)) unlock_all(*one.mapped());
+}
+
+void storage::recover_streams() {
+  if (std::exchange(has_recovered_streams_, true)) return;
+  for (const auto& [which, has] : std::map(data.parts)) {
+    const auto me = streams_[which] = make_holder(holder::kind::stream, which, has.server);
+    // Parts that were about to be rolled back may have rows that others have taken since.
+    for (std::size_t i = 0; i < has.rows; ++i)
+      if (const std::size_t row = home.around.book[which].rows.at(i); is_free(row)) lock(me, row);
+    home.reach(moment::parts_recovered);
+  }
+}
+
+void storage::drop_streams() {
+  for (const auto& [which, one] : std::exchange(streams_, {})) unlock_all(*one);
+  has_recovered_streams_ = false;
+}
+
+void storage::end_orphans(const abi::view& now, const std::set<uuid>& members, bool is_reborn) {
+  while ((is_reborn || now.own_index < 0) && !streaming_clients.empty()) {
+    const std::shared_ptr<holder> victim = streaming_clients.begin()->second;
+    abort(*victim, now.number, true);
+    wait([&] { return !streaming_clients.contains(victim->id); });
+  }
+  for (const auto& [which, one] : std::map(streams_)) {
+    if (!is_reborn && members.contains(one->server)) continue;
+    end_stream(which);
+    home.reach(moment::parts_orphaned);
+  }
+}
+
+}  // namespace hauberk::simulator::provider

@@ -1,0 +1,158 @@
+#include "wsrep/core/votes.hpp"
+
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace hauberk::wsrep {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+view three() {
+  view made;
+  for (const char* name : {"a", "b", "c"}) {
+    member one;
+    one.name = name;
+    made.members.push_back(one);
+  }
+  return made;
+}
+
+class Votes : public testing::Test {
+ protected:
+  /// It has failed here, and the others have decided already.
+  votes::tally ask(position_t at, const ballot& own) {
+    one.cast(at, own);
+    return one.conclude(at);
+  }
+  template <typename Effect>
+  std::vector<Effect> take() {
+    std::vector<Effect> found;
+    for (const effect::any& each : shared.take_effects())
+      if (const auto* what = std::get_if<Effect>(&each)) found.push_back(*what);
+    return found;
+  }
+  bool is_outvoted() {
+    return std::ranges::count(take<effect::order>(), effect::order::say_inconsistent) != 0;
+  }
+  std::vector<std::string> said() {
+    std::vector<std::string> lines;
+    for (const effect::say& each : take<effect::say>()) lines.push_back(each.text);
+    return lines;
+  }
+
+  common shared;
+  failures failed{shared};
+  votes one{shared, failed};
+};
+
+TEST_F(Votes, MostOfThoseWhoApplyAChangeDecide) {
+  one.begin(three(), true);
+  one.count("a", 5, {1050}, 5);
+  EXPECT_FALSE(shared.life().has_failed());
+  one.count("b", 5, {1050}, 5);
+  EXPECT_TRUE(shared.life().has_failed()) << "two have failed, and this one has not";
+  EXPECT_THAT(said(), ElementsAre(HasSubstr(":5 is inconsistent with group")));
+  one.count("a", 6, {1050}, 6);
+  one.count("b", 6, {0}, 6);
+  one.count("c", 6, {0}, 6);
+  EXPECT_THAT(said(), ElementsAre(testing::ContainsRegex("^a leaves .* 6 failed there with error 1050")));
+  one.count("c", 5, {0}, 6);
+  EXPECT_THAT(said(), ElementsAre(testing::ContainsRegex("^c leaves .* 5 succeeded there")))
+      << "it has told of it after the others had decided";
+}
+
+TEST_F(Votes, ServersWithDifferentErrorsOutvoteNobodyTogether) {
+  one.begin(three(), true);
+  for (const position_t at : {5U, 6U, 7U}) {
+    one.count("a", at, {1049}, 4);
+    one.count("b", at, {1050}, 4);
+  }
+  one.count("c", 6, {1051}, 4);
+  EXPECT_EQ(ask(6, {1049}), votes::tally::failed) << "nothing has changed anywhere";
+  one.count("c", 7, {0}, 4, false);
+  EXPECT_EQ(ask(7, {1049}), votes::tally::failed) << "an older version has counted so, and has left";
+  EXPECT_FALSE(shared.life().has_failed());
+  one.count("c", 5, {0}, 4);
+  EXPECT_EQ(ask(5, {1049}), votes::tally::succeeded);
+  EXPECT_TRUE(is_outvoted());
+}
+
+TEST_F(Votes, AnErrorThatMostDoNotHaveIsOfOtherDataAndWarningsAreNot) {
+  const ballot warned = ballot::of_failure(" Error_code: 1286; Error_code: 1050;");
+  one.begin(three(), true);
+  one.count("a", 5, warned, 4);
+  one.count("b", 5, {1050}, 4);
+  for (const ballot& own : {warned, ballot{1050}, ballot{1286}, ballot::of_failure("no code")})
+    EXPECT_EQ(ask(5, own), votes::tally::failed) << own.code;
+  one.count("c", 5, {1146}, 4);
+  EXPECT_THAT(said(), ElementsAre(testing::StartsWith("c leaves")));
+  EXPECT_EQ(ask(5, {1146}), votes::tally::failed_otherwise);
+  EXPECT_TRUE(is_outvoted());
+}
+
+TEST_F(Votes, OnWhatAServerHadWhenItStartedProveNothingAgainstIt) {
+  one.start({uuid{}, 5});
+  one.begin(three(), true);
+  for (const position_t at : {5U, 6U})
+    for (const char* voter : {"a", "b"}) one.count(voter, at, {1050}, 6);
+  EXPECT_THAT(said(), ElementsAre(HasSubstr(":6 is inconsistent with group")));
+}
+
+TEST_F(Votes, OfServersThatAreGoneExcuseAFailureAndWithoutAnyNobodyKnows) {
+  one.count("a", 5, {1050}, 4);
+  view back = three();
+  back.start = 9;
+  back.joined = {"a", "b", "c"};
+  one.begin(back, true);
+  EXPECT_EQ(ask(5, {1050}), votes::tally::failed);
+  for (const char* voter : {"b", "c", "a"}) one.count(voter, 7, {1050}, 4);
+  EXPECT_EQ(ask(7, {1050}), votes::tally::failed) << "no server had come so far, and it fails at all";
+  one.hear_answer("a", 6);
+  for (const char* voter : {"b", "c"}) one.count(voter, 6, {1050}, 4);
+  EXPECT_FALSE(shared.life().has_failed());
+  EXPECT_EQ(ask(6, {1050}), votes::tally::unknown) << "the tables of a have it";
+  EXPECT_TRUE(shared.life().must_restart() && !is_outvoted());
+}
+
+TEST_F(Votes, OneSuccessAfterACrashOfAllLeavesAFailureUnexcused) {
+  view back = three();
+  back.start = 9;
+  back.joined = {"a", "b", "c"};
+  one.begin(back, true);
+  one.count("b", 8, {1050}, 4);
+  one.count("a", 8, {0}, 4);
+  EXPECT_EQ(ask(8, {1050}), votes::tally::unknown);
+}
+
+TEST_F(Votes, ABallotCountsThatCameUnderTheIdOfItsSender) {
+  view first = three();
+  first.members.resize(1);
+  first.members.front().id = "id-of-a";
+  one.count("id-of-a", 5, {1050}, 4);
+  one.begin(first, true);
+  one.cast(5, {1050});
+  EXPECT_TRUE(one.is_decided(5));
+}
+
+TEST_F(Votes, ABallotThatWentWithTheQuorumIsCastAgain) {
+  one.begin(three(), true);
+  for (const position_t at : {5U, 6U}) one.count("a", at, {1050}, 6);
+  one.note_counted("b", 5);
+  one.lose_sent();
+  one.pay(6);
+  const auto is_on = [](position_t at) { return testing::Field(&effect::send_ballot::at, at); };
+  EXPECT_THAT(take<effect::send_ballot>(), ElementsAre(is_on(5), is_on(6), is_on(6)));
+}
+
+TEST_F(Votes, TheLastErrorCodeCounts) {
+  EXPECT_EQ(ballot::of_failure("a, Error_code: 1; b, Error_code: 1050;").code, 1050U);
+  EXPECT_EQ(ballot::of_failure("no number").code, 1U);
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
