@@ -239,7 +239,7 @@
   M(provider_replay_into_skip, "goes on through a file in which the group has skipped")                     \
   M(provider_replay_void_skip, "forgets at a void skip while it rebuilds its index")                        \
   M(provider_id_is_other, "takes the id and the name of a member for two senders")                          \
-  M(provider_checkpoint_early, "saves a checkpoint before the disk has the tables")                         \
+  M(provider_durable_early_save, "saves a checkpoint before the disk has the tables")                       \
   M(provider_view_unsynced, "names the members of a view before the disk has that view")                    \
   M(provider_late_vote_blind, "excuses an error in what another server has in its tables")                  \
   M(provider_same_members, "shows two views with the same members, which ends all fragments")               \
@@ -254,7 +254,6 @@
   M(provider_outvoted_keeps_data, "an outvoted server goes on from its data at its next start")             \
   M(provider_gtid_forgotten, "keeps no GTID while the server erases its position")                          \
   M(provider_gtid_domain_unset, "does not tell a server that starts the domain of its data")                \
-  M(provider_gtid_early_mark, "lets a starting server write its position before it has its domain")         \
   M(provider_change_turn_early, "lets others commit before DDL is on the disk")                             \
   M(provider_creation_unmarked, "does not mark its data during its own CREATE TABLE … SELECT")              \
   M(provider_copy_of_new_history, "fails if its donor has come into another history meanwhile")             \

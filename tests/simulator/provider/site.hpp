@@ -18,17 +18,16 @@ namespace hauberk::simulator::provider {
 
 // What is counted, and where faults are aimed at. A large run has to reach each. The first ones are common,
 // and those from `started_in_change` on need a durable group.
-#define HAUBERK_PROVIDER_MOMENTS(M)                                                                         \
-  M(acknowledged)                                                                                           \
-  M(refused)                                                                                                \
-  M(fresh_read)                                                                                             \
-  M(part_stored) M(parts_committed) M(parts_rolled_back) M(outcome_unknown) M(replayed_own)                 \
-      M(parts_orphaned) M(parts_recovered) M(change_half_done) M(table_created) M(vote_begun) M(outvoted)   \
-          M(failed) M(position_erased) M(view_shown) M(quorum_lost) M(stopped) M(reconnected) M(desynced)   \
-              M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) M(copy_begun) M(copy_broken) \
-                  M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) M(went_on_as_half)  \
-                      M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved)      \
-                          M(started_in_change) M(stood_in)
+// clang-format off
+#define HAUBERK_PROVIDER_MOMENTS(M) \
+  M(acknowledged) M(refused) M(fresh_read) M(part_stored) M(parts_committed) M(parts_rolled_back) \
+  M(outcome_unknown) M(replayed_own) M(parts_orphaned) M(parts_recovered) M(change_half_done) \
+  M(table_created) M(vote_begun) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
+  M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
+  M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
+  M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved) \
+  M(started_in_change) M(stood_in)
+// clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,
 enum class moment : std::uint8_t { HAUBERK_PROVIDER_MOMENTS(HAUBERK_MOMENT_VALUE) };

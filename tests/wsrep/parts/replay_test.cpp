@@ -93,6 +93,31 @@ TEST_F(Replay, a_short_file_serves_for_transactions_that_had_seen_all_before_it)
   EXPECT_FALSE(rebuild(13, longer)) << "position 10 may have had row 3";
 }
 
+TEST(ResumedIndex, ends_a_generation_where_the_others_do) {
+  wire::Checkpoint from;
+  from.set_old_after(2);
+  from.set_young_after(8);
+  certifier index({10, 1000});
+  index.resume(from, 2);
+  EXPECT_EQ(index.judge(17, 1, update_of(1, 16)).what, verdict::passed);
+  EXPECT_EQ(index.known_after(), 2U);
+  EXPECT_EQ(index.judge(18, 1, update_of(2, 17)).what, verdict::passed);
+  EXPECT_EQ(index.known_after(), 8U);
+}
+
+TEST(ResumedIndex, counts_the_paths_that_its_short_file_lacks) {
+  wire::Checkpoint from;
+  from.set_old_after(2);
+  from.set_young_after(8);
+  from.set_young_paths(2);
+  from.add_young_hashes(5);
+  from.add_young_hashes(6);
+  certifier index({1000, 3});
+  index.resume(from, 10);
+  EXPECT_EQ(index.judge(11, 1, update_of(1, 10)).what, verdict::passed);
+  EXPECT_EQ(index.known_after(), 8U);
+}
+
 TEST_F(Replay, a_sender_is_the_same_by_its_id_and_by_its_name) {
   add("id of a", update_of(1, 10));
   wire::Checkpoint named = checkpoint();

@@ -176,6 +176,7 @@ TEST_F(Checkpoints, need_little_of_the_history_unless_a_server_lags) {
 class CutSequencer : public Sequencer {
  protected:
   [[nodiscard]] bool may_skip() const override { return false; }
+  [[nodiscard]] bool tries_again() override { return may_try_again; }
 
   void begin(position_t change, bool is_forced = false, bool has_index = true) {
     order.start(10, true);
@@ -193,6 +194,8 @@ class CutSequencer : public Sequencer {
     EXPECT_FALSE(order.take_request("a", where, has_given_up));
     return order.note() != nullptr;
   }
+
+  bool may_try_again = false;
 };
 
 TEST_F(CutSequencer, applies_what_lies_before_the_change_and_skips_the_rest) {
@@ -219,6 +222,24 @@ TEST_F(CutSequencer, waits_for_a_person_if_a_server_has_lost_its_data) {
 TEST_F(CutSequencer, waits_for_a_person_if_it_cannot_certify_what_lies_before_the_change) {
   begin(12, false, false);
   EXPECT_FALSE(is_enough(9));
+}
+
+TEST_F(CutSequencer, joins_once_more_before_it_waits_for_a_person) {
+  may_try_again = true;
+  begin(12, false, false);
+  EXPECT_FALSE(is_enough(9));
+  EXPECT_THAT(taken, ElementsAre("copy"));
+}
+
+TEST_F(CutSequencer, voids_what_follows_the_skip_of_another_server_that_was_cut) {
+  begin(13);
+  wire::Message said;
+  said.mutable_skip()->set_from(12);
+  said.mutable_skip()->set_view(14);
+  said.mutable_skip()->set_alone(true);
+  send("a", said);
+  ASSERT_TRUE(is_enough(9));
+  EXPECT_EQ(order.note()->skip().from(), 12U);
 }
 
 TEST_F(CutSequencer, goes_before_newer_data_that_cannot_go_on_if_it_would_keep_all_of_them) {

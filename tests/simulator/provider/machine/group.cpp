@@ -128,7 +128,12 @@ class entry {
     for (const time_point until = self_.now() + 10s;
          !line.is_taken && !line.has_ended() && self_.now() < until;)
       self_.sleep(10ms);
-    if (line.is_taken && !line.has_ended() && !request.is_notice) return &line;
+    if (line.is_taken && !line.has_ended() && !request.is_notice) {
+      if (donor.database()->applied() < offered_.position)
+        fail("newer_data_stay",
+             request.member + " lets a joiner give up its data, and has not applied all before");
+      return &line;
+    }
     is_alive = is_alive || line.is_taken || line.has_ended();
     line.joiner.inside->close({});
     return nullptr;

@@ -320,6 +320,10 @@ void mariadb::set_weight(unsigned weight) {
       [this, weight] { provider_.options_set(&provider_, ("pc.weight=" + std::to_string(weight)).c_str()); });
 }
 
+position_t mariadb::applied() const {
+  return static_cast<const wsrep::provider*>(provider_.ours)->inside().applied.passed();
+}
+
 void mariadb::ask_status() {
   serve_client([this] {
     std::map<std::string_view, std::int64_t> numbers;

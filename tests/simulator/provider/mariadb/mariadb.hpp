@@ -36,6 +36,8 @@ class mariadb {
   [[nodiscard]] bool is_idle() const { return clients_ == 0; }
   /// `wsrep_last_committed`, if it said Synced when it was asked last.
   [[nodiscard]] std::optional<position_t> synced_at() const { return synced_at_; }
+  /// As its provider knows it, at once.
+  [[nodiscard]] position_t applied() const;
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
   [[nodiscard]] storage& store() { return store_; }
 

@@ -73,6 +73,7 @@ void storage::take_back(holder& client) {
   if (has_recovered_streams_)
     streams_.try_emplace(client.id, make_holder(holder::kind::stream, client.id, id));
   provider.rollback(&provider, client.id, nullptr);
+  taken_back_.insert(client.id);
 }
 
 // ---- writing ----
@@ -113,6 +114,10 @@ void storage::commit(transaction_id which, const abi::meta& about) {
   home.around.group.time().mix(which + at.position);
   if (at.history == data.at.history && at.position <= data.at.position)
     fail("sequence", home.home.name() + " commits at position " + std::to_string(at.position) + " again");
+  for (const auto& [other, by] : ended_elsewhere_)
+    if (by != which && data.parts.contains(other))
+      fail("parts", home.home.name() + " goes on with parts of transaction " + std::to_string(other) +
+                        " that DDL has ended");
   ledger& book = home.around.book;
   book.commit(home.home.name(), data, which);
   ++counter.number;
@@ -125,6 +130,10 @@ void storage::commit(transaction_id which, const abi::meta& about) {
 std::string storage::change_schema(transaction_id which, const abi::meta& about) {
   const auto me = make_holder(holder::kind::applier, which);
   const transaction& one = home.around.book[which];
+  for (const auto& [other, has] : data.parts)
+    if (taken_back_.contains(other) && streams_.contains(other) &&
+        std::ranges::count(one.rows, home.around.book[other].rows.front()) != 0)
+      ended_elsewhere_[other] = which;
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
   work();
   std::string error;
@@ -215,6 +224,7 @@ void storage::recover_streams() {
 void storage::drop_streams() {
   for (const auto& [which, one] : std::exchange(streams_, {})) unlock_all(*one);
   has_recovered_streams_ = false;
+  ended_elsewhere_.clear();
 }
 
 void storage::end_orphans(const abi::view& now, const std::set<uuid>& members, bool is_reborn) {
