@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include <cstdlib>
+#include <future>
 
 #include "cluster.hpp"
 
@@ -122,6 +123,16 @@ TEST_F(ProviderHabits, a_new_server_takes_the_timeouts_of_the_cluster_and_nothin
   EXPECT_THAT(take_complaints(),
               testing::Contains(
                   testing::AllOf(HasSubstr("socket.ssl_identity is name here"), HasSubstr("SET GLOBAL"))));
+}
+
+TEST_F(ProviderHabits, two_new_servers_with_different_timeouts_do_not_warn_of_each_other) {
+  all_.push_back(make(1, ";pc.wait_prim_timeout=PT2S"));
+  all_.push_back(make(2, ";evs.suspect_timeout=PT9S;pc.wait_prim_timeout=PT2S"));
+  for (const auto& one : all_) one->load();
+  auto other = std::async(std::launch::async, [&] { return at(1).connect(address(), false); });
+  EXPECT_NE(at(0).connect(address(), false), abi::ok);
+  EXPECT_NE(other.get(), abi::ok);
+  EXPECT_THAT(take_complaints(), testing::Not(testing::Contains(HasSubstr("refused a"))));
 }
 
 }  // namespace

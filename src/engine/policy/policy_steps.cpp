@@ -134,7 +134,8 @@ void policy_steps::hear(const mesh::told_policy& told) {
 }
 
 bool policy_steps::is_settled_by_timing(const mesh::told_policy& told) const {
-  return settings_.follows_timing && !told.text.empty() && told.is_member != strand_.is_primary &&
+  const bool is_new = !strand_.is_primary && followed_.empty();
+  return settings_.follows_timing && !told.text.empty() && (told.is_member != strand_.is_primary || is_new) &&
          with_timing(guard_.current()->policy_text, told.text) == told.text;
 }
 

@@ -49,6 +49,7 @@ class policy_steps {
   /// Of a member whose policy is another one than ours.
   void hear(const mesh::told_policy& told);
   /// Of the two nodes one is in the group and one is not, and that one will take over the other's timeouts.
+  /// Or this node has never been in a group, and both will take over the group's.
   [[nodiscard]] bool is_settled_by_timing(const mesh::told_policy& told) const;
   /// Proves that this member can carry out what is prepared, once it has a link made with it to every member
   /// of the newest view: in each run.

@@ -59,7 +59,7 @@ bool sync_redo_log() {
   return true;
 }
 
-mapped_file::~mapped_file() = default;
+mapped_file::~mapped_file() { memory_ = nullptr; }
 
 void* mapped_file::open(const std::string& /*path*/, std::size_t bytes) {
   bytes_ = bytes;
