@@ -20,11 +20,13 @@ bool data_folder::is_usable() const {
 }
 
 // Steps are counted, not the time: the whole process may stand still.
-void data_folder::doubt_for_a_while() {
+void data_folder::doubt_for_a_while(std::function<bool()> has_begun) {
   using namespace std::chrono_literals;
+  const std::lock_guard hold(doubts_mutex_);
   while (!doubts_.empty() && doubts_.front().is_done()) doubts_.pop_front();
   with(&folder_state::begin_aftermath);
-  doubts_.emplace_back([this] {
+  doubts_.emplace_back([this, has_begun = std::move(has_begun)] {
+    while (!has_begun()) os::sleep(20ms);
     for (int step = 0; step < 100; ++step) os::sleep(20ms);
     with(&folder_state::end_aftermath);
   });
@@ -47,6 +49,7 @@ void data_folder::save(const wire::Checkpoint& checkpoint) {
 }
 
 void data_folder::await_threads() {
+  const std::lock_guard hold(doubts_mutex_);
   doubts_.clear();
   saving_.reset();
 }

@@ -29,9 +29,9 @@ class data_folder final : private folder_disk {
   /// False, and says why, if the server must not join: its position could not be kept.
   [[nodiscard]] bool is_usable() const;
 
-  /// A client's CREATE TABLE … SELECT is committed. The server still drops that table after a crash, until it
-  /// has noted the statement's end, and of that it tells nobody. So the data stay in doubt for two seconds.
-  void doubt_for_a_while();
+  /// The server finishes something of a change of the schema behind its position, and tells nobody when. So
+  /// the data stay in doubt until two seconds after `has_begun`.
+  void doubt_for_a_while(std::function<bool()> has_begun = [] { return true; });
   /// The server has written a position behind that checkpoint to its tables. Another thread syncs them, and
   /// then saves the checkpoint. It is dropped if the last one is still being saved.
   void save_soon(wire::Checkpoint checkpoint);
@@ -53,8 +53,9 @@ class data_folder final : private folder_disk {
   os::mutex mutex_;
   folder_state state_;
   std::atomic<position_t> replays_after_{0};
-  bool has_warned_ = false;           // of the thread that saves
-  std::deque<os::thread> doubts_;     // of the applier whose turn it is
+  bool has_warned_ = false;  // of the thread that saves
+  os::mutex doubts_mutex_;
+  std::deque<os::thread> doubts_;
   std::optional<os::thread> saving_;  // of the applier whose turn it is
 };
 

@@ -65,6 +65,7 @@ task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_po
   one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
     while (!mine->released.take(os::now() + std::chrono::milliseconds(100)))
       if (at.has_failed()) return at.lose(where.position);
+    // After a crash the server drops the table until it has noted the statement's end.
     if (mine->creates_table) at.folder.doubt_for_a_while();
     if (at.schema.keeps_turn(where.position) &&
         finish_change(at, mine->creates_table, where, applier, is_last) && at.keep(&folder_state::end_change))
