@@ -149,6 +149,7 @@ class core {
   void carry_out(next_step what);
   void judge_primacy();
   void note_dead(const seat_id& seat);
+  void step_down_for_the_dead();
   void cut(position_t upto);
   // Of epochs.
   void forget_epoch();

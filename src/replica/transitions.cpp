@@ -36,7 +36,11 @@ void core::judge_primacy() {
 void core::note_dead(const seat_id& seat) {
   if (!deaths_.prove(seat)) return;
   judge_primacy();
-  // Half of the weight can elect if the rest is proven dead, but only in a new epoch that names the dead.
+  step_down_for_the_dead();
+}
+
+// Half of the weight can elect if the rest is proven dead, but only in a new epoch that names the dead.
+void core::step_down_for_the_dead() {
   if (my_.is_leader() && !my_.wins(my_.live_seats(), my_.epoch_dead))
     step_down("a member is proven dead: a new epoch must say so");
 }
@@ -102,6 +106,7 @@ void core::win() {
   out_.say(base::level::info, "leads epoch " + std::to_string(my_.epoch()));
   my_.become_leader(my_.self.process);
   lead();
+  if (election_.dead() != my_.dead) step_down_for_the_dead();  // a voter may have died since
 }
 
 // A new leader opens its epoch with a no-op, and tells the others.

@@ -188,6 +188,7 @@ abi::status provider::disconnect() {
   constexpr auto vote_patience = 5s;
   for (const auto until = os::now() + vote_patience; node_.ask(&votes::is_waited_for) && os::now() < until;)
     os::sleep(10ms);
+  while (!node_.out.to() && !reader_->is_done()) os::sleep(1ms);  // it may be too late to stop joining
   // Perhaps the server never got as far as to have appliers. But a spool does not fit into memory.
   const auto is_spooling = [](const auto& in) { return in && in->metrics().spooled_bytes != 0; };
   if (appliers_ == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);

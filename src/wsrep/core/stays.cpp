@@ -157,6 +157,7 @@ bool stays::enter(const std::optional<recovered_position>& here, bool may_have_p
   comes_from_galera_ = false;
   has_been_in_ = true;
   views_.start({here, is_copy, may_have_parts, std::move(members)});
+  if (common_.life().has_failed()) common_.add(effect::order::leave_group);  // then it was in none
   answer_connect(abi::ok);
   return is_copy;
 }

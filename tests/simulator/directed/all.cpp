@@ -159,6 +159,7 @@ constexpr scenario all[] = {
     {"payload_after_the_vote", payload_after_the_vote, thin_wires<3>},
     {"vote_before_the_disk", vote_before_the_disk, plain<6>},
     {"split_vote", split_vote, plain<5>},
+    {"elected_by_a_dead_voter", elected_by_a_dead_voter, plain<4>},
     {"pre_vote_for_the_next_epoch", pre_vote_for_the_next_epoch, plain<5>},
     {"bare_quorum_on_slow_links", bare_quorum_on_slow_links, plain<5>},
     {"nobody_waits_for_who_stepped_down", nobody_waits_for_who_stepped_down, plain<3>},

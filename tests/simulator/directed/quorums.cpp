@@ -286,6 +286,33 @@ void split_vote(stage& s) {
   s.settle();
 }
 
+// The leader of four dies. X gets the vote of Y, which dies too, and both are proven dead. Then the vote of
+// Z, which was frozen, comes. X and Z are primary, but commit only in an epoch that has begun after the
+// proofs.
+void elected_by_a_dead_voter(stage& s) {
+  s.form(4);
+  s.expect([&] { return s.leads(0); });
+  s.crash(0);
+  machine_index x = 0;
+  s.expect([&] {
+    for (machine_index i = 1; i < 4; ++i)
+      if (s.status(i).as == replica::role::candidate) x = i;
+    return x != 0;
+  });
+  const machine_index y = x % 3 + 1, z = y % 3 + 1;
+  s.at(z).pause();
+  s.wait(s.suspect() / 20);
+  s.crash(y);
+  s.start(0);
+  s.start(y);
+  s.wait(s.suspect() * 2);
+  const replica::epoch_t epoch = s.status(x).epoch;
+  s.at(z).resume();
+  s.expect([&] { return s.status(z).epoch >= epoch; }, s.suspect());
+  s.arrive();
+  s.settle();
+}
+
 // X leads an epoch by the votes of B and C. Y stood in it, too, and asks B about the next one, before B knows
 // who won; then the vote of A, which was frozen, comes. Two votes and a pre-vote are not three votes.
 void pre_vote_for_the_next_epoch(stage& s) {

@@ -16,6 +16,7 @@ void old_entry_held_by_many(stage& s);
 void payload_after_the_vote(stage& s);
 void vote_before_the_disk(stage& s);
 void split_vote(stage& s);
+void elected_by_a_dead_voter(stage& s);
 void pre_vote_for_the_next_epoch(stage& s);
 void bare_quorum_on_slow_links(stage& s);
 void nobody_waits_for_who_stepped_down(stage& s);

@@ -352,9 +352,13 @@ class trial {
   }
 
   void replace(server& one) {
-    if (servers_.size() < 3) return;
+    // With half of the weight the group may have gone on there, and the others rightly wait.
+    const replica::view& now = *one.home.core()->newest_view();
+    if (servers_.size() < 3 || 2 * now.find_process(one.home.process_id())->weight >= now.total_weight())
+      return;
     backup older = backups_[one.index];
-    const bool is_wiped = chance_.percent(25);
+    // From its backup it would fail where another server alone has succeeded, and rightly be outvoted.
+    const bool is_wiped = chance_.percent(25) || has_had_lone_success_;
     // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL.
     if (chance_.percent(30) && older.files.files[position_path].find("# in doubt") == std::string::npos) {
       const tables data = older.files.data;
@@ -374,6 +378,7 @@ class trial {
     site_.has_mishap = true;
     storage& at = one.database()->store();
     at.next_mishap = pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success});
+    has_had_lone_success_ = has_had_lone_success_ || at.next_mishap == mishap::lone_success;
     one.disk.is_full = at.next_mishap == mishap::none;
     if (mariadb* const other = servers_[any()].database()) other->run(statement::failing_alter);
     time().after(1s, [&one, &at] {
@@ -393,7 +398,7 @@ class trial {
   std::optional<time_point> calm_until_;  // no further fault until then, and until all is well again
   std::uint64_t percent_blackouts_ = 0;
   int cuts_ = 0;
-  bool is_quiet_ = false;
+  bool is_quiet_ = false, has_had_lone_success_ = false;
 };
 
 }  // namespace
