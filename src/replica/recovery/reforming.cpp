@@ -82,11 +82,15 @@ reforming::decision reforming::act_on(const reform_plan& plan) {
 void reforming::follow(const reform_plan& plan) {
   const peer& leader = my_.peers.at(plan.leader);
   for (const auto& [process, p] : my_.peers) promises_[p].given.clear();
+  // It forgets a promise that comes while it follows another, by a claim that it has not seen replaced yet.
+  if (promises_[leader].told == plan.upon && my_.now >= promised_at_ + my_.settings.suspect_timeout)
+    promises_[leader].told.clear();
   if (promises_[leader].told == plan.upon) return;
   const bool has_to_note = plan.is_outsider && !claims_.mine().known.is_empty();
   if (has_to_note && !recorder_.keep_founder(leader.name, *plan.base)) return;
   promises_[leader].told = plan.upon;
   has_promised_ = true;
+  promised_at_ = my_.now;
   followed_[leader.name] = leader.process;
   out_.send_to(plan.leader, promise{plan.upon});
 }

@@ -69,6 +69,7 @@ class reforming {
 
   per_link<promises> promises_;
   time_point donor_seen_at_{};  ///< a node with more state: its link may have broken just now
+  time_point promised_at_{};
   bool has_promised_ = false;
   std::map<std::string, uuid> followed_;  ///< founders that I promised to follow since I was in a group
 };

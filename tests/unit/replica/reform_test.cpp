@@ -81,6 +81,19 @@ TEST_F(Reform, what_was_claimed_before_may_come_after) {
   expect_whole();
 }
 
+// As by a founder that still followed another node when it came.
+TEST_F(Reform, a_promise_that_was_forgotten_is_repeated) {
+  restart({b, c});
+  is_lost_ = [](std::size_t /*to*/, const envelope& what) {
+    return std::holds_alternative<promise>(what.what);
+  };
+  run(3s);
+  ASSERT_FALSE(members_[a].current().primary);
+  is_lost_ = nullptr;
+  run(5s);
+  expect_whole();
+}
+
 // Its folder was mixed up. By what its application has it is of this group all the same.
 TEST_F(Reform, a_view_of_another_group_keeps_nobody_waiting) {
   restart({c}, 0, foreign_view());
