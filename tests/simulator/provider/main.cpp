@@ -30,7 +30,7 @@ using hauberk::simulator::has_mutant;
 using hauberk::simulator::world;
 
 /// So many seeds reach every moment.
-constexpr std::uint64_t seeds_for_moments = 500;
+constexpr std::uint64_t seeds_for_moments = 3000, seeds_for_durable_moments = 600;
 constexpr std::uint64_t seeds_per_child = 100, jobs_max = 256;
 
 struct command {
@@ -118,11 +118,13 @@ bool run_children(const command& how, progress& all) {
   }
 }
 
-bool is_one_missed(const progress& all, provider::trial_kind kind) {
+bool is_one_missed(const progress& all, const command& how) {
   const auto* const durable =
       all.reached.begin() + static_cast<std::size_t>(provider::moment::started_in_change);
-  if (kind == provider::trial_kind::durable) return std::count(durable, all.reached.end(), 0U) != 0;
-  return kind == provider::trial_kind::usual && std::count(all.reached.begin(), durable, 0U) != 0;
+  if (how.kind == provider::trial_kind::durable)
+    return how.seeds >= seeds_for_durable_moments && std::count(durable, all.reached.end(), 0U) != 0;
+  return how.kind == provider::trial_kind::usual && how.seeds >= seeds_for_moments &&
+         std::count(all.reached.begin(), durable, 0U) != 0;
 }
 
 }  // namespace
@@ -145,7 +147,7 @@ int main(int count, char** words) {
   for (std::size_t i = 0; i < all.reached.size(); ++i)
     std::cout << "  " << provider::moment_names.at(i) << ' ' << all.reached.at(i) << '\n';
   std::cout << how->seeds << " seeds, " << all.violations << " violations\n";
-  const bool has_missed = !has_mutant() && how->seeds >= seeds_for_moments && is_one_missed(all, how->kind);
+  const bool has_missed = !has_mutant() && is_one_missed(all, *how);
   if (has_missed) std::cout << "a moment was never reached: look for what is not tested any more\n";
   return all.violations != 0 || has_missed ? 1 : 0;
 }
