@@ -243,6 +243,7 @@ void history_transfer::advance() {
 
 void history_transfer::finish_source() {
   if (next_ && at_.position >= asked_.position) return use(std::exchange(next_, nullptr));
+  source_.reset();  // one that has nothing is no reason to wait longer
   at_.position > begun_at_.position ? end() : ask_next();
 }
 
