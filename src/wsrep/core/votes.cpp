@@ -117,7 +117,7 @@ void votes::count(std::string_view voter, position_t at, const ballot& cast, pos
   poll& one = polls_[at];
   is_quiet_ = false;
   one.is_by_code = one.is_by_code && is_by_code;
-  if (one.ballots.empty()) owed_.emplace(at, ballot());  // an error of its own was told before
+  if (one.ballots.empty() && !own_.contains(at)) owed_.emplace(at, ballot());
   const bool is_news = one.ballots.emplace(voter, cast).second;
   if (const auto since = voters_.find(voter); is_news && (since == voters_.end() || since->second < at)) {
     ++one.first_ballots;

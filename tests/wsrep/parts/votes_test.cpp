@@ -149,6 +149,17 @@ TEST_F(Votes, ABallotThatWentWithTheQuorumIsCastAgain) {
   EXPECT_THAT(take<effect::send_ballot>(), ElementsAre(is_on(5), is_on(6), is_on(6)));
 }
 
+TEST_F(Votes, AFailureIsCastAgainThoughAnotherBallotHasComeMeanwhile) {
+  one.begin(three(), true);
+  one.cast(5, {1050});
+  one.count("a", 5, {1050}, 4);
+  one.lose_sent();
+  one.pay(4);
+  const auto cast = take<effect::send_ballot>();
+  ASSERT_EQ(cast.size(), 2U);
+  EXPECT_EQ(cast.back().own.code, 1050U);
+}
+
 TEST_F(Votes, TheLastErrorCodeCounts) {
   EXPECT_EQ(ballot::of_failure("a, Error_code: 1; b, Error_code: 1050;").code, 1050U);
   EXPECT_EQ(ballot::of_failure("no number").code, 1U);
