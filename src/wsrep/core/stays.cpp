@@ -43,9 +43,8 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
   }
   if (has_been_in_ && data.is_unplaced && way_ == way::joining) {  // the others may be waiting for these data
     restart(
-        "this server has failed, and only its tables know their position. It ends, and joins with that at "
-        "its "
-        "next start");
+        "this server has failed, and only its tables know their position. It ends, and joins with that "
+        "at its next start");
     return std::nullopt;
   }
   if (comes_from_galera_ && data.here)

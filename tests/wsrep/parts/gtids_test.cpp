@@ -120,6 +120,13 @@ TEST_F(Gtids, AClusterInDomainZeroStaysThere) {
   EXPECT_EQ(played.counter.text(), "0-1-50");
 }
 
+TEST_F(Gtids, AFileWithoutAPositionOpens) {
+  std::ofstream(file) << "gtid: 7-1-50 stopped\n";
+  played.tables = {{9, 1}, 50};
+  start();
+  EXPECT_EQ(played.counter.text(), "7-1-50");
+}
+
 TEST_F(Gtids, ADamagedFileIsNotBelievedAndIsWrittenAgain) {
   for (const char* text :
        {"", "gtid: 7-1 stopped", "gtid: 7-1-5x stopped", "gtid: 4294967296-1-5 stopped", "gtid: 7-1-5 sto"}) {
