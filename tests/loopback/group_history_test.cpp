@@ -274,6 +274,25 @@ TEST_F(GroupHistoryAfterACrash, AFileThatNobodyCanFillBeginsAnewAndServesAgain) 
   EXPECT_TRUE(nodes_[1]->log().wait_messages(3000)) << words_.said();
 }
 
+TEST_F(GroupHistory, TakesASlowJoinerOfAForcedGroupForNoRival) {
+  const std::string kept = keeps("db1") + "; node.state_dir=" + folder_;
+  auto first = start("db1", kept), second = start_keeper("db2");
+  load(*first, 1);
+  ASSERT_TRUE(second->log().wait_messages(1) && first->log().wait_settled());
+  const recovered_position had = state_of(*second);
+  second.reset();
+  ASSERT_TRUE(eventually([&] { return (*first)->force_primary().has_value(); }));
+  ASSERT_TRUE((*first)->wait_primary(patience));
+  load(*first, 30000);
+
+  auto back = join(options("db2", keeps("db2") + "; pc.wait_prim=no"), had);
+  ASSERT_TRUE(back) << back.error().text;
+  // Its application takes nothing, for longer than a rival is watched.
+  EXPECT_FALSE(back->wait_primary(3s));
+  EXPECT_NE(words_.said().find("gets what it missed"), std::string::npos);
+  EXPECT_EQ(words_.said().find("split brain"), std::string::npos);
+}
+
 // It reads less than the others write, which is more than the file has room for.
 TEST_F(GroupHistory, KeepsWhatAJoinerIsAboutToRead) {
   auto first = start_keeper("db1"), third = start_keeper("db3"), second = start_keeper("db2");

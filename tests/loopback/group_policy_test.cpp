@@ -240,7 +240,13 @@ TEST_F(GroupPolicy, ThrottledAllWaitForASlowApplication) {
   ASSERT_TRUE(sent);
   for (auto& one : nodes) EXPECT_TRUE(eventually([&] { return (*one)->metrics().throttled; }));
   EXPECT_GT((*nodes[2])->metrics().backlog_bytes, 1U << 20U);
-  EXPECT_THAT(words_.said(), HasSubstr("broadcasts wait: the application of db3"));
+  const auto told_as = [&](log_level level) {
+    const std::string line =
+        std::to_string(static_cast<int>(level)) + " broadcasts wait: the application of db3";
+    return !words_.times_of(line).empty();
+  };
+  EXPECT_TRUE(told_as(log_level::info));
+  EXPECT_TRUE(eventually([&] { return told_as(log_level::warning); }));
   const auto waited = (*nodes[0])->wait_writable(1, 100ms);
   ASSERT_FALSE(waited);
   EXPECT_EQ(waited.error().code, errc::timed_out);

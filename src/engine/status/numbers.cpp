@@ -49,18 +49,21 @@ void numbers::count_waiting(const replica::status& before) {
   count.waits_for = who == nullptr ? "" : who->name;
 }
 
-// For whose application all wait, in words; not with every stumble.
+// For whose application all wait, in words; not with every stumble. One wait is ordinary, as for a joiner.
+// It is a warning if it lasts, or comes again.
 void numbers::tell_awaited() {
   const uuid& whom = count.group.waits_for;
   if (whom.is_nil() || whom == awaited_ || strand_.now < awaited_told_at_ + awaited_words_gap) {
     if (whom.is_nil()) awaited_ = {};
     return;
   }
-  awaited_ = whom;
+  const bool is_lasting =
+      awaited_told_at_ != base::time_point{} && strand_.now < awaited_told_at_ + 3 * awaited_words_gap;
+  if (is_lasting) awaited_ = whom;
   awaited_told_at_ = strand_.now;
   const std::string name = count.waits_for.empty() ? to_string(whom) : count.waits_for;
   settings_.log(
-      base::level::warning,
+      is_lasting ? base::level::warning : base::level::info,
       "broadcasts wait: the application of " + name +
           " is further behind than gcs.fc_limit allows there (gcs.fc_policy=" +
           std::string(replica::flow_policy_names[static_cast<std::size_t>(guard_.current()->flow)]) + ")",

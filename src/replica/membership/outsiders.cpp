@@ -58,7 +58,7 @@ void outsiders::notice_ancestor(const peer& p) {
 
 // Both sides of a cut were forced. A node that merely brings a state of such a history is soon gone again.
 void outsiders::notice_rival(const peer& p) {
-  if (std::min(p.view_number, my_.views.committed->number) < forced_step / 2) return;
+  if (p.history.is_nil() || std::min(p.view_number, my_.views.committed->number) < forced_step / 2) return;
   if (rival_ != p.history || my_.now > rival_seen_ + my_.settings.inactive_timeout) rival_since_ = my_.now;
   rival_ = p.history;
   rival_seen_ = my_.now;
