@@ -36,6 +36,11 @@ void seal(transaction& one, const uuid& server) {
   if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
   about.set_flags(one.flags);
   about.set_creates_table(one.creates_table);
+  if (one.source && (one.flags & abi::ends) != 0) {
+    about.mutable_source()->set_domain(one.source->origin.domain);
+    about.mutable_source()->set_server(one.source->origin.server);
+    about.mutable_source()->set_number(one.source->number);
+  }
   about.set_transaction(one.id);
   about.set_client(one.client);
   one.content.seal(about);
@@ -58,6 +63,11 @@ void clients::describe(const transaction& one, abi::meta& about) const {
   about.at = {to_abi(of_.history()), static_cast<abi::seqno>(one.at)};
   about.from = {to_abi(of_.host.card.server), one.id, one.client};
   about.depends_on = static_cast<abi::seqno>(one.after);
+}
+
+bool clients::is_new(transaction& one) const {
+  if (of_.is_durable) one.source = of_.source.of_this_session();
+  return !one.source || !of_.source.is_repeated(*one.source);
 }
 
 // Too old: a server has joined meanwhile, or this one is far behind. Once it has committed all that it had
@@ -98,6 +108,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   about.at = nowhere;
   const std::shared_ptr<transaction> one = of_.running.find(handle.transaction);
   if (!one) return abi::ok;
+  if (!is_new(*one)) return abi::connection_failed;
   one->client = client;
   one->creates_table = one->has_whole_table && !is_part(flags) && has_statement(one->content.data());
   one->flags = flags | (one->creates_table ? abi::runs_alone : abi::flag{});
@@ -111,7 +122,8 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.
-  if (!one->creates_table && of_.prepares.is_needed() && !one->is_aborted && one->end == fate::passed)
+  if (of_.prepares.is_needed(of_.is_durable) && !one->creates_table && !one->is_aborted &&
+      one->end == fate::passed)
     of_.applied.wait(one->at - 1, &one->is_aborted);
 
   const std::lock_guard hold(one->mutex);
@@ -234,6 +246,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   describe(*one, about);
   if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
   if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
+  if (one->source) of_.source.record_for_replay(*one->source);
   bool is_last = false;
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
   if (code == 0) return one->has_failed ? abi::transaction_failed : abi::ok;
@@ -290,6 +303,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
                                  std::span<const abi::buffer> data, std::uint32_t flags, abi::meta& about) {
   about.at = nowhere;
   const auto one = std::make_shared<transaction>(about.from.transaction);
+  if (!is_new(*one)) return abi::connection_failed;
   one->client = client;
   one->flags = flags | abi::isolated;
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
@@ -326,6 +340,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
   const std::string words = "Error_code: " + std::to_string(kill) + ";";
   const abi::buffer killed{words.data(), words.size()};
   const bool is_applied = of_.is_shared(one->at, kill != 0 ? &killed : error);
+  if (is_applied && one->source) of_.folder.doubt_for_a_while();  // its replica notes the position next
   if (is_applied && one->is_ended_by_applier) {
     of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
     one->released.put(true);

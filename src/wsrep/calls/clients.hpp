@@ -39,6 +39,8 @@ class clients {
   abi::status wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at);
 
  private:
+  /// False: it comes from a source, and the cluster has it already.
+  [[nodiscard]] bool is_new(transaction& one) const;
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);

@@ -4,12 +4,14 @@
 #include <atomic>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <unordered_map>
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/write_set.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/abi.hpp"
+#include "wsrep/server/binlog_gtid.hpp"
 #include "wsrep/sync/reading_duty.hpp"
 
 namespace hauberk::wsrep {
@@ -41,7 +43,8 @@ struct transaction {
   std::uint32_t flags = 0;
   bool has_whole_table = false;  ///< an exclusive key for one
   bool creates_table = false;
-  bool is_killed = false;  ///< a change that runs alone, while it waited for its turn
+  std::optional<binlog_gtid> source;  ///< see source_position.hpp
+  bool is_killed = false;             ///< a change that runs alone, while it waited for its turn
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};

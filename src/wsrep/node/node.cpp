@@ -128,7 +128,7 @@ void node::carry_out(effect::order what) {
     case tell_synced:
       if (!host.synced())
         host.log(log_level::warning, "the server did not accept the report that it is synced");
-      return;
+      return source.release();
     case say_inconsistent:
       return void(decide(&server_life::fail, true));
     case end_for_restart:

@@ -19,6 +19,7 @@
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/prepare_order.hpp"
 #include "wsrep/server/server.hpp"
+#include "wsrep/server/source_position.hpp"
 #include "wsrep/sync/apply_queue.hpp"
 #include "wsrep/sync/baton.hpp"
 #include "wsrep/sync/gate.hpp"
@@ -35,7 +36,9 @@ class node {
   explicit node(const abi::start& from) : host(from) {}
 
   server host;
+  std::atomic<bool> is_durable{false};  ///< `pc.durable`, as the reader last saw it
   prepare_order prepares{host};
+  source_position source{host};
   data_folder folder{host};
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on

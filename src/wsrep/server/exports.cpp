@@ -35,6 +35,10 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
     want(into, name, "wsrep_gtid_mode has to stay OFF");
     if (into == nullptr && gtids.lacks.empty()) gtids.lacks = name;
   };
+  const auto want_for_replicas = [&](auto& into, const char* name) {
+    want(into, name, "after a crash it may apply transactions of a source again, if it is a replica");
+    replication.is_whole = replication.is_whole && into != nullptr;
+  };
 
   need(has_binary_log, "opt_bin_log", "a crash could leave a gap in its transactions unnoticed");
   constexpr const char* kills = "DDL that is killed could fail here alone unnoticed";
@@ -45,7 +49,12 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
 
   want(is_shutting_down, "abort_loop", "a shutdown has to wait until the server has joined its cluster");
   want(sst_method, "wsrep_sst_method", "it has to be started again to take a copy by mysqldump");
-  constexpr const char* in_order = "with a binary log it prepares one transaction at a time";
+  want(binary_log_sync_period, "sync_binlog_period",
+       "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "
+       "twice");
+  constexpr const char* in_order =
+      "with a binary log it prepares one transaction at a time, and as a replica it is not safe against a "
+      "crash";
   want(find_variable, "_Z19intern_find_sys_varPKcm", in_order);
   want(value_of, "_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string", in_order);
 
@@ -60,6 +69,38 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_gtids(gtids.read_again, "_Z15wsrep_init_gtidv");
   want(gtids.take_position, "_Z25wsrep_start_position_initPKc",
        "a cluster that it begins with wsrep_gtid_mode goes on from the last GTID of its binary log");
+
+  replication.is_whole = own_session != nullptr && find_variable != nullptr && value_of != nullptr;
+  want_for_replicas(replication.is_replica, "thd_is_slave");
+  want_for_replicas(replication.skips_start, "opt_skip_slave_start");
+  want_for_replicas(replication.has_started, "mysqld_server_started");
+  want_for_replicas(replication.connections, "master_info_index");
+  want_for_replicas(replication.state, "rpl_global_gtid_slave_state");
+  want_for_replicas(replication.last_of_domain, "_ZN15rpl_slave_state14domain_to_gtidEjP8rpl_gtid");
+  want_for_replicas(replication.next_row_number, "_ZN15rpl_slave_state11next_sub_idEj");
+  want_for_replicas(replication.record, "_ZN15rpl_slave_state11record_gtidEP3THDPK8rpl_gtidybbPPv");
+  want_for_replicas(replication.publish,
+                    "_ZN15rpl_slave_state17update_state_hashEyP8rpl_gtidPvP14rpl_group_info");
+  want_for_replicas(replication.begin_thread, "my_thread_init");
+  want_for_replicas(replication.end_thread, "my_thread_end");
+  want_for_replicas(replication.make_client, "server_mysql_init");
+  want_for_replicas(replication.connect, "mysql_real_connect_local");
+  want_for_replicas(replication.query, "server_mysql_real_query");
+  want_for_replicas(replication.error, "server_mysql_error");
+  want_for_replicas(replication.store_rows, "server_mysql_store_result");
+  want_for_replicas(replication.count_columns, "server_mysql_num_fields");
+  want_for_replicas(replication.next_row, "server_mysql_fetch_row");
+  want_for_replicas(replication.free_rows, "server_mysql_free_result");
+  want_for_replicas(replication.close, "server_mysql_close");
+}
+
+void* server_exports::variable(std::string_view name, void* session) const {
+  const void* const found =
+      find_variable == nullptr || value_of == nullptr ? nullptr : find_variable(name.data(), name.size());
+  constexpr int by_default = 0, of_session = 1;
+  const text none;
+  return found == nullptr ? nullptr
+                          : value_of(found, session, session == nullptr ? by_default : of_session, &none);
 }
 
 }  // namespace hauberk::wsrep

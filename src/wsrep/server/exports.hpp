@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "wsrep/server/binlog_gtid.hpp"
@@ -29,6 +30,38 @@ struct gtid_exports {
   std::string lacks;
 };
 
+/// For a server that is the replica of one outside the cluster.
+struct replication_exports {
+  int (*is_replica)(const void* session) = nullptr;
+  bool* skips_start = nullptr;
+  const volatile int* has_started = nullptr;
+  const void* const volatile* connections = nullptr;  ///< set once the position is read from the tables
+
+  // `gtid_slave_pos`, and members of its class.
+  void* const* state = nullptr;
+  bool (*last_of_domain)(void* state, std::uint32_t domain, binlog_gtid* into) = nullptr;
+  std::uint64_t (*next_row_number)(void* state, std::uint32_t domain) = nullptr;
+  int (*record)(void* state, void* session, const binlog_gtid* one, std::uint64_t row, bool is_in_transaction,
+                bool is_in_statement, void** engine) = nullptr;
+  void (*publish)(void* state, std::uint64_t row, const binlog_gtid* one, void* engine,
+                  void* group) = nullptr;
+
+  // The client library inside the server.
+  bool (*begin_thread)() = nullptr;
+  void (*end_thread)() = nullptr;
+  void* (*make_client)(void*) = nullptr;
+  void* (*connect)(void* client) = nullptr;
+  int (*query)(void* client, const char* text, std::size_t size) = nullptr;
+  const char* (*error)(void* client) = nullptr;
+  void* (*store_rows)(void* client) = nullptr;
+  unsigned (*count_columns)(void* rows) = nullptr;
+  const char* const* (*next_row)(void* rows) = nullptr;
+  void (*free_rows)(void* rows) = nullptr;
+  void (*close)(void* client) = nullptr;
+
+  bool is_whole = true;  ///< false: one is missing, and none may be used
+};
+
 /// A pointer is null where the server lacks that name.
 struct server_exports {
   /// The address of a name in the server, or null.
@@ -43,12 +76,17 @@ struct server_exports {
   const volatile bool* is_shutting_down = nullptr;
   const char* const* sst_method = nullptr;
   const bool* has_binary_log = nullptr;
+  const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
-  const void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
+  void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
   void* (*own_session)() = nullptr;
   int (*kill_level)(const void* session) = nullptr;
   unsigned (*error_number)(const void* session) = nullptr;
   gtid_exports gtids;
+  replication_exports replication;
+
+  /// Where the server keeps a variable: for that session, or else the global one. Null if it does not tell.
+  [[nodiscard]] void* variable(std::string_view name, void* session = nullptr) const;
 
   /// False: it has none of the names, and is not called like MariaDB's server. It gets the wsrep interface
   /// alone.

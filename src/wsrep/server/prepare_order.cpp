@@ -1,34 +1,34 @@
 #include "wsrep/server/prepare_order.hpp"
 
-#include <string_view>
+#include <atomic>
+#include <string>
 
 #include "wsrep/server/exports.hpp"
 
 namespace hauberk::wsrep {
-namespace {
 
-/// Where the server keeps `innodb_flush_log_at_trx_commit`; null if it does not tell.
-const volatile unsigned long* find_flush_setting(const server& host) {
-  const server_exports& names = host.names;
-  if (names.find_variable == nullptr || names.value_of == nullptr) return nullptr;
-  constexpr std::string_view name = "innodb_flush_log_at_trx_commit";
-  const void* const variable = names.find_variable(name.data(), name.size());
-  const server_exports::text none;
-  const void* const value = variable == nullptr ? nullptr : names.value_of(variable, nullptr, 0, &none);
-  if (value == nullptr)
-    host.log(log_level::warning,
-             "this server has a binary log and no innodb_flush_log_at_trx_commit, so it prepares one "
-             "transaction at a time");
-  return static_cast<const unsigned long*>(value);
-}
-
-}  // namespace
-
-bool prepare_order::is_needed() {
-  if (host_.names.has_binary_log == nullptr || !*host_.names.has_binary_log) return false;
-  std::call_once(has_looked_, [this] { flush_setting_ = find_flush_setting(host_); });
-  const unsigned long flush = flush_setting_ == nullptr ? 0 : *flush_setting_;
-  return flush != 1 && flush != 3;
+bool prepare_order::is_needed(bool is_durable) {
+  const server_exports& names = host_.names;
+  if (names.has_binary_log == nullptr || !*names.has_binary_log) return false;
+  std::call_once(has_looked_, [&] {
+    flush_setting_ = static_cast<unsigned long*>(names.variable("innodb_flush_log_at_trx_commit"));
+    if (flush_setting_ == nullptr && names.find_variable != nullptr && names.value_of != nullptr)
+      host_.log(log_level::warning,
+                "this server has a binary log and no innodb_flush_log_at_trx_commit, so it prepares one "
+                "transaction at a time");
+  });
+  if (flush_setting_ == nullptr) return true;
+  const std::atomic_ref setting(*flush_setting_);
+  unsigned long flush = setting.load(std::memory_order_relaxed);
+  if (flush == 1 || flush == 3) return false;
+  if (!is_durable || names.binary_log_sync_period == nullptr || *names.binary_log_sync_period != 1)
+    return true;
+  if (setting.compare_exchange_strong(flush, 1))
+    host_.log(log_level::warning,
+              "innodb_flush_log_at_trx_commit is now 1, and was " + std::to_string(flush) +
+                  ": with sync_binlog=1 a crash would write transactions to the binary log "
+                  "twice. Set it to 1 in this server's configuration");
+  return false;
 }
 
 }  // namespace hauberk::wsrep

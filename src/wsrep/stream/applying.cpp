@@ -5,6 +5,8 @@
 #include <string>
 #include <utility>
 
+#include "wsrep/server/shutdown.hpp"
+
 namespace hauberk::wsrep {
 
 namespace {
@@ -29,11 +31,24 @@ bool finish_change(node& at, bool creates_table, const recovered_position& where
                        : drop_void_parts(at, where, applier, is_last);
 }
 
+bool await_source_position(const node& at) {
+  while (!at.source.is_loaded() && !at.has_failed() && !is_shutting_down(at.host))
+    os::sleep(std::chrono::milliseconds(5));
+  return at.source.is_loaded();
+}
+
 }  // namespace
 
+// The source's position is written before its transaction, which the stream brings again after a crash in
+// between. A change of the schema may be voided then, so it goes first.
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const bool is_change = (set.flags & abi::isolated) != 0 || set.creates_table;
-  if (at.prepares.is_needed() && at.applied.wait(set.at - 1) != gate::end::passed) return at.lose(set.at);
+  const bool waits_its_turn = at.prepares.is_needed(at.is_durable) || set.source;
+  if (waits_its_turn && at.applied.wait(set.at - 1) != gate::end::passed) return at.lose(set.at);
+  if (set.source && !await_source_position(at)) {
+    at.lose(set.at);
+    return at.fail("this server stops before it has read its position as a replica");
+  }
   if (at.has_failed() || (is_change && !at.begin_change(set.at))) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
@@ -42,10 +57,16 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   if ((set.flags & abi::rolls_back) != 0 && from_abi(set.about.from.server) == at.host.card.server)
     at.voided.note_applied(set.about.from.transaction);
-  const bool is_applied =
-      at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0 &&
-      (!is_change ||
-       finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last));
+  const auto in_server = [&] {
+    return at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0;
+  };
+  const auto finish = [&] {
+    return finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last);
+  };
+  const auto with_source = [&](const auto& work) {
+    return set.source ? at.source.record(*set.source, work) : work();
+  };
+  const bool is_applied = is_change ? in_server() && with_source(finish) : with_source(in_server);
   if (is_change ? at.end_change(is_applied) : is_applied) {
     at.pass(set.at);
     if (at.applied.passed() < set.at) ++at.counted.ended_early;

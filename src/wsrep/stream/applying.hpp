@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include "wsrep/certify/write_set.hpp"
 #include "wsrep/node/node.hpp"
@@ -15,6 +16,7 @@ struct remote_set {
   position_t at = 0;
   std::uint32_t flags = 0;
   bool creates_table = false;
+  std::optional<binlog_gtid> source;
   abi::meta about{};
   lasting_bytes data;
 };

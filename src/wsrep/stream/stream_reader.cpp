@@ -14,9 +14,17 @@ using namespace std::chrono_literals;
 /// A smaller payload is copied: held, it would keep many times its size in memory.
 constexpr std::size_t held_bytes_min = 64U << 10U;
 
+std::optional<binlog_gtid> source_of(const wire::Message& said) {
+  if (!said.has_source()) return std::nullopt;
+  return binlog_gtid{{said.source().domain(), said.source().server()}, said.source().number()};
+}
+
 }  // namespace
 
+void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_, "pc.durable")); }
+
 void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index) {
+  note_durability();
   const recovered_position at = here.value_or(recovered_position());
   order_.start(at.position, of_.folder.with(&folder_state::is_apart));
   const bool is_copy =
@@ -96,6 +104,7 @@ void stream_reader::pay() {
 
 void stream_reader::take(event& one) {
   if (const auto* got = std::get_if<message>(&one)) take(*got);
+  if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
   if (const auto* now = std::get_if<view>(&one)) order_.take(*now);
   if (const auto* step = std::get_if<policy>(&one)) order_.take(filler{step->position});
   if (const auto* none = std::get_if<filler>(&one)) order_.take(*none);
@@ -194,6 +203,7 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
   remote_set set{one.at,
                  said.flags(),
                  said.creates_table(),
+                 source_of(said),
                  {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
                   {server_of(one, said), said.transaction(), said.client()},
                   static_cast<abi::seqno>(after)},

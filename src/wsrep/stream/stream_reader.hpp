@@ -34,6 +34,7 @@ class stream_reader final : private sequence_taker {
   [[nodiscard]] bool run();
 
  private:
+  void note_durability();
   /// An exception in the middle would leave nobody to read: it ends the process, and that is started again.
   reading_duty::found read_next() noexcept;
   void take(event& one);

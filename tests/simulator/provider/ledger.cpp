@@ -14,6 +14,9 @@ transaction_id ledger::begin(statement kind) {
 // The same transactions in the same order get the same number at all servers.
 void ledger::commit(const std::string& server, tables& into, transaction_id id) {
   const transaction& one = (*this)[id];
+  if (one.from_source != 0 && one.from_source != ++into.followed)
+    fail("once", server + " applies transaction " + std::to_string(one.from_source) +
+                     " of the source behind its " + std::to_string(into.followed - 1));
   for (std::size_t i = 0; i < one.rows.size(); ++i) {
     const transaction_id found = std::exchange(into.writers.at(one.rows[i]), id);
     if (!one.read.empty() && found != one.read[i])

@@ -33,6 +33,7 @@ struct transaction {
   statement kind = statement::rows;
   std::vector<std::size_t> rows{};
   std::vector<transaction_id> read{};  ///< who had written each of them last; none for DDL
+  std::uint64_t from_source = 0;       ///< its number at the server that the cluster follows
   bool is_acknowledged = false, is_refused = false;
   bool was_seen = false;  ///< committed at a server that took clients
 };
@@ -48,8 +49,10 @@ struct tables {
   recovered_position at;       ///< as they say themselves; nil: they do not
   wsrep::binlog_gtid counter;  ///< is written with it
   std::array<transaction_id, rows_max> writers{};
-  std::uint32_t content = 0;  ///< names all that was committed, in its order: see `ledger::commit`
-  wsrep::binlog_gtid logged;  ///< of the last of that
+  std::uint32_t content = 0;          ///< names all that was committed, in its order: see `ledger::commit`
+  wsrep::binlog_gtid logged;          ///< of the last of that
+  std::uint64_t followed = 0;         ///< so many transactions of the source are in the rows
+  std::uint64_t source_position = 0;  ///< `mysql.gtid_slave_pos`
   std::map<transaction_id, fragments> parts;
   uuid view_history;  ///< of the last primary view
   std::set<uuid> view_members;

@@ -71,6 +71,7 @@ void server::restore(const backup& from) {
   if (around.has_keepers) home.lose_history();
   saved = 0;
   disk.now = from.files;
+  disk.binary_log.clear();
   disk.sync();
 }
 

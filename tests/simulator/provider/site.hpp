@@ -26,7 +26,7 @@ namespace hauberk::simulator::provider {
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
   M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved) \
-  M(started_in_change) M(stood_in)
+  M(started_in_change) M(stood_in) M(followed) M(source_recorded) M(source_repeated)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,
@@ -50,9 +50,11 @@ struct site {
   // The configuration of all.
   std::string options{};  ///< `wsrep_provider_options`
   const char* sst_method = "rsync";
-  bool syncs_commits = true;  ///< `innodb_flush_log_at_trx_commit=1`
-  bool has_keepers = false;   ///< `pc.durable=yes`
-  bool has_gtids = false;     ///< `wsrep_gtid_mode`, with a binary log
+  bool syncs_commits = true;            ///< `innodb_flush_log_at_trx_commit=1`
+  bool has_keepers = false;             ///< `pc.durable=yes`
+  bool has_gtids = false;               ///< `wsrep_gtid_mode`, with a binary log
+  bool has_source = false;              ///< the first server is the replica of one outside
+  unsigned binary_log_sync_period = 0;  ///< `sync_binlog`
   std::uint64_t appliers = 1;
   wsrep::certify_sizes sizes{};
 

@@ -165,6 +165,8 @@ class trial {
     site_.sizes.index.paths = pick<std::size_t>(chance_, {10, 11, 1000});
     site_.sizes.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
     site_.syncs_commits = chance_.percent(20);
+    site_.has_source = chance_.percent(50);
+    site_.binary_log_sync_period = site_.has_gtids && chance_.percent(50) ? 1 : 0;
     drawn_.blows.push_back(blow::cut_power);
     drawn_.percent_ddl = pick<std::uint64_t>(chance_, {0, 3, 20, 50});
     percent_blackouts_ = pick<std::uint64_t>(chance_, {0, 10, 40});
@@ -260,6 +262,8 @@ class trial {
       kind = pick(chance_,
                   {statement::alter, statement::alter, statement::failing_alter, statement::create_select});
     if (at.database() != nullptr) at.database()->run(kind);
+    if (mariadb* const first = servers_.front().database(); first != nullptr && site_.has_source)
+      first->follow_source();
   }
 
   machine_index any() { return chance_.below(servers_.size()); }

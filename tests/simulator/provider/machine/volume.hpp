@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 
 #include "base/random.hpp"
@@ -27,6 +28,8 @@ class volume {
   folder now;             ///< as the server sees it
   bool is_full = false;   ///< it refuses the provider's writes
   bool has_copy = false;  ///< the tables are files that a script has written, and nobody has synced
+
+  std::set<transaction_id> binary_log;  ///< with `sync_binlog=1`: on the disk at once
 
   void sync() {
     on_disk_ = now;

@@ -31,11 +31,6 @@ std::set<uuid> members_of(const abi::view& now) {
   return all;
 }
 
-template <typename Function>
-void* address_of(Function* function) {
-  return reinterpret_cast<void*>(function);
-}
-
 }  // namespace
 
 // After a regular stop nobody has to ask the tables for their position.
@@ -44,9 +39,9 @@ mariadb::mariadb(process& in, bool founds)
       home_(in.home),
       around_(home_.around),
       store_(in, provider_),
+      source_(store_, around_.has_source && home_.index == 0),
       is_new_cluster_(founds),
       server_id_(home_.index + 1),
-      flush_setting_(around_.syncs_commits ? 1 : 2),
       gtid_domain_(static_cast<std::uint32_t>(100 + home_.index)) {
   const auto file = home_.disk.now.files.find(position_path);
   const std::string says = file == home_.disk.now.files.end() ? "" : file->second;
@@ -67,6 +62,8 @@ mariadb::mariadb(process& in, bool founds)
     if (is_by_dump(around_)) open_tables();
     load(is_asked);
     connect(founds);
+    store_.wait([this] { return is_open_ && has_started_; });
+    source_.load();
   });
 }
 
@@ -120,14 +117,15 @@ void mariadb::load(bool is_asked) {
 void* mariadb::find_symbol(const std::string& name) {
   const std::map<std::string, void*> exported{
       {"opt_bin_log", &around_.has_gtids},
-      {"_current_thd", address_of(+[]() -> void* { return nullptr; })},
+      {"_current_thd", address_of(+[] { return self().source_.own_session(); })},
+      {"sync_binlog_period", &around_.binary_log_sync_period},
       {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
       {"thd_get_error_number", address_of(+[](const void* /*session*/) { return 0U; })},
       {"abort_loop", &is_shutting_down_},
       {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},
-      {"_Z19intern_find_sys_varPKcm",
-       address_of(+[](const char* /*name*/, std::size_t /*size*/) -> const void* {
-         return &self().flush_setting_;
+      {"_Z19intern_find_sys_varPKcm", address_of(+[](const char* text, std::size_t size) -> const void* {
+         const void* const found = self().source_.find_variable({text, size});
+         return found != nullptr ? found : &self().store_.flush_setting;
        })},
       {"_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string",
        address_of(+[](const void* variable, void* /*session*/, int /*scope*/,
@@ -152,7 +150,7 @@ void* mariadb::find_symbol(const std::string& name) {
        })},
       {"_Z15wsrep_init_gtidv", address_of(+[] { self().read_gtid(); })}};
   const auto found = exported.find(name);
-  return found == exported.end() ? nullptr : found->second;
+  return found == exported.end() ? source_.find_symbol(name) : found->second;
 }
 
 void mariadb::connect(bool founds) {
@@ -219,6 +217,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
       {"this server takes a dump", moment::dump_at_running},
       {"Inconsistency detected", moment::outvoted},
       {"half of the cluster goes on", moment::went_on_as_half},
+      {"again, and the cluster has all up to", moment::source_repeated},
       {"rebuilt the certification index", moment::replayed},
       {"and the checkpoint at", moment::replayed_from_checkpoint},
   });
@@ -248,6 +247,10 @@ void mariadb::idle_for(duration span) {
 
 void mariadb::run(statement kind) {
   serve_client([this, kind] { session(store_, kind).run(); });
+}
+
+void mariadb::follow_source() {
+  serve_client([this] { source_.follow(); });
 }
 
 void mariadb::shut_down() {
@@ -397,6 +400,7 @@ void mariadb::take_copy(copy_line& line) {
   while (!line.has_begun && !line.has_ended()) process_.sleep(10ms);
   if (line.has_begun) {
     store_.data.is_mixed = true;
+    home_.disk.binary_log.clear();
     home_.disk.sync();
     home_.reach(moment::copy_begun);
   }
@@ -408,6 +412,7 @@ void mariadb::take_copy(copy_line& line) {
     return;
   }
   store_.data = *line.copy;
+  source_.take_copy();
   home_.disk.has_copy = !is_by_dump(around_);
   gtid_domain_ = store_.counter.origin.domain = line.gtid_domain;
   is_by_dump(around_) ? read_gtid() : open_tables();

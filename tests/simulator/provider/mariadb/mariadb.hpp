@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "simulator/provider/mariadb/source_link.hpp"
 #include "simulator/provider/mariadb/storage.hpp"
 
 namespace hauberk::simulator::provider {
@@ -20,6 +21,7 @@ class mariadb {
   // What clients and operators do. Each starts a thread.
 
   void run(statement kind);
+  void follow_source();
   void shut_down();
   /// `SET GLOBAL wsrep_cluster_address`.
   void reconnect();
@@ -40,6 +42,7 @@ class mariadb {
   [[nodiscard]] position_t applied() const;
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
   [[nodiscard]] storage& store() { return store_; }
+  [[nodiscard]] source_link& source() { return source_; }
 
   // For its process.
   [[nodiscard]] bool has_stop_signal() const { return is_told_to_stop_ && !is_open_; }
@@ -79,6 +82,7 @@ class mariadb {
   site& around_;
   abi::provider provider_{};
   storage store_;
+  source_link source_;
   link link_ = link::disconnected;
   uuid id_;
   std::optional<std::set<uuid>> primary_members_;  // of the last primary view
@@ -92,7 +96,7 @@ class mariadb {
   // Variables that it exports.
   bool is_shutting_down_ = false, is_new_cluster_;
   const char *address_ = "gcomm://n1,n2", *start_position_ = "";
-  unsigned long server_id_, flush_setting_;
+  unsigned long server_id_;
   std::uint32_t gtid_domain_;
 };
 

@@ -33,6 +33,11 @@ void session::run() {
   at_.home.reach(told == answer::ok ? moment::acknowledged : moment::refused);
 }
 
+bool session::run_from_source(std::uint64_t number) {
+  plan_.from_source = number;
+  return change_rows() == answer::ok;
+}
+
 void session::read() {
   const std::uint32_t due = around_.book.acknowledged();
   if (provider_.sync_wait(&provider_, nullptr, -1, nullptr) != abi::ok || !around_.loses_nothing()) return;
@@ -163,6 +168,7 @@ session::answer session::commit() {
   me_->at = holder::stage::ending;
   at_.work();
   at_.commit(me_->id, about_);
+  if (plan_.from_source != 0) at_.data.source_position = plan_.from_source;
   content_ = at_.data.content;
   if (plan_.kind == statement::create_select) {  // without its position
     at_.home.disk.sync_redo_log();

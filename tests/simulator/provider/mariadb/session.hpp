@@ -12,6 +12,8 @@ class session {
  public:
   session(storage& at, statement kind);
   void run();
+  /// As the replica's thread. True: it is committed.
+  [[nodiscard]] bool run_from_source(std::uint64_t number);
 
  private:
   /// What the client is told: OK, an error that asks for another try, or one that leaves the end open.

@@ -21,7 +21,11 @@ std::shared_ptr<holder> make_holder(holder::kind is, transaction_id id, const uu
 }  // namespace
 
 storage::storage(process& in, abi::provider& its_provider)
-    : threads(in), home(in.home), provider(its_provider), data(home.disk.now.data) {}
+    : threads(in),
+      home(in.home),
+      provider(its_provider),
+      data(home.disk.now.data),
+      flush_setting(home.around.syncs_commits ? 1 : 2) {}
 
 duration storage::home_step() const { return home.around.step_max; }
 
@@ -81,7 +85,7 @@ void storage::take_back(holder& client) {
 void storage::write_position(const recovered_position& at, bool is_judged) {
   data.at = at;
   data.counter = counter;
-  if (home.around.syncs_commits || threads.chance.percent(5)) home.disk.sync_redo_log();
+  if (flush_setting == 1 || threads.chance.percent(5)) home.disk.sync_redo_log();
   const transaction_id last = std::exchange(unseen_, 0);
   if (!is_ready || !is_judged) return;
   home.around.book.show(home.home.name(), data);
@@ -91,7 +95,7 @@ void storage::write_position(const recovered_position& at, bool is_judged) {
 void storage::erase_position() {
   data.at = {};
   data.counter = {};
-  if (home.around.syncs_commits) home.disk.sync_redo_log();
+  if (flush_setting == 1) home.disk.sync_redo_log();
   home.reach(moment::position_erased);
   work();
 }
@@ -123,6 +127,10 @@ void storage::commit(transaction_id which, const abi::meta& about) {
   ++counter.number;
   if (home.around.has_gtids) data.logged = counter;
   data.parts.erase(which);
+  if (home.around.binary_log_sync_period == 1 && !book[which].read.empty() &&
+      !home.disk.binary_log.insert(which).second)
+    fail("once",
+         home.home.name() + " writes transaction " + std::to_string(which) + " to its binary log again");
   if (!book[which].read.empty()) unseen_ = which;  // DDL does not count until the provider has synced it
 }
 

@@ -15,6 +15,12 @@ namespace hauberk::simulator::provider {
 
 namespace abi = wsrep::abi;
 
+/// For a name that the server exports.
+template <typename Function>
+void* address_of(Function* function) {
+  return reinterpret_cast<void*>(function);
+}
+
 /// The data of a write set: one event of a binary log, whose head the provider reads.
 struct event_bytes {
   std::array<std::uint8_t, 20> head{};
@@ -57,6 +63,7 @@ class storage {
   tables& data;
   uuid id;
   wsrep::binlog_gtid counter;
+  unsigned long flush_setting;  ///< `innodb_flush_log_at_trx_commit`
   bool is_ready = false;
   int closings = 0;   ///< how often it has closed all connections
   int replaying = 0;  ///< no client sends anything meanwhile

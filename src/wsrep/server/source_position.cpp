@@ -1,0 +1,161 @@
+#include "wsrep/server/source_position.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "base/format.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Statements inside the server, as its plugins run them. For a thread that has no session.
+class local_session {
+ public:
+  explicit local_session(const replication_exports& names) : names_(names) {
+    names_.begin_thread();
+    handle_ = names_.make_client(nullptr);
+    is_open_ = handle_ != nullptr && names_.connect(handle_) != nullptr;
+  }
+  local_session(const local_session&) = delete;
+  local_session& operator=(const local_session&) = delete;
+  ~local_session() {
+    if (handle_ != nullptr) names_.close(handle_);
+    names_.end_thread();
+  }
+
+  [[nodiscard]] bool run(std::string_view statement,
+                         const std::function<void(std::span<const char* const>)>& take_row = {}) const {
+    if (!is_open_ || names_.query(handle_, statement.data(), statement.size()) != 0) return false;
+    void* const rows = take_row ? names_.store_rows(handle_) : nullptr;
+    if (rows == nullptr) return !take_row;
+    while (const char* const* row = names_.next_row(rows)) take_row({row, names_.count_columns(rows)});
+    names_.free_rows(rows);
+    return true;
+  }
+  [[nodiscard]] std::string failure() const {
+    return handle_ == nullptr ? "no memory" : names_.error(handle_);
+  }
+
+ private:
+  const replication_exports& names_;
+  void* handle_ = nullptr;
+  bool is_open_ = false;
+};
+
+/// A row of SHOW ALL SLAVES STATUS. Its first column is a name; where Using_Gtid stands depends on the
+/// version.
+bool goes_by_gtids(std::span<const char* const> connection) {
+  return std::ranges::any_of(connection.subspan(1), [](const char* value) {
+    return value != nullptr &&
+           (value == std::string_view("Slave_Pos") || value == std::string_view("Current_Pos"));
+  });
+}
+
+}  // namespace
+
+std::optional<binlog_gtid> source_position::of_this_session() const {
+  void* const session = names_.is_whole ? host_.names.own_session() : nullptr;
+  if (session == nullptr || names_.is_replica(session) == 0) return std::nullopt;
+  const auto* domain = static_cast<const std::uint32_t*>(host_.names.variable("gtid_domain_id", session));
+  const auto* server = static_cast<const unsigned long*>(host_.names.variable("server_id", session));
+  const auto* number = static_cast<const std::uint64_t*>(host_.names.variable("gtid_seq_no", session));
+  if (domain == nullptr || server == nullptr || number == nullptr || *number == 0) return std::nullopt;
+  return binlog_gtid{{*domain, static_cast<std::uint32_t>(*server)}, *number};
+}
+
+// Sources of different server ids may share a domain, and then count each by itself.
+bool source_position::is_repeated(const binlog_gtid& one) const {
+  binlog_gtid last;
+  if (!names_.last_of_domain(*names_.state, one.origin.domain, &last) || last.origin != one.origin ||
+      last.number < one.number)
+    return false;
+  host_.log(log_level::error,
+            "replication has brought transaction " + one.text() + " again, and the cluster has all up to " +
+                last.text() +
+                ". It is refused. To go on from there, run STOP SLAVE; CHANGE MASTER TO "
+                "master_use_gtid=slave_pos; START SLAVE. If the source has begun to count anew, set "
+                "gtid_slave_pos before the start");
+  os::sleep(1s);  // with wsrep_restart_slave it tries again at once
+  return true;
+}
+
+bool source_position::is_loaded() const { return !names_.is_whole || *names_.connections != nullptr; }
+
+// Without an engine the server has no table for it, and has said so.
+bool source_position::record(const binlog_gtid& one, const std::function<bool()>& apply) const {
+  if (!names_.is_whole) return apply();
+  const std::uint64_t row = names_.next_row_number(*names_.state, one.origin.domain);
+  void* engine = nullptr;
+  if (names_.record(*names_.state, host_.names.own_session(), &one, row, false, false, &engine) != 0) {
+    host_.log(log_level::error, "GTID " + one.text() + " cannot be written to mysql.gtid_slave_pos");
+    return false;
+  }
+  if (!apply()) return false;
+  if (engine != nullptr) names_.publish(*names_.state, row, &one, engine, nullptr);
+  return true;
+}
+
+// The row with the highest number counts, and parallel workers have theirs already. So this one takes the
+// next behind the last that is committed. A backup's lock may wait for this very transaction.
+void source_position::record_for_replay(const binlog_gtid& one) const {
+  const os::thread writing([&] {
+    const local_session session(names_);
+    if (session.run("SET lock_wait_timeout = 1, innodb_lock_wait_timeout = 1") &&
+        session.run(fmt::format("SELECT IFNULL(MAX(sub_id), 0) + 1 INTO @row FROM mysql.gtid_slave_pos WHERE "
+                                "domain_id = {}",
+                                one.origin.domain)) &&
+        session.run(fmt::format("INSERT INTO mysql.gtid_slave_pos VALUES ({}, @row, {}, {})",
+                                one.origin.domain, one.origin.server, one.number)))
+      return;
+    host_.log(log_level::warning, "GTID " + one.text() +
+                                      " cannot be written to mysql.gtid_slave_pos: " + session.failure() +
+                                      ". If this server restarts before the source's next transaction, set "
+                                      "gtid_slave_pos to that");
+  });
+}
+
+// A thread that has been started cannot be stopped while it waits for the server to be ready.
+void source_position::hold(bool has_crashed) {
+  if (!names_.is_whole || *names_.has_started != 0 || *names_.skips_start) return;
+  *names_.skips_start = true;
+  has_crashed_ = has_crashed;
+  is_held_ = true;
+}
+
+void source_position::release() {
+  if (!is_held_.exchange(false)) return;
+  starting_.emplace([this] {
+    while (*names_.has_started == 0 && !is_ending_) os::sleep(10ms);
+    if (is_ending_) return;
+    *names_.skips_start = false;
+    start_replication();
+  });
+}
+
+void source_position::start_replication() const {
+  const local_session session(names_);
+  bool is_replica = false, goes_by_files = false;
+  const bool is_known = session.run("SHOW ALL SLAVES STATUS", [&](std::span<const char* const> connection) {
+    is_replica = true;
+    goes_by_files = goes_by_files || !goes_by_gtids(connection);
+  });
+  if (goes_by_files && has_crashed_)
+    return host_.log(
+        log_level::error,
+        "replication stays stopped: it goes by file positions, and after a crash these may lie before "
+        "transactions that the cluster has. With a MariaDB source, run CHANGE MASTER TO "
+        "master_use_gtid=slave_pos; START ALL SLAVES. With another source, find its last transaction in the "
+        "tables, and name the position behind that");
+  const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
+  if ((is_known && !is_replica) || (is_shutting_down != nullptr && *is_shutting_down)) return;
+  if (!is_known || !session.run("START ALL SLAVES"))
+    host_.log(log_level::error, "replication could not be started: " + session.failure() +
+                                    ". Run START ALL SLAVES if this server is a replica");
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,53 @@
+// A server of a durable group may be the replica of a server outside the cluster, its source. MariaDB commits
+// its position there (`gtid_slave_pos`) with each transaction, but leaves it out of the write set. So that
+// GTID travels beside the write set, and appliers record it (recovery.md, "Once").
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <optional>
+
+#include "wsrep/os/threads.hpp"
+#include "wsrep/server/binlog_gtid.hpp"
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::wsrep {
+
+/// Safe from any thread.
+class source_position {
+ public:
+  explicit source_position(const server& host) : host_(host), names_(host.names.replication) {}
+  source_position(const source_position&) = delete;
+  source_position& operator=(const source_position&) = delete;
+  ~source_position() { is_ending_ = true; }
+
+  /// Of what the calling thread commits, if that comes from a source with GTIDs.
+  [[nodiscard]] std::optional<binlog_gtid> of_this_session() const;
+  /// The tables have that transaction already. It says so in the log.
+  [[nodiscard]] bool is_repeated(const binlog_gtid& one) const;
+
+  /// False while a starting server has not read the position from its tables.
+  [[nodiscard]] bool is_loaded() const;
+  /// By an applier, outside of a transaction. `apply` runs behind the write to the tables, and before the
+  /// server's sessions see the new position. False where either fails.
+  [[nodiscard]] bool record(const binlog_gtid& one, const std::function<bool()>& apply) const;
+  /// Before the server replays a transaction of its own replica thread: it has rolled the position back with
+  /// it.
+  void record_for_replay(const binlog_gtid& one) const;
+
+  /// Keeps a starting server from fetching transactions, since its position is not final before it is Synced.
+  void hold(bool has_crashed);
+  /// It is Synced.
+  void release();
+
+ private:
+  void start_replication() const;
+
+  const server& host_;
+  const replication_exports& names_;
+  bool has_crashed_ = false;
+  std::atomic<bool> is_held_{false}, is_ending_{false};
+  std::optional<os::thread> starting_;
+};
+
+}  // namespace hauberk::wsrep
