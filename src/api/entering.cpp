@@ -111,9 +111,11 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const recovered_position at = (*source)->brings();
     const std::string what =
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
+    const auto told = wire::view_from((*source)->view());
+    if (const std::string why = told ? (*guest)->refusal_of_copy(**told) : ""; !why.empty())
+      return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
-    const auto told = wire::view_from((*source)->view());
     copied_in = told ? *told : nullptr;
     stream giver(std::make_unique<stream::impl>(*source));
     auto taken = hooks.take_state(giver, at);

@@ -73,6 +73,11 @@ class core final : private net::handler {
     const replica::record& past = kept_.begun_with();
     return !past.is_empty() && !past.given_up && past.newest()->keepers.is_on() && settings_.weight > 0;
   }
+  /// Why this node must not take a copy from a member in that view; mostly empty.
+  [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
+    const uuid applied = settings_.guest_has ? settings_.guest_has->history : uuid{};
+    return donor.refusal_for(kept_.begun_with().acceptable(applied, settings_.accepted_history));
+  }
   /// There is something to do for the strand.
   void wake();
   /// The node leaves, once what was broadcast has been ordered.
@@ -104,6 +109,8 @@ class core final : private net::handler {
   void on_dial_failed(std::uint64_t dial, net::dial_failure why, std::string text) override;
   void tell(input one);
 
+  [[nodiscard]] bool open_history_file();
+  [[nodiscard]] bool is_state_restored(const recovered_position& state) const;
   /// Before this node begins a new history. Returns the last position that was delivered.
   position_t deliver_own_file(position_t after, position_t upto);
 

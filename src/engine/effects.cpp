@@ -107,7 +107,7 @@ void core::carry_out(replica::forget_peer& one) {
 // The replica tells nobody what rests on a record that is not on the disk yet: the strand need not wait. It
 // does where this process founds a group, since nobody else is there to remember that.
 void core::carry_out(replica::persist& one) {
-  if (one.what.given_up) past_.own.forget();
+  if (one.what.given_up) past_.own.forget(one.what.shared_upto);
   const bool is_done = !kept_.has_file() || one.is_awaited;
   if (kept_.has_file()) {
     kept_.save_views(std::move(one), guard_);

@@ -82,6 +82,9 @@ class engine {
                                                      std::chrono::milliseconds patience);
   /// By its state file at the start, a durable group counts on this node's history file.
   [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
+  [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
+    return core_.refusal_of_copy(donor);
+  }
 
   // The same for who must not wait: each returns at once. `then` and `answer` are called once, from this call
   // or from another thread, at the latest when this ends; they must not wait either.

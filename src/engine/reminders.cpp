@@ -48,6 +48,12 @@ void reminders::handle_time(bool is_catching_up) {
       "has waited " + std::to_string((strand_.now - since_) / std::chrono::seconds(1)) + " s for ";
   if (is_outside)
     return settings_.log(base::level::warning, waited + "group " + settings_.group + ": " + why_no_group());
+  if (const std::string failed = lacks_quorum && missing.empty() ? failed_keepers() : ""; !failed.empty())
+    return settings_.log(
+        base::level::warning,
+        waited + "the history files of " + failed +
+            ", which cannot be written: see their logs. The group goes on by itself once their disks "
+            "have room and work");
   // The loss itself has been a warning.
   settings_.log(base::level::info,
                 waited + (lacks_quorum ? "a quorum" : "links with all members") + ": " +
@@ -55,6 +61,16 @@ void reminders::handle_time(bool is_catching_up) {
                                      : missing + ". Start those that do not run. For the others check the "
                                                  "firewall, and their gmcast.listen_addr and node.address") +
                     (lacks_quorum && !settings_.arbitrator ? how_to_force : ""));
+}
+
+// Those that are members, and do not count.
+std::string reminders::failed_keepers() const {
+  const replica::view_ptr view = strand_.replica->current_view();
+  if (!view || !strand_.replica->current().is_committing) return {};
+  std::vector<std::string> names;
+  for (const replica::keeper_status& one : strand_.replica->keeper_statuses())
+    if (!one.is_present && view->find_name(one.name) != nullptr) names.push_back(one.name);
+  return listed(names, ", ");
 }
 
 std::string reminders::why_no_group() const {

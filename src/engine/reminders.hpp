@@ -22,6 +22,7 @@ class reminders {
   [[nodiscard]] base::time_point next_deadline() const { return looks_at_; }
 
  private:
+  [[nodiscard]] std::string failed_keepers() const;
   [[nodiscard]] std::string why_no_group() const;
   /// The members without a link to this node, each with its reason; empty if there is none.
   [[nodiscard]] std::string missing_members() const;

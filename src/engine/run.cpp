@@ -263,6 +263,7 @@ void core::handle_time() {
   reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
   revocations_.handle_time();
+  past_.own.handle_time();
   past_.own.warn_if_slow(2 * tuned_.suspect_timeout);
   past_.guests.handle_time();
   past_.to_replica.handle_time();
@@ -349,7 +350,7 @@ void core::set_alarm() {
        files_.next_deadline(), revocations_.next_deadline(), anchors_.next_deadline(),
        timing_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
        reminders_.next_deadline(), past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline(),
-       past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
+       past_.own.next_care(), past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
        kept_.looks_at(disk_patience(tuned_))});
   if (next >= alarm_) return;
   alarm_ = next;

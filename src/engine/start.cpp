@@ -1,5 +1,6 @@
 // How the strand comes up: files, identity, port.
 #include <algorithm>
+#include <filesystem>
 #include <random>
 #include <utility>
 
@@ -116,7 +117,8 @@ result<void> core::start() {
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstrap;
   identity.speaks = {protocol_min, protocol_max};
-  identity.catches_up = past_.own.open(kept_.saved().known.decided, kept_.history_end());
+  identity.accepted_history = settings_.accepted_history;
+  identity.catches_up = open_history_file();
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
@@ -153,6 +155,32 @@ result<void> core::start() {
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this] { begin(); });
   return {};
+}
+
+bool core::open_history_file() {
+  const replica::record& known = kept_.saved().known;
+  const bool is_open = past_.own.open(known.decided, kept_.history_end());
+  if (known.given_up) past_.own.forget(known.shared_upto);
+  if (!settings_.recovered || known.given_up) return is_open;
+  if (is_state_restored(*settings_.recovered)) past_.own.forget_behind_backup(settings_.recovered->position);
+  settings_.recovered = by_newer_name(past_.own, known.decided, *settings_.recovered);
+  return is_open;
+}
+
+// A history file in another folder misses a restore. The state file does not: it is gone then, or says that
+// this node has left before the application got messages. A folder that was saved while the node ran looks
+// like a power cut.
+bool core::is_state_restored(const recovered_position& state) const {
+  if (settings_.copied_in || state.history.is_nil()) return false;
+  if (settings_.is_restored && settings_.bootstrap) return past_.own.newest().position > state.position;
+  std::error_code unknown;
+  if (settings_.state_dir.empty() ||
+      std::filesystem::equivalent(std::filesystem::path(settings_.history_file).parent_path(),
+                                  settings_.state_dir, unknown))
+    return false;
+  const std::optional<position_t> left_at = kept_.history_end();
+  return (left_at || kept_.saved().known.is_empty()) &&
+         past_.own.has_delivered_beyond(std::max(state.position, left_at.value_or(0)));
 }
 
 // The replica has not begun, and begins behind these entries.

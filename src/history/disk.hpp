@@ -26,6 +26,10 @@ class disk {
   /// Nothing was written behind it.
   [[nodiscard]] virtual std::uint64_t size() const = 0;
   virtual result<void> shorten(std::uint64_t bytes) = 0;
+  /// Up to this size it can grow without taking the last room of its volume.
+  [[nodiscard]] virtual std::uint64_t easy_size() const { return ~std::uint64_t{0}; }
+  /// The next read of that range comes from the device, as far as it is synced.
+  virtual void forget_cached(std::uint64_t /*at*/, std::uint64_t /*bytes*/) {}
 
   /// Of a ring of version 2: a power of two, of at least 64 KiB. 0 = it is of version 1.
   [[nodiscard]] virtual std::uint64_t segment_bytes() const = 0;

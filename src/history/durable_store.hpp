@@ -17,9 +17,12 @@ class durable_store : public store {
 
   /// Errors: of the disk. After one it fails for good, since the kernel may have dropped the pages.
   virtual result<void> sync() = 0;
-  /// Bytes of its owner, which outlast `cut` and `clear`. Empty in a new store, and if a part that was synced
-  /// is found damaged when it is opened.
+  /// Bytes of its owner, which outlast `cut` and `clear`. Empty in a new store, and if synced entries are
+  /// missing when it is opened, and it cannot tell how many.
   [[nodiscard]] virtual const std::string& label() const = 0;
+  /// It has had entries up to here, and damage has taken the last of them; 0 = no. It says so each time it is
+  /// opened, until a new label is synced.
+  [[nodiscard]] virtual position_t lost_upto() const = 0;
   /// Synced by the next `sync`. A power cut before that leaves this label or the last synced one. Errors: of
   /// the disk.
   virtual result<void> relabel(std::string_view bytes) = 0;

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::array<char, 8> magic{'H', 'B', 'K', 'H', 'I', 'S', 'T', '1'};
 constexpr std::size_t summed_at = magic.size() + 4, linked_header_bytes = header_bytes + 32;
+constexpr std::size_t proof_bytes = 64;
 constexpr std::uint64_t page_bytes = 4096;
 constexpr std::uint32_t follows_sync_bit = 1U << 31U;
 constexpr std::array<std::byte, page_bytes> zero_page{};
@@ -193,6 +194,20 @@ result<bool> read_next_block(const block_source& from, std::uint64_t& at, std::u
     }
     if (begin % sector_bytes == 0) return false;
   }
+}
+
+std::string sync_proof::bytes() const {
+  std::string made(proof_bytes, '\0');
+  fields into{std::as_writable_bytes(std::span(made))};
+  for (const std::uint64_t value : {segment, segment_id, slot, end, stamp, last, lost_upto, delivered})
+    into.put(value);
+  return made;
+}
+
+sync_proof sync_proof::from(std::string bytes) {
+  bytes.resize(proof_bytes);
+  fields in{std::as_writable_bytes(std::span(bytes))};
+  return {in.take(), in.take(), in.take(), in.take(), in.take(), in.take(), in.take(), in.take()};
 }
 
 byte_pieces piece_cutter::take(std::uint64_t bytes) {

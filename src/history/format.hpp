@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "base/ids.hpp"
@@ -84,6 +85,21 @@ result<std::uint64_t> write_block(disk& to, std::uint64_t base, std::uint64_t at
 /// are moved on to it. False: there is none. Errors: of the disk.
 [[nodiscard]] result<bool> read_next_block(const block_source& from, std::uint64_t& at, std::uint64_t& stamp,
                                            std::vector<std::byte>& content);
+
+/// What a sync has put on the disk. It is written behind that sync, and far from the entries: so a ring that
+/// ends before it was damaged, and not torn.
+struct sync_proof {
+  std::uint64_t segment = 0, segment_id = 0,
+                slot = 0;            ///< of the newest segment; number 0 = there is no proof
+  std::uint64_t end = 0, stamp = 0;  ///< of the last block in it
+  position_t last = 0;
+  position_t lost_upto = 0;  ///< see `durable_store::lost_upto`
+  position_t delivered = 0;  ///< see `ring::note_delivered`
+
+  [[nodiscard]] std::string bytes() const;
+  [[nodiscard]] static sync_proof from(std::string bytes);
+  bool operator==(const sync_proof&) const = default;
+};
 
 /// Takes bytes from the front of some pieces.
 class piece_cutter {

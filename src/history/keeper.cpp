@@ -21,8 +21,14 @@ bool drop_marks_behind(replica::file_state& label, position_t last) {
 
 keeper::keeper(durable_store& in, std::uint64_t note_bytes) : in_(in), note_bytes_(note_bytes) {
   if (auto read = wire::file_state_from(in.label())) label_ = std::move(*read);
-  const position_t noted = label_.stored;
+  const position_t noted = label_.stored, lost = in.lost_upto();
+  if (lost != 0 && has_id()) {
+    (void)drop_marks_behind(label_, lost);
+    label_.lost = std::max(label_.lost, {label_.era(), lost});
+  }
   is_label_stale_ = drop_marks_behind(label_, in.first() == 0 ? 0 : in.last()) || label_.stored != noted;
+  // The damage may have undone a cut.
+  if (lost != 0 && !label_.marks.empty() && label_.newest().history != in.history()) label_ = {};
 }
 
 replica::file_state keeper::state() const {
@@ -56,8 +62,7 @@ result<void> keeper::forget() {
 
 result<void> keeper::settle(const replica::view& by) {
   if (!has_id()) return history::settle(in_, by);
-  if (by.keepers.era < (label_.marks.empty() ? label_.promised : label_.era()))
-    return error(errc::superseded, "the history file is of a later era");
+  if (is_later_than(by)) return error(errc::superseded, "the history file is of a later era");
   // Marks may be dropped, so they alone would not keep it from following a lower era later.
   if (by.keepers.era > label_.promised) {
     label_.promised = by.keepers.era;
@@ -124,7 +129,12 @@ bool keeper::mark(position_t at, const replica::view& what) {
 }
 
 result<void> keeper::sync(position_t stored) {
+  if (in_.lost_upto() != 0) return sync_label();
   if (!has_id()) return {};
+  if (label_.is_damaged() && state().rank() >= label_.lost) {
+    label_.lost = {};
+    return sync_label();  // behind the entries
+  }
   if (unnoted_bytes_ >= note_bytes_ && std::min(stored, in_.last()) > label_.stored) {
     label_.stored = std::min(stored, in_.last());
     unnoted_bytes_ = 0;

@@ -27,6 +27,10 @@ class keeper {
   /// Drops the id and all entries.
   result<void> forget();
 
+  /// It is of a later era.
+  [[nodiscard]] bool is_later_than(const replica::view& by) const {
+    return by.keepers.era < (label_.marks.empty() ? label_.promised : label_.era());
+  }
   /// See `history::settle`. With an id it errs with `superseded` for a view of a lower era than its own.
   result<void> settle(const replica::view& by);
   /// See `history::keep`. `by_at`: the position of `by`; 0 = not known.

@@ -136,7 +136,7 @@ result<void> ring::cut(position_t upto) {
 void ring::clear(const uuid& history) {
   drop_spooled(spooled_);
   history_ = history;
-  last_ = last_message_ = 0;
+  last_ = last_message_ = delivered_ = 0;
   epoch_ = 0;
   if (is_version_2_) {
     const bool is_marked_empty = !segments_.empty() && segments_.back().first == 0;

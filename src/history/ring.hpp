@@ -7,6 +7,7 @@
 // and is safe against a power cut. README.md has both formats.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -23,9 +24,9 @@
 #include "history/disk.hpp"
 #include "history/durable_store.hpp"
 #include "history/format.hpp"
-#include "history/label_copies.hpp"
 #include "history/past.hpp"
 #include "history/spool.hpp"
+#include "history/two_copies.hpp"
 
 namespace hauberk::history {
 
@@ -54,9 +55,24 @@ class ring final : public durable_store {
   /// A new label reaches the disk after the entries that were appended before this call.
   result<void> sync() override;
   [[nodiscard]] const std::string& label() const override { return label_; }
+  [[nodiscard]] position_t lost_upto() const override { return lost_upto_; }
   result<void> relabel(std::string_view bytes) override;
   result<void> amend_label(std::string_view bytes) override;
   void retain_from(position_t first) override { retained_from_ = first; }
+  /// The proof of the last `sync` reaches the disk with the next one. This is for when none follows.
+  result<void> sync_the_proof();
+  /// An application may have had the entries up to here. It is kept with the proofs, and never falls but by a
+  /// cut.
+  void note_delivered(position_t upto) { delivered_ = std::max(delivered_, std::min(upto, last_)); }
+  [[nodiscard]] position_t delivered() const { return std::min(delivered_, last_); }
+
+  /// Reads about so many more bytes from the device, round and round, and looks for damage.
+  void scrub(std::uint64_t bytes);
+  /// `scrub` or a cursor has met some.
+  [[nodiscard]] bool is_damaged() const { return damaged_segment_.has_value(); }
+  /// Gives up the damaged segment and all before it, unless it is the newest. The ring has to be opened anew
+  /// then, which ends it before the damage in that one. Errors: of the disk.
+  result<void> give_up_damaged();
   /// When it was opened, a synced part of its end was found damaged.
   [[nodiscard]] bool is_end_damaged() const { return is_end_damaged_; }
   /// Why nothing can be written any more. It may be so from the start.
@@ -114,6 +130,8 @@ class ring final : public durable_store {
   };
 
   static constexpr std::size_t grown_slots_most = 1U << 20U;
+  /// For records, also where a file with large segments is given a small size.
+  static constexpr std::size_t usable_slots_least = 4;
 
   [[nodiscard]] static error damaged_ring();
   void open(std::uint64_t bytes);
@@ -149,10 +167,10 @@ class ring final : public durable_store {
   result<void> or_fail(result<void> done);
   void fill_ahead();
   result<void> save_label();
+  result<void> prove_sync();
   result<void> put_blocks(byte_pieces pieces, std::uint64_t bytes, const segment& before,
                           const segment& after);
   [[nodiscard]] std::uint64_t next_block_at() const;
-  result<block_head> write_empty_block();
   [[nodiscard]] std::size_t label_slots() const;
   [[nodiscard]] std::size_t usable_slots() const;
   /// For so many more segments, as far as nothing is retained.
@@ -165,14 +183,19 @@ class ring final : public durable_store {
 
   // Version 2: ring_opening.cpp.
   void use_version_2();
-  result<label_copies::found> load(std::uint64_t bytes);
+  result<two_copies::found> load(std::uint64_t bytes);
   result<void> load_segments(bool has_labels);
   result<void> find_last_block();
   result<void> find_last_record();
-  result<void> resume(const label_copies::found& labels);
+  [[nodiscard]] result<position_t> last_behind_proof() const;
+  result<void> resume(const two_copies::found& labels);
   result<void> close_end();
   result<void> upgrade();
   result<void> move_to_free_slot(segment& moved);
+
+  // Version 2: ring_scrubbing.cpp.
+  [[nodiscard]] bool has_sound_copies() const;
+  [[nodiscard]] bool scrub_header(const segment& of);
 
   disk& disk_;
   std::uint64_t segment_bytes_ = 0;  ///< header included
@@ -191,15 +214,21 @@ class ring final : public durable_store {
   std::optional<error> failure_;
   bool is_version_2_ = false;
   base::random dice_{disk_.seed()};
-  label_copies labels_{disk_};
+  two_copies labels_{disk_, two_copies::of_label}, proofs_{disk_, two_copies::of_proof};
   std::string label_;
+  sync_proof proof_;  ///< the newest that was written
+  position_t lost_upto_ = 0, delivered_ = 0;
+  struct {
+    std::uint64_t segment = 0, at = 0, stamp = 0;
+  } scrubbed_;
+  mutable std::optional<std::uint64_t>
+      damaged_segment_;  ///< its number; 0 = a copy of the label or the proof
   position_t retained_from_ = 0;
   std::uint64_t newest_number_ = 0;   ///< no segment has had a higher one
   std::uint64_t stamp_ = 0;           ///< of the last block
   std::uint64_t unsynced_bytes_ = 0;  ///< of the newest segment
   bool is_relabelled_ = false;        ///< since the last sync
   bool is_amended_ = false;           ///< likewise
-  bool is_end_marked_ = false;        ///< an empty block follows the last one
   bool has_partial_record_ = false;   ///< behind the last one
   bool is_end_damaged_ = false;
 };

@@ -5,13 +5,12 @@
 #include <utility>
 #include <vector>
 
+#include "base/limits.hpp"
 #include "history/ring.hpp"
 
 namespace hauberk::history {
 namespace {
 
-/// For records, also where a file with large segments is given a small size.
-constexpr std::size_t usable_slots_least = 4;
 constexpr std::uint64_t scanned_bytes = 1U << 20U;
 
 }  // namespace
@@ -22,19 +21,59 @@ void ring::use_version_2() {
 }
 
 /// Errors: of the disk.
-result<label_copies::found> ring::load(std::uint64_t bytes) {
+result<two_copies::found> ring::load(std::uint64_t bytes) {
   segment_bytes_ = disk_.segment_bytes();
   slots_ = static_cast<std::size_t>(bytes / segment_bytes_);
   use_version_2();
   auto labels = labels_.read();
   if (!labels) return labels;
   if (auto done = load_segments(labels->sound_copies > 0); !done) return done.error();
-  is_end_damaged_ = newest_number_ < labels_.synced_segment();
-  newest_number_ = std::max(newest_number_, labels_.synced_segment());
+  const auto proofs =
+      labels->sound_copies > 0 ? proofs_.read() : result<two_copies::found>(two_copies::found());
+  if (!proofs) return proofs;
+  proof_ = sync_proof::from(proofs->content);
+  is_end_damaged_ = newest_number_ < std::max(labels_.synced_segment(), proof_.segment);
+  newest_number_ = std::max({newest_number_, labels_.synced_segment(), proof_.segment});
   if (auto done = find_last_block(); !done) return done.error();
   if (auto done = find_last_record(); !done) return done.error();
-  if (!is_end_damaged_) label_ = labels->label;
+  // A later segment than that of the proof may have begun with a cut.
+  const bool is_proof_newest = proof_.segment != 0 && proof_.segment == newest_number_;
+  is_end_damaged_ = is_end_damaged_ || (is_proof_newest && last_ < proof_.last);
+  if (is_end_damaged_ && (!is_proof_newest || segments_.empty())) return labels;
+  const auto had = is_end_damaged_ ? last_behind_proof() : result<position_t>(position_t{0});
+  if (!had) return had.error();
+  lost_upto_ = std::max(proof_.lost_upto, *had > last_ ? *had : 0);
+  if (is_proof_newest) delivered_ = proof_.delivered;
+  label_ = labels->content;
   return labels;
+}
+
+// The last sync before a power cut may have no proof.
+result<position_t> ring::last_behind_proof() const {
+  const segment in{.history = {}, .id = proof_.segment_id, .slot = static_cast<std::size_t>(proof_.slot)};
+  const block_source from = blocks_of(in, segment_bytes_);
+  past_reader records(base::limits::payload_bytes_max);
+  position_t last = proof_.last;
+  std::vector<std::byte> block;
+  for (std::uint64_t at = proof_.end, stamp = proof_.stamp;;) {
+    const auto is_found = read_next_block(from, at, stamp, block);
+    if (!is_found) return is_found.error();
+    if (!*is_found) return last;
+    for (std::span<const std::byte> rest = block; !rest.empty();) {
+      const std::span<std::byte> into = records.space();
+      const std::size_t count = std::min(into.size(), rest.size());
+      std::ranges::copy(rest.first(count), into.begin());
+      records.filled(count);
+      rest = rest.subspan(count);
+      for (;;) {
+        const auto one = records.next();
+        if (!one) return last;
+        const std::optional<past>& record = *one;
+        if (!record) break;
+        last = record->last();
+      }
+    }
+  }
 }
 
 // From the newest header back, as far as the segments are there. Before the first label is written, segments
@@ -109,14 +148,21 @@ result<void> ring::find_last_record() {
     has_partial_record_ = scan.filled_bytes_ != scan.passed_bytes_;
   }
   if (last_ == 0) history_ = {};
+  damaged_segment_.reset();  // the ring ends before that
   if (last_ != 0) find_last_message();
   return {};
 }
 
 /// Makes what was found the truth on disk, so that nothing else can turn up later.
-result<void> ring::resume(const label_copies::found& labels) {
+result<void> ring::resume(const two_copies::found& labels) {
   if (auto done = sync_disk(); !done) return done;  // the last process may have left unsynced writes
-  if (labels.sound_copies > 0 && (is_end_damaged_ || !labels.are_equal)) {
+  for (int copy = 0; lost_upto_ != proof_.lost_upto && copy < 2; ++copy) {
+    sync_proof noted = proof_;
+    noted.lost_upto = lost_upto_;
+    if (auto done = proofs_.write(noted.bytes(), noted.segment); !done) return done;
+    if (auto done = sync_disk(); !done) return done;
+  }
+  if (labels.sound_copies > 0 && (label_ != labels.content || !labels.are_equal)) {
     // Otherwise sectors of the next label could complete a torn one.
     if (auto done = labels_.erase_older(); !done) return done;
     if (auto done = sync_disk(); !done) return done;
@@ -135,12 +181,12 @@ result<void> ring::resume(const label_copies::found& labels) {
 // An empty block that stays. It breaks a torn block for good, which sectors of a later one could complete.
 result<void> ring::close_end() {
   const std::uint64_t at = next_block_at();
-  is_end_marked_ = true;
   if (at == segment_bytes_) return {};
-  const auto head = write_empty_block();
-  if (!head) return head.error();
-  used_ = at + block_head::bytes;
-  stamp_ = head->stamp;
+  const block_head head{segments_.back().id, stamp_, dice_.next(), true};
+  const auto end = write_block(disk_, segments_.back().slot * segment_bytes_, at, head, {});
+  if (!end) return end.error();
+  used_ = *end;
+  stamp_ = head.stamp;
   return sync_disk();
 }
 

@@ -66,6 +66,7 @@ result<void> ring::cursor::read_block(const segment& in, std::uint64_t end) {
   const bool is_passed_over = std::exchange(is_within_record_, false);
   block_given_ = 0;
   if (!is_found || !*is_found || is_passed_over) block_.clear();
+  if (!is_found || !*is_found) of_->damaged_segment_ = in.number;
   if (!is_found) return is_found.error();
   return *is_found ? result<void>() : damaged_ring();
 }

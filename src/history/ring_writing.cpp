@@ -30,19 +30,33 @@ result<void> ring::sync() {
   }
   if (std::exchange(is_relabelled_, false)) {
     if (auto done = save_label(); !done) return done;
+    lost_upto_ = 0;
   }
   if (label_.empty()) return {};
   // Two notes of what is synced, by which damage is told from a torn end. They need no sync of their own.
   if (const std::uint64_t newest = segments_.back().number; labels_.synced_segment() != newest) {
     if (auto done = or_fail(labels_.write(label_, newest)); !done) return done;
   }
-  if (!std::exchange(is_end_marked_, true)) (void)write_empty_block();  // the next block replaces it
-  return {};
+  return prove_sync();
+}
+
+/// All entries are synced.
+result<void> ring::prove_sync() {
+  const segment& newest = segments_.back();
+  const sync_proof now{newest.number, newest.id, newest.slot, used_, stamp_, last_, lost_upto_, delivered()};
+  return std::exchange(proof_, now) == now ? result<void>()
+                                           : or_fail(proofs_.write(now.bytes(), now.segment));
+}
+
+result<void> ring::sync_the_proof() {
+  if (auto done = sync(); !done || proofs_.is_synced()) return done;
+  return sync_disk();
 }
 
 result<void> ring::sync_disk() {
   if (auto done = or_fail(disk_.sync()); !done) return done;
   labels_.note_sync();
+  proofs_.note_sync();
   unsynced_bytes_ = 0;
   return {};
 }
@@ -64,7 +78,7 @@ result<void> ring::relabel(std::string_view bytes) {
   if (failure_) return *failure_;
   if (bytes.size() > label_bytes_max)
     return error(errc::refused, "the label of the history file is too long");
-  if (bytes == label_) return {};
+  if (bytes == label_ && lost_upto_ == 0) return {};
   if (!is_version_2_) {
     if (auto done = or_fail(upgrade()); !done) return done;
   }
@@ -121,7 +135,6 @@ result<void> ring::put_blocks(byte_pieces pieces, std::uint64_t bytes, const seg
     used_ = *written;
     stamp_ = head.stamp;
     unsynced_bytes_ += overhead + count;
-    is_end_marked_ = false;
     left -= count;
   }
   return {};
@@ -132,19 +145,10 @@ std::uint64_t ring::next_block_at() const {
   return unsynced_bytes_ == 0 ? round_up(used_, sector_bytes) : used_;
 }
 
-/// Says that all before it is synced, and returns its head.
-result<block_head> ring::write_empty_block() {
-  const block_head head{segments_.back().id, stamp_, dice_.next(), true};
-  if (next_block_at() == segment_bytes_) return error(errc::refused, "the segment is full");
-  const auto written = write_block(disk_, segments_.back().slot * segment_bytes_, next_block_at(), head, {});
-  if (!written) return written.error();
-  return head;
-}
-
 // ---- segments ----
 
 std::size_t ring::label_slots() const {
-  return is_version_2_ ? round_up(label_copies::bytes, segment_bytes_) / segment_bytes_ : 0;
+  return is_version_2_ ? round_up(two_copies::of_proof.end(), segment_bytes_) / segment_bytes_ : 0;
 }
 
 /// One slot stays free for `branch`.
@@ -153,7 +157,12 @@ std::size_t ring::usable_slots() const { return slots_ - label_slots() - 1; }
 // The last record is retained in any case: it tells how far the ring had come.
 void ring::make_room(std::size_t more) {
   const position_t retained = std::min(retained_from_, last_);
-  while (segments_.size() - spooled_ + more > usable_slots() &&
+  std::size_t usable = usable_slots();
+  if (more != 0) {  // on a volume that is nearly full it stays as small as it can
+    const std::uint64_t slots = std::max(disk_.size(), disk_.easy_size()) / segment_bytes_;
+    usable = std::min(usable, std::max(slots, label_slots() + 1 + usable_slots_least) - label_slots() - 1);
+  }
+  while (segments_.size() - spooled_ + more > usable &&
          (retained_from_ == 0 || segments_[spooled_ + 1].first <= retained))
     (void)vacate_slot();
 }
@@ -180,7 +189,6 @@ result<void> ring::link(segment next, std::size_t kept, std::uint64_t end) {
   segments_.push_back(next);
   used_ = unsynced_bytes_ = sector_bytes;
   stamp_ = next.id;
-  is_end_marked_ = false;
   return {};
 }
 
@@ -209,6 +217,7 @@ result<void> ring::branch_behind(position_t upto) {
     return done;
   if (upto < last_) last_message_ = 0;
   last_ = upto;
+  delivered_ = delivered();
   epoch_ = record.what.entry_epoch;
   history_ = history;
   return {};

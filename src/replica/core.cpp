@@ -217,6 +217,7 @@ void core::flush() {
   if (forwarding_.is_choice_due()) choose_forwarders();
   consider_reforming();
   if (my_.is_frozen()) return;
+  keeper_changes_.note_absent();
   if (my_.is_leader()) roll_call_.age(membership_.is_draining());
   std::pair<position_t, position_t> views;
   do {  // what waits for a view goes on at once: no message may come that would wake it

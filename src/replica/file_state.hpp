@@ -17,6 +17,10 @@ struct file_mark {
   bool operator==(const file_mark& other) const { return at == other.at && *what == *other.what; }
 };
 
+/// The era of a file's newest mark, and its last position. A higher one has all that was stored of a lower
+/// one.
+using file_rank = std::pair<std::uint64_t, position_t>;
+
 struct file_state {
   static constexpr std::size_t marks_max = 16;
 
@@ -27,14 +31,15 @@ struct file_state {
   position_t first = 0;          ///< 0 = it is empty
   recovered_position end;        ///< its last entry, named by the history in which that was ordered
   std::vector<file_mark> marks;  ///< the newest last; none lies behind `end`
+  file_rank lost{};              ///< the rank that it had before damage, until it has that again
 
+  [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
   /// It can say how new it is, and whose quorum is needed to go on from it.
   [[nodiscard]] bool can_claim() const { return !id.is_nil() && first != 0 && era() != 0; }
   /// Of a file that has marks.
   [[nodiscard]] const view& newest() const { return *marks.back().what; }
   [[nodiscard]] std::uint64_t era() const { return marks.empty() ? 0 : newest().keepers.era; }
-  /// A higher one has all that was stored of a lower one.
-  [[nodiscard]] std::pair<std::uint64_t, position_t> rank() const { return {era(), end.position}; }
+  [[nodiscard]] file_rank rank() const { return {era(), end.position}; }
   /// Up to where it has the same entries as the history of `by`.
   [[nodiscard]] position_t shared_with(const view& by) const {
     position_t shared = by.shares(end);

@@ -47,6 +47,7 @@ struct settings {
   /// shorter. So no lease outlasts the time that others wait before a removal.
   base::duration suspect_longest{};
   base::duration inactive_timeout = std::chrono::seconds(5);
+  base::duration keeper_absence = std::chrono::seconds(60);  ///< then it is dropped, while three remain
   base::duration peer_timeout =
       std::chrono::seconds(3);                   ///< a joiner without a full mesh is named after this
   std::uint64_t window_bytes = 128U << 20U;      ///< history kept for laggards and joiners
@@ -101,6 +102,7 @@ struct identity {
   bool has_left_last = false;
   file_state file{};        ///< of the owner's history file
   bool can_replay = false;  ///< its application can take entries without the help of other members
+  uuid accepted_history{};  ///< see `record::acceptable`
 };
 
 // ---- effects: what the owner must do ----

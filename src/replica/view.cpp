@@ -92,6 +92,17 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
+std::string view::refusal_for(const std::vector<uuid>& acceptable) const {
+  if (acceptable.empty() ||
+      std::ranges::any_of(acceptable, [&](const uuid& one) { return goes_on_from(one); }))
+    return {};
+  return "it has the data of a durable group, and the running group has nothing in common with that one: it "
+         "was "
+         "begun at a node that was empty, or had other data. To keep the data, stop the running group, and "
+         "start the nodes that have them first. To give them up, start it once with pc.accept_history=" +
+         to_string(root);
+}
+
 position_t view::shares(const recovered_position& point) const {
   if (point.history == history) return point.position;
   const auto fork = std::ranges::find(forks, point.history, &recovered_position::history);
@@ -163,8 +174,17 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   return names;
 }
 
-void record::give_up(position_t upto) {
+std::vector<uuid> record::acceptable(const uuid& applied, const uuid& accepted) const {
+  if (is_empty() || !newest()->keepers.is_binding()) return {};
+  std::vector<uuid> all{newest()->root, newest()->history, applied, accepted};
+  for (const recovered_position& fork : newest()->forks) all.push_back(fork.history);
+  std::erase(all, uuid{});
+  return all;
+}
+
+void record::give_up(position_t upto, position_t shared) {
   record rest;
+  rest.shared_upto = shared;
   rest.line = std::move(line);
   rest.given_up = upto;
   *this = std::move(rest);
@@ -174,7 +194,7 @@ bool record::note_copy(const view* donor) {
   const bool is_other =
       donor != nullptr && !is_empty() && (donor->parts_from(line) || !donor->goes_on_from(newest()->history));
   if (!is_other && given_up.value_or(0) == 0) return false;
-  give_up(0);
+  give_up(0, donor == nullptr ? 0 : donor->parts_from(line).value_or(0));
   return true;
 }
 

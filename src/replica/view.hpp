@@ -142,6 +142,8 @@ struct view {
   [[nodiscard]] bool continues(const recovered_position& point) const;
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
+  /// Why a node must not give up its data for this group; empty if it may. See `record::acceptable`.
+  [[nodiscard]] std::string refusal_for(const std::vector<uuid>& acceptable) const;
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.
   [[nodiscard]] position_t shares(const recovered_position& point) const;
@@ -198,9 +200,13 @@ struct record {
   /// Set once the group has turned out to be on another line: the record then has only `line`, the history
   /// file is void, and a state up to this position is still taken to be of that line. Never sent.
   std::optional<position_t> given_up{};
+  position_t shared_upto = 0;  ///< with `given_up`: where the lines part, as far as this process knows
 
   /// Forgets the group, see `given_up`.
-  void give_up(position_t upto);
+  void give_up(position_t upto, position_t shared);
+  /// A member of a durable group gives up its data only for a group that knows one of these histories: its
+  /// own, that of its application, or the one that an operator has `accepted`. Empty for any other node.
+  [[nodiscard]] std::vector<uuid> acceptable(const uuid& applied, const uuid& accepted) const;
   /// The application's state is a fresh copy from a member in the view `donor`, which is null if that was not
   /// told. True if the record has changed: it was of another line.
   bool note_copy(const view* donor);

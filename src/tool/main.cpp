@@ -10,6 +10,7 @@
 #include "tool/admin/links.hpp"
 #include "tool/admin/member.hpp"
 #include "tool/admin/option_list.hpp"
+#include "tool/admin/position.hpp"
 #include "tool/admin/rotate.hpp"
 #include "tool/admin/status.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
@@ -300,11 +301,36 @@ void describe(CLI::App& command, history_request& log) {
   command.footer(
       "Shows which positions the history file of a node has, who was a member last, and whether the file\n"
       "can be read to its end. If it cannot, the command ends with 3. The node may be running.\n"
+      "A file with 'lost' in its name has messages that the group went on without. Read those of MariaDB\n"
+      "with: hauberk log FILE --binlog | mariadb-binlog --verbose -\n"
+      "They include transactions that were refused for a conflict, or were never acknowledged.\n"
       "Example: hauberk log /var/lib/db1/hauberk.history\n");
   command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
   command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
       ->type_name("FILE");
-  command.add_flag("--json", log.json, "one JSON object");
+  auto* json = command.add_flag("--json", log.json, "one JSON object");
+  auto* messages =
+      command.add_flag("--messages", log.messages, "print each message in a line, behind its position");
+  command.add_flag("--binlog", log.binlog, "write MariaDB's transactions as a binary log")
+      ->excludes(json, messages->excludes(json));
+}
+
+void describe(CLI::App& command, position_request& position) {
+  command.footer(
+      "Prints how far the data of a stopped node go, its history file included. If you have to force a\n"
+      "group, do so at the node with the highest era, and among those the highest position.\n"
+      "Example: hauberk position --config /etc/mysql/my.cnf\n");
+  command.add_option("--options", position.options, "the node's options, as 'key=value; key=value'")
+      ->type_name("TEXT")
+      ->expected(1)
+      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  command.add_option("--config", position.config_file, "read this option file first; a my.cnf is one, too")
+      ->type_name("FILE");
+  command
+      .add_option("--recovered", position.recovered,
+                  "what mariadbd --wsrep-recover prints, or a program has saved")
+      ->type_name("UUID:POSITION");
+  command.add_flag("--json", position.json, "one JSON object");
 }
 
 int run(int argc, char** argv) {
@@ -363,6 +389,9 @@ int run(int argc, char** argv) {
   history_request log;
   auto* log_command = app.add_subcommand("log", "show what a node's history file has");
   describe(*log_command, log);
+  position_request position;
+  auto* position_command = app.add_subcommand("position", "show how far the data of a stopped node go");
+  describe(*position_command, position);
 
   // For the installation; the empty group hides them.
   const auto* wants_manual = app.add_flag("--manual-page")->group("");
@@ -377,7 +406,7 @@ int run(int argc, char** argv) {
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
           "a command (node, status, monitor, certs, setup, arbitrator, doctor, rotate, links, member, "
-          "log or options)");
+          "log, position or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -385,6 +414,7 @@ int run(int argc, char** argv) {
     need_options(status_command, status);
     need_options(monitor_command, monitor);
     need_options(member_command, member);
+    need_options(position_command, position);
   } catch (const CLI::Success& wanted) {  // help or version
     return app.exit(wanted);
   } catch (const CLI::ParseError& problem) {
@@ -403,6 +433,7 @@ int run(int argc, char** argv) {
   if (options_command->parsed()) return run_options(options);
   if (member_command->parsed()) return run_member(member);
   if (log_command->parsed()) return run_history(log);
+  if (position_command->parsed()) return run_position(position);
   return node_command->parsed() ? run_node(node) : hauberk::tool::run(certs);
 }
 

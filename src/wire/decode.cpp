@@ -209,7 +209,9 @@ replica::join take(taker& with, const Join& from) {
           with.card(from.card()),
           take(with, from.line()),
           from.needs_copy(),
-          from.promised()};
+          from.promised(),
+          with.list("the number of acceptable histories", from.acceptable(), limits::forks_max + 4,
+                    [&](const std::string& one) { return with.id(one); })};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {
@@ -256,6 +258,7 @@ replica::claim take(taker& with, const Claim& from) {
   made.needs_copy = from.needs_copy();
   made.has_unplaced_state = from.has_unplaced_state();
   if (from.has_file()) made.file = take(with, from.file());
+  if (from.has_damaged_file()) made.file = take(with, from.damaged_file());
   made.can_replay = from.can_replay();
   made.is_committing = from.is_committing();
   return made;

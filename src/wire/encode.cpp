@@ -196,6 +196,7 @@ void put(Frame& frame, const replica::join& what) {
   if (what.line != replica::lineage()) put(into.mutable_line(), what.line);
   into.set_needs_copy(what.needs_copy);
   into.set_promised(what.promised);
+  for (const uuid& one : what.acceptable) put(into.add_acceptable(), one);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);
@@ -259,7 +260,8 @@ void put(Frame& frame, const replica::claim& what) {
   into.set_needs_copy(what.needs_copy);
   into.set_has_unplaced_state(what.has_unplaced_state);
   into.set_committed(what.committed);
-  if (what.file != replica::file_state()) put(into.mutable_file(), what.file);
+  if (what.file != replica::file_state())
+    put(what.file.is_damaged() ? into.mutable_damaged_file() : into.mutable_file(), what.file);
   into.set_can_replay(what.can_replay);
   into.set_is_committing(what.is_committing);
 }

@@ -110,6 +110,8 @@ void put(FileState* into, const replica::file_state& what) {
   into->set_first(what.first);
   put(into->mutable_end_history(), what.end.history);
   into->set_end_position(what.end.position);
+  into->set_lost_era(what.lost.first);
+  into->set_lost_position(what.lost.second);
   for (const replica::file_mark& one : what.marks) {
     auto& made = *into->add_marks();
     made.set_at(one.at);
@@ -127,7 +129,8 @@ replica::file_state take(taker& with, const FileState& from) {
           with.list("the number of marks", from.marks(), replica::file_state::marks_max,
                     [&](const FileMark& one) {
                       return replica::file_mark{one.at(), take(with, one.view())};
-                    })};
+                    }),
+          {from.lost_era(), from.lost_position()}};
 }
 
 void put(Lineage* into, const replica::lineage& what) {

@@ -53,6 +53,12 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     return abi::node_failed;
   }
   if (!node_.folder.is_usable()) return abi::node_failed;
+  exposed_history_ = exposed_history_file(node_.host, *how);
+  if (!exposed_history_.empty())
+    node_.host.log(
+        log_level::warning,
+        "gcache.dir is a folder inside the data directory, so each SST destroys " + exposed_history_ +
+            " and what only that file has. Move the file to the data directory itself, or out of it");
   // Tools write back what they read, and nobody is to found a group by that.
   const auto show_options = [&] {
     const auto shown = config::parse(unique_name(settings, node_.host) + "pc.bootstrap=no\n");
@@ -106,6 +112,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
     if (!node_.decide(&stays::accept_copy, at, node_.look_at_data()))
       return error(errc::refused, "it keeps its own data");
     auto taken = state.take(from, at);
+    drop_exposed_history();
     if (taken)
       here = *taken;
     else
@@ -117,6 +124,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
 
 bool provider::stay(std::string settings, bool founds, const donor_list& donors) {
   constexpr const char* no_bootstrap = "pc.bootstrap=no\n";
+  if (node_.folder.with(&folder_state::has_given_up)) drop_exposed_history();
   const found_data found = node_.look_at_data();
   const auto plan = node_.decide(&stays::begin, found);
   if (!plan) return false;
@@ -156,6 +164,11 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
   node_.queue_alone([is_done](void* /*applier*/, bool& /*is_last*/) { *is_done = true; });
   while (in.use_count() > 1 || !(*is_done || appliers_ == 0 || node_.has_failed())) os::sleep(1ms);
   return true;
+}
+
+// The donor wrote its file while that was copied.
+void provider::drop_exposed_history() const {
+  if (!exposed_history_.empty()) os::remove_file(exposed_history_);
 }
 
 std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables, bool is_apart) {
@@ -254,7 +267,8 @@ abi::status provider::wait_for(const abi::gtid* upto, int seconds, abi::gtid* at
       upto, seconds < 0 ? options_.read_timeout() : std::chrono::seconds(std::min(seconds, seconds_max)), at);
 }
 
-// An applier that waits for ballots needs the reader: then this waits in its place.
+// An applier that waits for ballots needs the reader: then this waits in its place. So may the aftermath of a
+// change, and data that would be in doubt after a crash are no copy.
 abi::seqno provider::pause() {
   for (;;) {
     node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
@@ -263,6 +277,8 @@ abi::seqno provider::pause() {
     gate::end end = gate::end::timed_out;
     while (end == gate::end::timed_out && !node_.ask(&votes::is_waited_for))
       end = node_.applied.wait(last, nullptr, os::now() + 100ms);
+    if (end == gate::end::passed && !node_.folder.await_aftermath())
+      end = node_.has_failed() ? gate::end::lost : gate::end::timed_out;
     node_.schema.end_pause();
     if (end == gate::end::passed) return static_cast<abi::seqno>(last);
     node_.turn.release();

@@ -60,6 +60,7 @@ class provider {
   void reset_counters();
 
  private:
+  void drop_exposed_history() const;
   /// One stay in the group. True: the server has left, and needs a copy.
   bool stay(std::string settings, bool founds, const donor_list& donors);
   /// `here` becomes the position of a copy that it takes.
@@ -80,6 +81,7 @@ class provider {
 
   mutable os::mutex coming_and_going_;
   std::optional<config> at_start_;  // what it connected with
+  std::string exposed_history_;     // see `exposed_history_file`
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};

@@ -1,6 +1,7 @@
 #include "simulator/archive.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hauberk::simulator {
 namespace {
@@ -67,6 +68,7 @@ void archive::remember() {
 
 result<void> archive::sync() {
   if (auto done = call(); !done) return done;
+  if (std::exchange(is_relabelled_, false)) lost_upto_ = 0;
   synced_label_ = label_;
   synced_last_ = last_;
   uncut_.reset();
@@ -76,11 +78,13 @@ result<void> archive::sync() {
 result<void> archive::relabel(std::string_view bytes) {
   if (auto done = call(); !done) return done;
   label_ = bytes;
+  is_relabelled_ = true;
   return {};
 }
 
 void archive::cut_power(base::random& chance) {
   if (chance.percent(50)) label_ = synced_label_;
+  is_relabelled_ = false;
   if (uncut_ && !uncut_->empty() && chance.percent(50)) {
     all_ = std::move(*uncut_);
     last_ = all_.back().what.last();
@@ -92,6 +96,20 @@ void archive::cut_power(base::random& chance) {
     drop_behind(synced_last_ + (chance.percent(50) ? 0 : chance.below(last_ - synced_last_ + 1)));
   mend();
   (void)sync();
+}
+
+void archive::damage(base::random& chance) {
+  if (label_.empty() || all_.size() < 2) return;
+  (void)sync();
+  const std::size_t near_end = all_.size() - 1 - chance.below(std::min<std::size_t>(all_.size() - 1, 6));
+  const std::size_t hit = chance.percent(60) ? near_end : 1 + chance.below(all_.size() - 1);
+  if (chance.percent(65)) {
+    lost_upto_ = std::max(lost_upto_, last_);
+    drop_behind(all_[hit].what.first() - 1);
+    synced_last_ = last_;
+    return;
+  }
+  for (std::size_t i = 0; i < hit; ++i, all_.pop_front()) bytes_ -= bytes_of(all_.front().what);
 }
 
 void archive::clear(const uuid& history) {

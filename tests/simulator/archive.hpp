@@ -23,11 +23,14 @@ class archive final : public history::durable_store {
   void clear(const uuid& history) override;
   result<void> sync() override;
   [[nodiscard]] const std::string& label() const override { return label_; }
+  [[nodiscard]] position_t lost_upto() const override { return lost_upto_; }
   result<void> relabel(std::string_view bytes) override;
   void retain_from(position_t first) override { retained_from_ = first; }
 
   /// Of a file with a label: what was not synced is lost, all or in part.
   void cut_power(base::random& chance);
+  /// Of a file that no process has open: its end is lost, or its beginning, as a ring finds it.
+  void damage(base::random& chance);
   /// The call after so many more fails, and all behind it until `mend`.
   void fail_after(std::size_t calls) { calls_left_ = calls; }
   void mend() { calls_left_.reset(); }
@@ -57,7 +60,8 @@ class archive final : public history::durable_store {
   uuid history_;
 
   std::string label_, synced_label_;
-  position_t synced_last_ = 0, retained_from_ = 0;
+  position_t synced_last_ = 0, retained_from_ = 0, lost_upto_ = 0;
+  bool is_relabelled_ = false;
   std::optional<std::deque<kept>> uncut_;  ///< before a cut that is not synced
   std::optional<std::size_t> calls_left_;
 };

@@ -335,6 +335,10 @@ void faults::black_out(bool loses_file) {
       home.crash(chance_.percent(drawn_.is_durable ? 80 : 20));
       staff_.bring_back(i, downtime());
     }
+    if (i == drawn_.bad_disk && !home.is_running()) {
+      home.damage_history();
+      group_.reached().reach(state::history_damaged);
+    }
     if (i == bereft) home.lose_file();
     if (i == bereft && drawn_.is_durable && chance_.percent(70)) home.lose_history();
   }

@@ -33,10 +33,29 @@ bool can_go_on(simulation& group, const profile& drawn, const std::vector<bool>&
   });
 }
 
+/// No file names keepers of which the bad disk alone is a quorum. So all that was stored is on a sound one.
+bool is_damage_survived(simulation& group, const profile& drawn) {
+  const auto is_bad = [&](const replica::keeper& one) {
+    return one.name == group.at(drawn.bad_disk.value_or(0)).name();
+  };
+  const auto has_data = [&](const replica::keeper& one) {
+    return !is_bad(one) && (!drawn.arbitrator || group.at(*drawn.arbitrator).name() != one.name);
+  };
+  for (machine_index i = 0; i < group.count(); ++i) {
+    std::vector<replica::view_ptr> views{group.at(i).file().decided, group.at(i).file().pending};
+    for (const replica::file_mark& mark : group.at(i).kept_history().marks) views.push_back(mark.what);
+    for (const replica::view_ptr& v : views)
+      if (v && v->keepers.is_binding() &&
+          (v->keepers.has_majority(is_bad) || std::ranges::none_of(v->keepers.now, has_data)))
+        return false;
+  }
+  return true;
+}
+
 // The power fails everywhere once more, so that nothing but the files counts.
 void lose_some(simulation& group, const profile& drawn, operator_in_charge& staff) {
   base::random chance = group.time().stream(part::aftermath, machines_max);
-  if (chance.percent(40) || drawn.has(fault::propose)) return;
+  if (chance.percent(40) || drawn.has(fault::propose) || drawn.bad_disk) return;
   for (machine_index i = 0; i < group.count(); ++i) group.at(i).crash(true);
   std::vector<bool> stays(group.count(), true);
   for (std::size_t tries = 0; tries < group.count(); ++tries) {
@@ -54,6 +73,7 @@ void lose_some(simulation& group, const profile& drawn, operator_in_charge& staf
 
 bool await_keepers(simulation& group, const profile& drawn, operator_in_charge& staff) {
   if (drawn.is_hostile || !group.seen().forced.empty() || drawn.has(fault::lost_file)) return false;
+  if (group.reached().of(state::history_damaged) != 0 && !is_damage_survived(group, drawn)) return false;
   // While durability is off, an arbitrator may be left alone with what no application has saved.
   if (drawn.is_switched && drawn.arbitrator) return false;
   lose_some(group, drawn, staff);

@@ -110,6 +110,7 @@ class machine {
   void hang_history() { keeping_.hangs = true; }
   /// Its next sync takes so long.
   void stall_history(duration span) { keeping_.stalled_for = span; }
+  void damage_history() { archive_.damage(chance_); }
   void mend_history() { archive_.mend(); }
   /// Its folder is restored from a backup with this state file, and without a history file.
   void restore_file(const replica::record& older) {

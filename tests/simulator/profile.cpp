@@ -184,6 +184,8 @@ void make_durable(profile& drawn, base::random chance) {
   set(fault::rolling_stop, false);
   set(fault::propose, drawn.is_switched || chance.percent(15));
   if (drawn.machines >= 3 && chance.percent(15)) drawn.arbitrator = 1 + chance.below(drawn.machines - 1);
+  if (chance.percent(30)) drawn.bad_disk = chance.below(3);
+  drawn.settings.keeper_absence = one_of<duration>(chance, {1s, 3s, 60s});
 }
 
 void make_dense(profile& drawn, base::random chance) {

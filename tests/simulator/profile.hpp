@@ -66,7 +66,8 @@ struct profile {
   std::vector<std::uint8_t> weights;  ///< of the machines
   bool is_upgrading = false;          ///< members speak different versions of the protocol
   std::optional<std::size_t> arbitrator;
-  segment_list segments;     ///< empty = all are in one
+  std::optional<std::size_t> bad_disk;  ///< blackouts damage its history file
+  segment_list segments;                ///< empty = all are in one
   bool with_codec = true;    ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
   bool is_hostile = false;   ///< one machine lies: then only crashes and bounds are judged
   bool is_guarded = true;    ///< a quorum of what counts always survives; else only safety is judged

@@ -106,6 +106,7 @@ enum class state : std::size_t {
   file_copied,
   cut_between_writes,
   keeper_failed,
+  history_damaged,
   keepers_absent,
   count_
 };
@@ -203,6 +204,7 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "file copied to the founder",
     "power cut between two writes",
     "history file failed",
+    "history file damaged",
     "going on without some keepers",
 };
 

@@ -90,6 +90,13 @@ verdict set_base_port(draft& to, const std::string& text) {
 }
 
 // Other files are made from it: with `.old` behind, `lists.` before and more.
+verdict set_accepted_history(draft& to, const std::string& text) {
+  const auto id = text.empty() ? uuid{} : parse_uuid(text);
+  if (!id) return not_allowed();
+  to.accepted_history = *id;
+  return good();
+}
+
 verdict set_state_file(draft& to, const std::string& text) {
   constexpr std::size_t bytes_max = 200;
   const bool is_plain = !text.empty() && text != "." && text != ".." && text.size() <= bytes_max &&
@@ -246,6 +253,26 @@ section membership_options() {
        .manual = "At startup, it starts a new group, and `force` does so even if other nodes may have newer "
                  "data. At a running node, it "
                  "[forces a primary](../operating.md#most-nodes-are-gone-for-good)."},
+      {.key = "pc.restored",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = yes_or_no,
+       .apply = boolean_at([](draft& v) { return &v.is_restored; }),
+       .meaning =
+           "with pc.bootstrap: the state is a backup, and what the history file has behind it is set aside",
+       .manual = "At a node that bootstraps: its state is a [restored "
+                 "backup](../durability.md#restore-a-backup), so "
+                 "the newer messages of its history file are not delivered again."},
+      {.key = "pc.accept_history",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "the UUID that the error names",
+       .apply = set_accepted_history,
+       .meaning =
+           "a member of a durable group may give up its data for the group that began with this history",
+       .manual = "Lets a member of a durable group [give up its "
+                 "data](../durability.md#commits-that-the-group-lacks) "
+                 "for the unrelated group that began with this history."},
       {.key = "pc.recovery",
        .type = option_type::boolean,
        .fallback = "yes",

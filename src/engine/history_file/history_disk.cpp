@@ -172,12 +172,12 @@ void history_disk::wipe() {
 }
 
 result<void> history_disk::fit(std::uint64_t bytes) {
-  const auto free = room();
+  const auto free = room(spared_bytes);
   if (!free) return free.error();
   struct stat about {};
   if (::fstat(file_, &about) != 0) return trouble("look at");
   const auto size = static_cast<std::uint64_t>(about.st_size);
-  bytes = std::min(bytes, std::max(*free, size));  // what it has stays
+  if (segment_bytes_ == 0) bytes = std::min(bytes, std::max(*free, size));  // what it has stays
   if (bytes < first_page_bytes + history::ring::bytes_min)
     return error(errc::bad_file,
                  "the volume of " + path_ + " has no room for a history file: it has to have " +
@@ -225,13 +225,25 @@ std::uint64_t history_disk::seed() {
   return std::uint64_t{source()} << 32U | source();
 }
 
-result<std::uint64_t> history_disk::room() const {
+result<std::uint64_t> history_disk::room(std::uint64_t spared) const {
   struct statvfs volume {};
   struct stat about {};
   if (::fstatvfs(file_, &volume) != 0 || ::fstat(file_, &about) != 0) return trouble("look at");
   const std::uint64_t own = static_cast<std::uint64_t>(about.st_blocks) * 512;
   const std::uint64_t free = static_cast<std::uint64_t>(volume.f_bavail) * volume.f_frsize + own;
-  return free - std::min(free, spared_bytes);
+  return free - std::min(free, spared);
+}
+
+std::uint64_t history_disk::easy_size() const {
+  const auto free = room(spared_bytes + first_page_bytes);
+  return free ? *free : 0;
+}
+
+void history_disk::forget_cached(std::uint64_t at, std::uint64_t bytes) {
+  const std::uint64_t begin = at - at % first_page_bytes;
+  (void)::posix_fadvise(file_, static_cast<off_t>(first_page_bytes + begin),
+                        static_cast<off_t>(history::round_up(at + bytes, first_page_bytes) - begin),
+                        POSIX_FADV_DONTNEED);
 }
 
 result<void> history_disk::read(std::uint64_t at, std::span<std::byte> into) {
@@ -263,13 +275,13 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
       bytes += one.size();
     }
     if (at + bytes > checked_) {
-      const auto free = room();
+      const auto free = room(segment_bytes_ == 0 ? spared_bytes : last_bytes);
       if (!free) return free.error();
       if (at + bytes > *free) {
         errno = ENOSPC;
         return trouble("write");
       }
-      checked_ = at + bytes + looks_after;
+      checked_ = std::min(at + bytes + looks_after, *free);
     }
     ssize_t got = ::pwritev(file_, parts.data(), static_cast<int>(count), static_cast<off_t>(at));
     if (got < 0 && errno == EINTR) continue;

@@ -1,5 +1,6 @@
 // The file that a node keeps its history in: a page that says what it is, and behind that the ring
-// (history/ring.hpp). It leaves some of its volume free, so that the state file can always be written.
+// (history/ring.hpp). It leaves some of its volume free for the database, and less for entries that it has to
+// retain.
 #pragma once
 
 #include <unistd.h>
@@ -17,11 +18,11 @@ namespace hauberk::engine {
 
 class history_disk final : public history::disk {
  public:
-  static constexpr std::uint64_t spared_bytes = 64U << 20U;
+  static constexpr std::uint64_t spared_bytes = 64U << 20U, last_bytes = 2U << 20U;
 
-  /// Opens or makes the file `path` for at most `bytes`, its first page included; less when its volume has no
-  /// more. Errors: bad_file (cannot be opened, is in use, or has no room); refused (something else is there,
-  /// or a newer format: it is left as it is).
+  /// Opens or makes the file `path` for at most `bytes`, its first page included; in version 1 less when its
+  /// volume has no more. Errors: bad_file (cannot be opened, is in use, or has no room); refused (something
+  /// else is there, or a newer format: it is left as it is).
   static result<std::unique_ptr<history_disk>> open(const std::string& path, std::uint64_t bytes);
   /// To look at it: whatever is written is passed over, and a node may be using it (`is_in_use`). Errors: as
   /// above.
@@ -51,6 +52,8 @@ class history_disk final : public history::disk {
   result<void> sync() override;
   [[nodiscard]] std::uint64_t size() const override { return size_; }
   result<void> shorten(std::uint64_t bytes) override;
+  [[nodiscard]] std::uint64_t easy_size() const override;
+  void forget_cached(std::uint64_t at, std::uint64_t bytes) override;
   [[nodiscard]] std::uint64_t segment_bytes() const override { return segment_bytes_; }
   result<void> upgrade(std::uint64_t segment_bytes) override;
   [[nodiscard]] std::uint64_t seed() override;
@@ -64,8 +67,8 @@ class history_disk final : public history::disk {
   [[nodiscard]] result<void> sync_folder() const;
   [[nodiscard]] result<void> fit(std::uint64_t bytes);
   [[nodiscard]] error trouble(const char* doing) const;
-  /// Of the volume, for this file.
-  [[nodiscard]] result<std::uint64_t> room() const;
+  /// Of the volume, for this file, if so much stays free.
+  [[nodiscard]] result<std::uint64_t> room(std::uint64_t spared) const;
 
   const int file_;
   bool is_to_read_ = false, is_in_use_ = false;

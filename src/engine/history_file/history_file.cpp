@@ -85,15 +85,16 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
 
 bool history_file::open_now(replica::view_ptr decided, std::optional<position_t> end) {
   if (settings_.history_file.empty() || (settings_.is_guest && !settings_.stands_in)) return false;
-  if (!writer_.open(end)) return false;
+  const bool is_open = writer_.open(end);
+  if (const history::ring* all = writer_.ring())
+    opened_ = {std::move(decided), all->first(), all->last_message(), all->delivered()};
   kept_ = writer_.state();
   fed_ = writer_.end();
-  opened_ = {std::move(decided), writer_.ring()->first(), writer_.ring()->last_message()};
   thread_.emplace(settings_.sockets.threads, "hauberk-history");
   ages_.push_back({fed_.position, net::transport::now()});
   use(settings_.replication.batch_delay);
-  writer_.begin();
-  return true;
+  if (is_open) writer_.begin();
+  return is_open;
 }
 
 result<void> history_file::change_key(const std::string& key_file) {
@@ -129,15 +130,30 @@ std::uint64_t history_file::delivered_bytes() const {
   return numbers_.count.delivered_bytes + numbers_.count.delivered_messages * replica::log::entry_bytes;
 }
 
-void history_file::forget() {
-  if (!writer_.is_open()) return;
+void history_file::forget(position_t shared) {
+  forget_now(shared,
+             "this node has followed another history than its group, which was begun from a backup or from "
+             "other data");
+}
+
+void history_file::forget_behind_backup(position_t backup) {
+  forget_now(backup, "this node's state is a restored backup, and its history file is newer");
+}
+
+void history_file::forget_now(position_t shared, const std::string& why) {
+  if (!thread_) return;
   fed_ = {};
   opened_ = {};
   writer_.hide();
+  if (!strand_.replica) {  // the thread has had no task yet
+    writer_.forget(shared, why);
+    kept_ = {};
+    return;
+  }
   const bool reports = is_keeper();
   if (reports) begin_work();
-  thread_->run([this, reports] {
-    writer_.forget();
+  thread_->run([this, shared, why, reports] {
+    writer_.forget(shared, why);
     if (reports) report(0, {});
   });
 }
@@ -249,7 +265,10 @@ void history_file::hand_over(batch what) {
 }
 
 void history_file::look(std::function<void(const history::ring*)> task) {
-  thread_->run([this, task = std::move(task)] { task(writer_.ring()); });
+  thread_->run([this, task = std::move(task)] {
+    task(writer_.ring());
+    writer_.note_damage();
+  });
 }
 
 void history_file::keep_from(position_t first) {
@@ -271,7 +290,7 @@ void history_file::note_filled(bool is_filled) {
 recovered_position history_file::beyond(const recovered_position& from) const {
   if (!kept_.id.is_nil())
     return is_at_rest() && gap_ == gap::none ? stored_beyond(from) : recovered_position{};
-  const auto& [decided, first, last_message] = opened_;
+  const auto& [decided, first, last_message, delivered] = opened_;
   if (!writer_.is_open() || !decided || from.history.is_nil() || !decided->continues(from)) return {};
   const position_t upto = std::min(last_of(*decided), last_message);
   if (from.position + 1 < first || upto <= from.position) return {};

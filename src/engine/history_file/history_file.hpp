@@ -3,6 +3,7 @@
 // without the file. In a durable group the delivery waits for the file (history_keeping.cpp).
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <deque>
@@ -43,7 +44,7 @@ class history_file {
   history_file(const settings& settings, strand& strand, numbers& numbers, spool_space& space)
       : settings_(settings), strand_(strand), numbers_(numbers), writer_(settings, space) {}
 
-  /// Before the replica begins: whether there is one. `decided`: the newest view that this node knew to be
+  /// Before the replica begins: whether it can be used. `decided`: the newest view that this node knew to be
   /// committed, if any. What the file has behind `end` is dropped.
   [[nodiscard]] bool open(replica::view_ptr decided, std::optional<position_t> end = {});
   /// Any other thread; it waits for the disk. See `change_history_key`.
@@ -55,8 +56,12 @@ class history_file {
   // The strand.
 
   void use(base::duration batch_delay) { batch_delay_ = batch_delay; }
-  /// All that it has is of a line that the group has not followed.
-  void forget();
+  /// What it has behind `shared` is of a line that the group has not followed. Also before the replica
+  /// begins.
+  void forget(position_t shared);
+  /// Before the replica begins: it has more than a state that was restored, and the group is to go on
+  /// without.
+  void forget_behind_backup(position_t backup);
   /// A peer is gone, and this node may be next: for a while entries are written at once.
   void hurry();
   /// Takes what was committed since the last time, once that is worth it.
@@ -90,6 +95,9 @@ class history_file {
   void begin_copy(const replica::copy_file& what);
   /// The node whose whole file is to fill the gap; empty = any member's stored entries will do.
   [[nodiscard]] const std::string& copied_from() const { return copied_from_; }
+  /// Syncs the proof of the last sync, scrubs, repairs, and opens a file again that has failed.
+  void handle_time();
+  [[nodiscard]] base::time_point next_care() const { return std::min(care_.proves_at, care_.looks_at); }
   void warn_if_slow(base::duration patience);
   /// Any thread. See `group::saved`.
   void note_saved(position_t position) { writer_.note_saved(position); }
@@ -117,6 +125,10 @@ class history_file {
   /// Its first and its last position, if it has `point` and the state file shows that the group went on from
   /// there; else zeros.
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
+  /// When it was opened: an application had had messages behind this position.
+  [[nodiscard]] bool has_delivered_beyond(position_t at) const {
+    return std::min(opened_.delivered, opened_.last_message) > at;
+  }
   /// For this node's own application: what follows `from`, up to `upto`, which `beyond` has told.
   [[nodiscard]] past_source_ptr source(const recovered_position& from, const recovered_position& upto);
 
@@ -142,6 +154,9 @@ class history_file {
   bool take_as_keeper();
   void follow_as_keeper(const replica::view& by);
   void begin_work();
+  void forget_now(position_t shared, const std::string& why);
+  void reopen();
+  void hear_reopened(bool is_open, const replica::file_state& state, const recovered_position& end);
   void hear(const replica::file_state& state, const recovered_position& end, std::uint64_t answers);
   [[nodiscard]] recovered_position stored_beyond(const recovered_position& from) const;
 
@@ -161,7 +176,7 @@ class history_file {
   recovered_position fed_;  ///< up to here
   struct {
     replica::view_ptr decided;
-    position_t first = 0, last_message = 0;
+    position_t first = 0, last_message = 0, delivered = 0;
   } opened_;  ///< how it was
   enum class gap { none, found, asked } gap_ = gap::none;
   bool may_skip_ = false;  ///< nobody has what is missing
@@ -179,6 +194,10 @@ class history_file {
     std::size_t count = 0;  ///< tasks of the thread that will report
     base::time_point since{}, warns_at{};
   } work_;
+  struct {
+    base::time_point proves_at = base::never, looks_at{}, scrubs_at{}, reopens_at{};
+    base::duration rest{};  ///< between two failures; it grows while they follow each other
+  } care_;
 };
 
 }  // namespace hauberk::engine

@@ -10,7 +10,16 @@
 namespace hauberk::engine {
 namespace {
 
-constexpr auto slow_words_gap = std::chrono::seconds(10);
+using namespace std::chrono_literals;
+
+constexpr auto slow_words_gap = 10s, scrub_period = 10s;
+constexpr base::duration look_period = 250ms, retry_least = 1s, retry_most = 16s;
+
+/// Under load the next sync takes the proof along. Otherwise its own sync keeps the disk busy for a small
+/// part of the time.
+base::duration proof_delay(base::duration sync_took) {
+  return std::clamp<base::duration>(8 * sync_took, 5ms, 100ms);
+}
 
 }  // namespace
 
@@ -38,7 +47,7 @@ bool history_file::take_as_keeper() {
   if (!by || kept_.id.is_nil()) return false;
   const replica::status now = strand_.replica->current();
   writer_.note_delivered(now.delivered);
-  batch made{.by = by, .by_at = now.view_at, .stored = now.released};
+  batch made{.by = by, .by_at = now.view_at, .stored = now.released, .is_primary = now.primary};
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
   gather(made);
@@ -67,6 +76,52 @@ void history_file::hear(const replica::file_state& state, const recovered_positi
   if (!strand_.is_out) strand_.replica->handle_file(strand_.now, state, answers);
 }
 
+// The proof's sync and the scrub change nothing that `kept` says, so the file stays at rest.
+void history_file::handle_time() {
+  if (strand_.now < next_care()) return;
+  care_.looks_at = strand_.now + look_period;
+  const bool is_proof_due = strand_.now >= care_.proves_at;
+  if (is_proof_due) care_.proves_at = base::never;
+  if (!thread_ || !is_at_rest()) return;
+  if (!writer_.is_open() || writer_.is_damaged()) return reopen();
+  if (kept_.id.is_nil()) return;
+  if (is_proof_due) {
+    const replica::status now = strand_.replica->current();
+    const position_t delivered = now.primary && now.history == kept_.end.history ? now.released : 0;
+    thread_->run([this, delivered] { writer_.sync_the_proof(delivered); });
+  } else if (strand_.now >= care_.scrubs_at) {
+    care_.scrubs_at = strand_.now + scrub_period;
+    thread_->run([this] { writer_.scrub(); });
+  }
+}
+
+// Only a durable group needs the file enough to try a failing disk again.
+void history_file::reopen() {
+  if (!writer_.is_open() && !kept_.id.is_nil()) strand_.replica->handle_file(strand_.now, kept_ = {}, 0);
+  const replica::view_ptr view = strand_.replica->newest_view();
+  const bool is_wanted = writer_.is_open() || (view ? view->keepers.is_on() : settings_.common.is_durable);
+  if (!is_wanted || strand_.now < care_.reopens_at) return;
+  begin_work();
+  thread_->run([this] {
+    const bool is_open = writer_.reopen();
+    strand_.post([this, is_open, state = writer_.state(), end = writer_.end()] {
+      hear_reopened(is_open, state, end);
+    });
+  });
+}
+
+// It is open only from here on: before, the replica might have asked for an id in the place of the one it
+// has.
+void history_file::hear_reopened(bool is_open, const replica::file_state& state,
+                                 const recovered_position& end) {
+  const bool is_soon_again = strand_.now < care_.reopens_at + 2 * retry_most;
+  if (is_open) care_.rest = is_soon_again ? std::clamp(2 * care_.rest, retry_least, retry_most) : retry_least;
+  care_.reopens_at = strand_.now + (is_open ? care_.rest : retry_least);
+  if (is_open && !strand_.is_out) writer_.begin();
+  fed_ = end;
+  hear(state, end, 0);
+}
+
 void history_file::warn_if_slow(base::duration patience) {
   if (work_.count == 0 || strand_.now < std::max(work_.since + patience, work_.warns_at)) return;
   work_.warns_at = strand_.now + slow_words_gap;
@@ -89,6 +144,7 @@ recovered_position history_file::stored_beyond(const recovered_position& from) c
 void history_file::report(std::uint64_t answers, base::duration took) {
   strand_.post([this, state = writer_.state(), end = writer_.end(), answers, took] {
     numbers_.count.sync_time.add(took);
+    care_.proves_at = strand_.now + proof_delay(took);
     hear(state, end, answers);
   });
 }

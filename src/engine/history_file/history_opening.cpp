@@ -2,10 +2,10 @@
 
 #include <unistd.h>
 
+#include <chrono>
 #include <filesystem>
 #include <utility>
 
-#include "history/ring.hpp"
 #include "tls/files/key_file.hpp"
 
 namespace hauberk::engine {
@@ -72,8 +72,9 @@ result<keys_found> unlock(history_disk* file, const std::string& path, const enc
 }
 
 /// What stands before a damaged part is left out, since a ring has no gap.
-result<void> copy_entries(const history::ring& from, history::ring& to, const base::logger& log) {
-  for (position_t next = from.first(); next != 0 && next <= from.last();) {
+result<void> copy_entries(const history::ring& from, position_t first, history::ring& to,
+                          const base::logger& log) {
+  for (position_t next = first; next != 0 && next <= from.last();) {
     history::ring::cursor records = from.read(next);
     to.clear(records.history());
     while (next <= from.last()) {
@@ -81,6 +82,7 @@ result<void> copy_entries(const history::ring& from, history::ring& to, const ba
       if (!read && read.error().code == errc::bad_file) return read.error();
       std::optional<replica::past> record = read ? std::move(*read) : std::nullopt;
       if (!record) break;
+      if (record->first() < next) record = record->from(next);
       next = record->last() + 1;
       if (auto done = to.append(std::move(*record)); !done) return done;
     }
@@ -93,22 +95,63 @@ result<void> copy_entries(const history::ring& from, history::ring& to, const ba
   return {};
 }
 
-std::string new_path_of(const settings& node) { return node.history_file + ".new"; }
+struct copy_wanted {
+  std::string path, label;
+  position_t first = 0;
+  std::uint64_t bytes = 0;
+  std::optional<tls::secret_key> key;
+};
 
+std::string new_path_of(const std::string& path) { return path + ".new"; }
+
+/// A power cut leaves the whole copy under that name, or what was there.
+result<void> write_copy(const history::ring& from, const copy_wanted& what, const base::logger& log) {
+  const auto write = [&]() -> result<void> {
+    const auto fresh = history_disk::open(new_path_of(what.path), what.bytes);
+    if (!fresh) return fresh.error();
+    if (auto done = what.key ? (*fresh)->encrypt(*what.key) : result<void>(); !done) return done;
+    history::ring to(**fresh, (*fresh)->bytes());
+    if (auto done = to.relabel(what.label); !done) return done;
+    to.retain_from(1);
+    if (auto done = copy_entries(from, what.first, to, log); !done) return done;
+    to.note_delivered(from.delivered());
+    if (auto done = to.sync_the_proof(); !done) return done;
+    return (*fresh)->rename(what.path);
+  };
+  ::unlink(new_path_of(what.path).c_str());
+  auto done = write();
+  if (!done) ::unlink(new_path_of(what.path).c_str());
+  return done;
+}
+
+// The label of a file that has lost entries does not say so yet, so the copy has none.
 result<void> write_anew(history_disk& old, const std::optional<tls::secret_key>& key, const settings& node) {
   const history::ring from(old);
   if (const std::optional<error>& failure = from.failure(); failure) return *failure;
-  const auto fresh = history_disk::open(new_path_of(node), node.history_bytes);
-  if (!fresh) return fresh.error();
-  if (auto done = key ? (*fresh)->encrypt(*key) : result<void>(); !done) return done;
-  history::ring to(**fresh, (*fresh)->bytes());
-  if (auto done = to.relabel(from.label()); !done) return done;
-  to.retain_from(1);
-  if (auto done = copy_entries(from, to, node.log); !done) return done;
-  if (auto done = to.sync(); !done) return done;
-  if (auto done = (*fresh)->rename(node.history_file); !done) return done;
+  const std::string label = from.lost_upto() == 0 ? from.label() : "";
+  if (auto done =
+          write_copy(from, {node.history_file, label, from.first(), node.history_bytes, key}, node.log);
+      !done)
+    return done;
   if (key) old.wipe();
   return {};
+}
+
+// Nothing on the disk can show that a file in clear is this node's own: who can write there can write
+// anything. The key lies elsewhere, and is new when encryption is turned on.
+result<void> check_clear_file(const settings& node) {
+  constexpr auto new_for = std::chrono::hours(24);
+  const std::string& key = node.encryption.key_file;
+  std::error_code unknown;
+  if (std::filesystem::last_write_time(key, unknown) + new_for >
+      std::filesystem::file_time_type::clock::now())
+    return {};
+  return error(
+      errc::bad_file,
+      "the history file " + node.history_file +
+          " is not encrypted, and its key is older than a day, so somebody may have replaced that file. If "
+          "you are turning encryption on, run 'touch " +
+          key + "' and start this node again. Otherwise remove the history file");
 }
 
 }  // namespace
@@ -131,10 +174,13 @@ result<void> prepare_history(const settings& node) {
   const auto opened = history_disk::open(path, node.history_bytes);
   if (!opened) return {};
   history_disk& file = **opened;
-  ::unlink(new_path_of(node).c_str());  // of a start that was interrupted
+  ::unlink(new_path_of(path).c_str());  // of a start that was interrupted
   const auto keys = unlock(&file, path, node.encryption);
   if (!keys) return keys.error();
   const std::optional<tls::secret_key>& key = keys->wanted;
+  if (key && !file.is_encrypted() && file.size() > 0) {
+    if (auto trusted = check_clear_file(node); !trusted) return trusted;
+  }
   const bool changes_key = key.has_value() != file.is_encrypted() || keys->has_old_key;
   const std::uint64_t known = file.segment_bytes();
   if (!changes_key && key) {
@@ -149,7 +195,6 @@ result<void> prepare_history(const settings& node) {
   if (file.size() > 0) node.log(base::level::info, "writing the history file " + path + " anew, " + goal);
   const auto done = write_anew(file, key, node);
   if (done) return {};
-  ::unlink(new_path_of(node).c_str());
   const error why(errc::bad_file,
                   "the history file " + path + " cannot be written anew, " + goal + ": " + done.error().text);
   if (changes_key) return why;
@@ -157,13 +202,21 @@ result<void> prepare_history(const settings& node) {
   return {};
 }
 
-result<std::unique_ptr<history_disk>> open_history(const settings& node) {
+result<std::unique_ptr<history_disk>> open_history(const settings& node, const encryption_options& keys) {
   auto file = history_disk::open(node.history_file, node.history_bytes);
   if (!file) return file;
-  if (const auto keys = unlock(file->get(), node.history_file, node.encryption); !keys) return keys.error();
-  if (node.encryption.is_on && !(*file)->is_encrypted())
+  if (const auto found = unlock(file->get(), node.history_file, keys); !found) return found.error();
+  if (keys.is_on && !(*file)->is_encrypted())
     return error(errc::bad_file, "the history file " + node.history_file + " could not be encrypted");
   return file;
+}
+
+// Only a file with a label grows for its entries.
+result<void> copy_history(const history::ring& from, position_t first, const std::string& path,
+                          const encryption_options& keys, const base::logger& log) {
+  const auto found = unlock(nullptr, path, keys);
+  if (!found) return found.error();
+  return write_copy(from, {path, "a part", first, 2 * history::ring::bytes_min, found->wanted}, log);
 }
 
 result<void> change_history_key(history_disk* file, const std::string& key_file, const settings& node) {

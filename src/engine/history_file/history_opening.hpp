@@ -7,6 +7,7 @@
 
 #include "engine/history_file/history_disk.hpp"
 #include "engine/settings.hpp"
+#include "history/ring.hpp"
 
 namespace hauberk::engine {
 
@@ -21,7 +22,13 @@ namespace hauberk::engine {
 [[nodiscard]] result<void> prepare_history(const settings& node);
 
 /// The file with its key, after `prepare_history`. Errors: as `history_disk::open`.
-[[nodiscard]] result<std::unique_ptr<history_disk>> open_history(const settings& node);
+[[nodiscard]] result<std::unique_ptr<history_disk>> open_history(const settings& node,
+                                                                 const encryption_options& keys);
+
+/// Writes the entries from `first` on to the new history file `path`, encrypted if `keys` say so. Errors:
+/// bad_file.
+[[nodiscard]] result<void> copy_history(const history::ring& from, position_t first, const std::string& path,
+                                        const encryption_options& keys, const base::logger& log);
 
 /// From now on only the key in `key_file` opens it. Null: the node has no history file. Errors: refused (it
 /// is not encrypted), bad_file.

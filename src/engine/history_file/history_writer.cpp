@@ -1,11 +1,26 @@
 #include "engine/history_file/history_writer.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "engine/history_file/history_opening.hpp"
+#include "engine/history_file/lost_entries.hpp"
 
 namespace hauberk::engine {
+namespace {
+
+constexpr std::uint64_t scrubbed_bytes = 1U << 20U;
+constexpr const char* until_mended =
+    ", and this node is no keeper. It counts again by itself once that is mended";
+
+bool is_volume_full(const std::string& file) {
+  std::error_code unknown;
+  return std::filesystem::space(std::filesystem::path(file).parent_path(), unknown).available <
+         2 * history_disk::last_bytes;
+}
+
+}  // namespace
 
 std::string range_text(position_t first, position_t last) {
   return first == 0 ? "nothing yet" : "positions " + std::to_string(first) + " to " + std::to_string(last);
@@ -15,24 +30,39 @@ std::uint64_t history_batch_bytes(const settings& node) {
   return std::min<std::uint64_t>(1U << 20U, node.replication.window_bytes / 8);
 }
 
-bool history_writer::open(std::optional<position_t> end) {
-  auto disk = open_history(settings_);
-  if (!disk) {
-    settings_.log(
-        base::level::warning,
-        disk.error().text + "; the history is kept only in memory" +
-            (settings_.common.is_durable ? ", and this node is no keeper until it is started again" : ""));
-    return false;
-  }
+result<void> history_writer::open_ring() {
+  keeper_.reset();
+  ring_.reset();
+  disk_.reset();
+  spool_.release(history::spool::everything);
+  settled_by_ = nullptr;
+  is_damaged_ = false;
+  hide();
+  auto disk = open_history(settings_, keys_);
+  if (!disk) return disk.error();
   disk_ = std::move(*disk);
   ring_.emplace(*disk_, disk_->bytes());
   keeper_.emplace(*ring_, history_batch_bytes(settings_));
   if (ring_->is_end_damaged())
-    settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                            " has lost entries that were synced: check its disk");
-  // What a killed process has written may not be on the disk yet.
-  if (const auto done = end == position_t{0} ? keeper_->forget() : keeper_->sync(0); !done) {
-    fail(done.error());
+    settings_.log(
+        base::level::warning,
+        "the history file " + settings_.history_file + " has lost entries that were synced" +
+            (ring_->lost_upto() == 0 ? "" : ", " + range_text(ring_->last() + 1, ring_->lost_upto())) +
+            ": check its disk. It gets them again from the other nodes");
+  if (const auto& has = settings_.recovered; has && has->history == ring_->history())
+    ring_->note_delivered(has->position);
+  return keeper_->sync(0);  // what a killed process has written may not be on the disk yet
+}
+
+bool history_writer::open(std::optional<position_t> end) {
+  if (const auto done = open_ring(); !done) {
+    if (keeper_) {
+      fail(done.error());
+      return false;
+    }
+    told_failure_ = done.error().text;
+    settings_.log(base::level::warning, told_failure_ + "; the history is kept only in memory" +
+                                            (settings_.common.is_durable ? until_mended : ""));
     return false;
   }
   if (end && !keeper_->has_id() && !ring_->cut(*end)) ring_->clear({});
@@ -43,13 +73,51 @@ bool history_writer::open(std::optional<position_t> end) {
   return true;
 }
 
-result<void> history_writer::change_key(const std::string& key_file) {
-  return change_history_key(disk_.get(), key_file, settings_);
+// After a failed sync the system has dropped its pages of the file, so this reads what the disk has.
+bool history_writer::reopen() {
+  if (ring_) {
+    settings_.log(base::level::warning, "the history file " + settings_.history_file +
+                                            " is damaged: check its disk. It goes on without that part");
+    if (const auto done = ring_->give_up_damaged(); !done) fail(done.error());
+  }
+  if (!ring_ && is_volume_full(settings_.history_file)) return false;
+  if (const auto done = open_ring(); !done) fail(done.error());
+  if (const std::optional<voided> wanted = to_forget_) forget(wanted->shared, wanted->why);
+  if (!ring_) return false;
+  told_failure_.clear();
+  first_ = ring_->first();
+  last_ = ring_->last();
+  settings_.log(base::level::info, "the history file " + settings_.history_file + " is in use again, with " +
+                                       range_text(ring_->first(), ring_->last()));
+  return true;
 }
 
-void history_writer::forget() {
-  if (const auto done = keeper_ ? keeper_->forget() : result<void>(); !done) fail(done.error());
+result<void> history_writer::change_key(const std::string& key_file) {
+  auto done = change_history_key(disk_.get(), key_file, settings_);
+  if (done) keys_.key_file = key_file;
+  return done;
+}
+
+void history_writer::forget(position_t shared, const std::string& why) {
   hide();
+  to_forget_ = {shared, why};
+  if (!ring_) return;
+  if (auto done = keeper_->has_id() ? save_lost(*ring_, shared, why, settings_, keys_) : result<void>();
+      !done)
+    return fail(done.error());
+  if (const auto done = keeper_->forget(); !done) return fail(done.error());
+  to_forget_.reset();
+}
+
+void history_writer::sync_the_proof(position_t delivered) {
+  if (!ring_ || !keeper_->has_id()) return;
+  ring_->note_delivered(delivered);
+  if (const auto done = ring_->sync_the_proof(); !done) fail(done.error());
+}
+
+void history_writer::scrub() {
+  if (ring_) ring_->scrub(scrubbed_bytes);
+  note_damage();
 }
 
 void history_writer::relabel(const replica::label_file& what, const uuid& fresh) {
@@ -76,9 +144,11 @@ void history_writer::write(history_batch what) {
 }
 
 void history_writer::fail(const error& why) {
-  settings_.log(base::level::error,
-                why.text + "; from now on the history is kept only in memory" +
-                    (keeper_->has_id() ? ", and this node is no keeper until it is started again" : ""));
+  const bool is_keeper = settings_.common.is_durable || (keeper_ && keeper_->has_id());
+  if (std::exchange(told_failure_, why.text) != why.text)
+    settings_.log(base::level::error, why.text + "; from now on the history is kept only in memory" +
+                                          (is_keeper ? until_mended : ""));
+  is_damaged_ = false;
   is_open_ = false;
   first_ = 0;
   keeper_.reset();
@@ -92,9 +162,19 @@ void history_writer::tell_gap(position_t next) {
                                          ": no node in reach has the events before that");
 }
 
+result<void> history_writer::save_what_is_cut(const replica::view& by, position_t shared) {
+  if (shared >= ring_->last() || !may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared))
+    return {};
+  return save_lost(*ring_, shared,
+                   "this node has messages that its group lacks, since that was forced, or a "
+                   "folder was restored",
+                   settings_, keys_);
+}
+
 result<void> history_writer::keep(history_batch what) {
   ring_->retain_from(0);
   if (std::exchange(settled_by_, what.by) != what.by) {
+    if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
     if (auto done = history::settle(*ring_, *what.by); !done) {
       if (done.error().code != errc::refused) return done;
       settings_.log(base::level::warning, done.error().text + ": the file begins anew");
@@ -112,15 +192,16 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
   const position_t saved = saved_;
   ring_->retain_from((saved == never_saved ? delivered_.load() : saved) + 1);
   if (!what.is_brought) {
-    auto done = keeper_->settle(*what.by);
-    if (!done && done.error().code == errc::superseded) return {};  // the replica has yet to hear of a copy
-    if (!done) return done;
+    if (keeper_->is_later_than(*what.by)) return {};  // the replica has yet to hear of a copy
+    if (auto done = save_what_is_cut(*what.by, keeper_->state().shared_with(*what.by)); !done) return done;
+    if (auto done = keeper_->settle(*what.by); !done) return done;
   }
   for (replica::past& one : what.records) {
     if (what.is_brought && (ring_->first() == 0 || one.first() > ring_->last() + 1)) break;
     tell_gap(one.first());
     if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
   }
+  if (what.is_primary) ring_->note_delivered(what.stored);
   return what.is_followed ? result<void>() : keeper_->sync(what.stored);
 }
 

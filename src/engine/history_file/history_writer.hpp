@@ -1,5 +1,5 @@
 // What the thread of the history file owns: the disk, the ring on it, and its spool. Trouble with the disk is
-// logged, and closes it.
+// logged, and closes it until `reopen`.
 #pragma once
 
 #include <atomic>
@@ -29,15 +29,18 @@ struct history_batch {
   std::uint64_t bytes = 0;
   // For a keeper.
   position_t by_at = 0, stored = 0;
+  bool is_primary = false;   ///< so the application gets what is stored
   bool is_brought = false;   ///< from another file: `by` says too little to cut by it
   bool is_followed = false;  ///< by another one that was brought, whose sync and report it shares
 };
 
 class history_writer {
  public:
-  history_writer(const settings& settings, spool_space& space) : settings_(settings), spool_(space) {}
+  history_writer(const settings& settings, spool_space& space)
+      : settings_(settings), keys_(settings.encryption), spool_(space) {}
 
-  /// Before its thread begins. What the file has behind `end` is dropped. False: there is no file.
+  /// Before its thread begins. What a file without an id has behind `end` is dropped. False: there is no
+  /// file.
   [[nodiscard]] bool open(std::optional<position_t> end);
 
   // Any thread.
@@ -47,6 +50,8 @@ class history_writer {
   /// False: it was closed already.
   bool close() { return is_open_.exchange(false); }
   [[nodiscard]] bool is_open() const { return is_open_; }
+  /// A reader or `scrub` has met damage.
+  [[nodiscard]] bool is_damaged() const { return is_damaged_; }
   /// 0 = nothing may be read.
   [[nodiscard]] position_t first() const { return first_; }
   [[nodiscard]] position_t last() const { return last_; }
@@ -63,7 +68,15 @@ class history_writer {
   void write(history_batch what);
   void keep_wanted();
   void relabel(const replica::label_file& what, const uuid& fresh);
-  void forget();
+  /// Drops its id and its entries. Those behind `shared` are saved, see `save_lost`.
+  void forget(position_t shared, const std::string& why);
+  /// See `history::ring`. `delivered`: in the history of its last entry; 0 = not known.
+  void sync_the_proof(position_t delivered);
+  void scrub();
+  /// After a reader was at it.
+  void note_damage() { is_damaged_ = ring_ && ring_->is_damaged(); }
+  /// After a failure, or without what is damaged. False: not yet.
+  [[nodiscard]] bool reopen();
   result<void> change_key(const std::string& key_file);
   /// Null = the file cannot be used.
   [[nodiscard]] const history::ring* ring() const { return ring_ ? &*ring_ : nullptr; }
@@ -79,19 +92,28 @@ class history_writer {
 
   [[nodiscard]] result<void> keep(history_batch what);
   [[nodiscard]] result<void> keep_as_keeper(history_batch what);
+  [[nodiscard]] result<void> open_ring();
+  [[nodiscard]] result<void> save_what_is_cut(const replica::view& by, position_t shared);
   void tell_gap(position_t next);
   void fail(const error& why);
 
   const settings& settings_;
-  std::atomic<bool> is_open_{false};
+  std::atomic<bool> is_open_{false}, is_damaged_{false};
   std::atomic<position_t> first_{0}, last_{0};
   std::atomic<position_t> wanted_from_{0}, saved_{never_saved}, delivered_{0};
 
+  encryption_options keys_;
   std::unique_ptr<history_disk> disk_;
   spool_file spool_;
   std::optional<history::ring> ring_;
   std::optional<history::keeper> keeper_;  ///< there is one as long as there is `ring_`
   replica::view_ptr settled_by_;
+  std::string told_failure_;
+  struct voided {
+    position_t shared;
+    std::string why;
+  };
+  std::optional<voided> to_forget_;  ///< as soon as it is open
   bool is_gap_told_ = false, is_loss_told_ = false;
 };
 

@@ -6,6 +6,8 @@
 #include <utility>
 #include <variant>
 
+#include "base/limits.hpp"
+
 namespace hauberk::engine {
 
 void each_event(const replica::past& record, position_t first,
@@ -40,6 +42,29 @@ result<void> read_own(history_file& file, position_t first, position_t last,
     if (portion.why) return *portion.why;
     if (portion.is_last) return {};
   }
+}
+
+// The first view behind that position knows the history in which it stands. The new name is one from the
+// middle of the list: the newest histories may yet come to nothing.
+recovered_position by_newer_name(history_file& file, const replica::view_ptr& decided,
+                                 const recovered_position& state) {
+  const replica::view* line = file.kept().can_claim() ? &file.kept().newest() : decided.get();
+  if (line == nullptr || line->forks.size() < base::limits::forks_max || state.history == line->history)
+    return state;
+  const auto middle = line->forks.begin() + std::ssize(line->forks) / 2;
+  const auto own = std::ranges::find(line->forks, state.history, &recovered_position::history);
+  const recovered_position renamed{middle->history, state.position};
+  if (state.history.is_nil() || !line->continues(renamed)) return state;
+  if (own != line->forks.end()) return own < middle && line->continues(state) ? renamed : state;
+  replica::view_ptr next;
+  const auto note = [&](const replica::filler_event& one) {
+    if (!next) next = one.what;
+  };
+  (void)read_own(file, state.position + 1, file.last_of(*line), [&](const replica::past& record) {
+    each_event(
+        record, state.position + 1, [](const replica::message_event& /*one*/) {}, note);
+  });
+  return next && next->continues(state) ? renamed : state;
 }
 
 bool offer_replay(history_file& file, const recovered_position& recovered, const replay_hook& replay) {

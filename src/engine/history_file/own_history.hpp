@@ -22,4 +22,9 @@ result<void> read_own(history_file& file, position_t first, position_t last,
 [[nodiscard]] bool offer_replay(history_file& file, const recovered_position& recovered,
                                 const replay_hook& replay);
 
+/// Views name only the last histories of their line. If that of `state` is about to drop out, or the file
+/// shows that it has, this is the same position under a name that they know. Otherwise it is `state`.
+[[nodiscard]] recovered_position by_newer_name(history_file& file, const replica::view_ptr& decided,
+                                               const recovered_position& state);
+
 }  // namespace hauberk::engine

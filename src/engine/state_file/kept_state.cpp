@@ -46,7 +46,6 @@ bool kept_state::has_all(const recovered_position& what) const {
 }
 
 std::optional<position_t> kept_state::history_end() const {
-  if (saved_.known.given_up) return 0;
   return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
 }
 

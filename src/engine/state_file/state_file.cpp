@@ -138,6 +138,8 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
   // Written, not only sized: a sparse page would need the disk later, when it may be full.
   if (is_cut && (!write_all(file_, std::as_bytes(std::span(pages)), 0) || ::fsync(file_) != 0))
     return trouble(path_, "write", "free some space on its disk");
+  // The process that wrote it may have ended before its sync.
+  if (::fdatasync(file_) != 0) return trouble(path_, "sync", "check its disk");
   // Each time: the start that made it may have ended before this.
   if (!tls::sync_folder_of(path_))
     log(base::level::warning, "the folder of the state file " + path_ +

@@ -32,6 +32,25 @@ file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
     note(c, &file.newest());
     if (best_ == nullptr || file.rank() > best_->said->file.rank()) best_ = &c;
   }
+  pass_over_unusable();
+}
+
+// Damage may have taken the entries that lead from every application to the highest file.
+void file_assembly::pass_over_unusable() {
+  if (best_ == nullptr || !is_durable() || ahead() != nullptr || founder() != nullptr) return;
+  std::vector<const one*> lower;
+  for (const one& c : all_)
+    if (c.said->file.can_claim() && c.said->file.rank() < best_->said->file.rank()) lower.push_back(&c);
+  std::ranges::sort(lower, std::greater(),
+                    [](const one* c) { return std::pair(c->said->file.rank(), c->process); });
+  const one* const highest = best_;
+  for (const one* c : lower) {
+    best_ = c;
+    if (c->said->file.newest().keepers.is_binding() && has_quorum() && ahead() == nullptr &&
+        founder() != nullptr)
+      return;
+  }
+  best_ = highest;
 }
 
 // A node that is no keeper may be alone in knowing that durability has begun, while the members have
@@ -67,15 +86,56 @@ const keeper_set& file_assembly::keepers() const {
   return has_them ? best_->said->file.newest().keepers : newest_->keepers;
 }
 
+// While durability is being switched, applications may rightly have more than the files.
+const file_assembly::one* file_assembly::ahead() const {
+  if (best_ == nullptr) return nullptr;
+  const file_state& best = best_->said->file;
+  if (!best.newest().keepers.is_binding() || best.newest().keepers.is_ending()) return nullptr;
+  const auto merit = [](const one& c) {
+    return std::tuple(c.said->recovered.position, c.said->file.can_claim(), c.process);
+  };
+  const one* found = nullptr;
+  for (const one& c : all_) {
+    const recovered_position& has = c.said->recovered;
+    if (has.history == best.end.history && has.position > best.end.position &&
+        (found == nullptr || merit(c) > merit(*found)))
+      found = &c;
+  }
+  return found;
+}
+
+bool file_assembly::may_have_had_more(const one& who) const {
+  file_rank offered = best_->said->file.rank();
+  if (const one* further = ahead()) offered.second = further->said->recovered.position;
+  return std::max(who.said->file.rank(), who.said->file.lost) > offered;
+}
+
+// Whatever follows the best file was stored at a quorum of its keepers, or not at all.
+bool file_assembly::are_enough(const std::function<bool(const file_state&)>& counts) const {
+  const auto is_here = [&](const keeper& wanted) {
+    const one* c = find(wanted);
+    return c != nullptr && counts(c->said->file);
+  };
+  return is_durable() && keepers().agreed(is_here) && !keepers().has_majority([&](const keeper& wanted) {
+    return !is_here(wanted) || may_have_had_more(*find(wanted));
+  });
+}
+
 bool file_assembly::has_quorum() const {
-  return is_durable() && keepers().agreed([&](const keeper& wanted) { return find(wanted) != nullptr; });
+  return are_enough([](const file_state& /*file*/) { return true; });
 }
 
 bool file_assembly::has_promised(std::uint64_t era, const uuid& to) const {
-  return is_durable() && keepers().agreed([&](const keeper& wanted) {
-    const one* c = find(wanted);
-    return c != nullptr && c->said->file.promised == era && c->said->file.promised_to == to;
-  });
+  return are_enough([&](const file_state& file) { return file.promised == era && file.promised_to == to; });
+}
+
+std::vector<std::string> file_assembly::absent() const {
+  std::vector<std::string> names;
+  for (const auto* side : {&keepers().now, &keepers().next})
+    for (const keeper& wanted : *side)
+      if (std::ranges::count(all_, wanted.name, &one::name) + std::ranges::count(names, wanted.name) == 0)
+        names.push_back(wanted.name);
+  return names;
 }
 
 std::string file_assembly::missing() const {
@@ -86,15 +146,21 @@ std::string file_assembly::missing() const {
     const bool is_weighted = std::ranges::any_of(*side, [](const keeper& one) { return one.weight != 1; });
     for (const keeper& wanted : *side) {
       total += wanted.weight;
-      if (find(wanted) != nullptr) {
+      const one* c = find(wanted);
+      if (c != nullptr && !may_have_had_more(*c)) {
         here += wanted.weight;
         continue;
       }
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
-      if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
+      if (c != nullptr)
+        away.back() += fmt::format(
+            " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
+            c->said->file.lost.second);
+      else if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
         away.back() +=
-            " (here, but without a history file that counts: if its disk has failed, repair that and restart "
-            "it; if that file is lost, this keeper is gone for good)";
+            " (here, but without a history file that counts: if its disk is full or has failed, it counts "
+            "again "
+            "once that is mended; if that file is lost, this keeper is gone for good)";
     }
     if (side->empty() || 2 * here > total) continue;
     const std::string need = fmt::format("{}{} of {}", is_weighted ? "a weight of " : "",
@@ -104,8 +170,24 @@ std::string file_assembly::missing() const {
   return "it needs " + base::join(needs, ", and ");
 }
 
+std::string file_assembly::lacking_founder() const {
+  const std::string end = std::to_string(best_->said->file.end.position);
+  const one* further = ahead();
+  if (further == nullptr)
+    return "no node in reach has data from which the history files go on, up to position " + end +
+           ", so start the other nodes";
+  return fmt::format(
+      "the history files in reach end at position {}, and {} has data up to {}, so a file was "
+      "damaged or restored{}",
+      end, further->name, further->said->recovered.position,
+      absent().empty() ? "" : ": it needs " + base::join(absent(), ", "));
+}
+
+// If a file has lost entries unnoticed, no quorum proves anything: any keeper may have had more.
 const file_assembly::one* file_assembly::founder() const {
   if (best_ == nullptr) return nullptr;
+  if (const one* further = ahead())
+    return absent().empty() && further->said->file.can_claim() ? further : nullptr;
   const file_state& best = best_->said->file;
   const auto needs_no_help = [&](const claim& said) { return said.can_replay || said.recovered == best.end; };
   const auto merit = [&](const one& c) {
@@ -118,7 +200,8 @@ const file_assembly::one* file_assembly::founder() const {
     const bool can_receive =
         said.needs_copy && !said.recovered.history.is_nil() && said.file.first <= said.recovered.position + 1;
     if (!(needs_no_help(said) || can_receive) || !said.file.can_claim() ||
-        !best.newest().continues(said.recovered) || said.recovered.position > best.end.position)
+        !best.newest().continues(said.recovered) || said.recovered.position > best.end.position ||
+        said.file.rank() > best.rank())
       continue;
     if (said.file.rank() < best.rank() && source_for(said.file) == nullptr) continue;
     if (found == nullptr || merit(c) > merit(*found)) found = &c;
@@ -130,7 +213,9 @@ const file_assembly::one* file_assembly::source_for(const file_state& own) const
   const one* found = nullptr;
   for (const one& c : all_) {
     const file_state& file = c.said->file;
-    if (!file.can_claim() || file.rank() <= (found == nullptr ? own : found->said->file).rank()) continue;
+    if (!file.can_claim() || file.rank() <= (found == nullptr ? own : found->said->file).rank() ||
+        file.rank() > best_->said->file.rank())
+      continue;
     const position_t shared = own.shared_with(file.newest());
     if (shared >= own.first && shared + 1 >= file.first) found = &c;
   }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -20,19 +21,25 @@ class file_assembly {
   /// The newest view that they know has binding keepers, so the files decide and not `assembly`.
   [[nodiscard]] bool is_durable() const { return newest_ != nullptr && newest_->keepers.is_binding(); }
   [[nodiscard]] const std::vector<one>& all() const { return all_; }
-  /// The claim with the highest file; null if none has a file that can claim.
+  /// The claim with the highest file; null if none has a file that can claim. A file from which nobody can go
+  /// on is passed over where the others are enough.
   [[nodiscard]] const one* best() const { return best_; }
   /// Those of the best file; or of the newest view, if durability has begun behind the end of that file. Only
   /// if it `is_durable`.
   [[nodiscard]] const keeper_set& keepers() const;
-  /// A quorum of them is here.
+  /// A quorum of them is here, and those that may have had more than the best file are none.
   [[nodiscard]] bool has_quorum() const;
   /// The same, of those that have promised that era to that process.
   [[nodiscard]] bool has_promised(std::uint64_t era, const uuid& to) const;
   /// Which keepers would do, for people.
   [[nodiscard]] std::string missing() const;
-  /// The node whose application can be brought to the end of the best file; null if there is none.
+  /// The node whose application can be brought to the end of the best file, or has more; null if there is
+  /// none.
   [[nodiscard]] const one* founder() const;
+  /// Why there is none, for people.
+  [[nodiscard]] std::string lacking_founder() const;
+  /// The node whose application is furthest beyond the best file, so that a file has lost what was stored.
+  [[nodiscard]] const one* ahead() const;
   /// The highest file that is higher than `own`, and has what follows their common entries; null if none has.
   [[nodiscard]] const one* source_for(const file_state& own) const;
   /// Up to where `own` is known to be stored.
@@ -44,6 +51,10 @@ class file_assembly {
   void note(const one& by, const view* seen);
   [[nodiscard]] bool has_weight(const one& who, const view& in) const;
   [[nodiscard]] const one* find(const keeper& wanted) const;
+  void pass_over_unusable();
+  [[nodiscard]] bool may_have_had_more(const one& who) const;
+  [[nodiscard]] bool are_enough(const std::function<bool(const file_state&)>& counts) const;
+  [[nodiscard]] std::vector<std::string> absent() const;
 
   std::vector<one> all_;
   const one* best_ = nullptr;

@@ -6,6 +6,8 @@
 namespace hauberk::replica {
 namespace {
 
+constexpr std::size_t keepers_least = 3;
+
 std::uint32_t quorum_of(const std::vector<keeper>& all) {
   std::uint32_t total = 0;
   for (const keeper& one : all) total += one.weight;
@@ -18,9 +20,11 @@ bool has_name(const std::vector<keeper>& among, const std::string& name) {
 
 }  // namespace
 
-std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent) {
+std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent,
+                                   std::size_t remaining) {
   std::vector<keeper> best = all;
   for (const keeper& gone : absent) {
+    if (all.size() <= remaining) break;
     std::erase(all, gone);
     if (quorum_of(all) < quorum_of(best) || best.size() > base::limits::members_max) best = all;
   }
@@ -106,7 +110,8 @@ std::vector<keeper> keeper_changes::present() const {
   return made;
 }
 
-// A crash drops no keeper: any majority of those that an operator knows can go on.
+// A crash drops no keeper at once, and never one of three: any majority of those that an operator knows can
+// go on.
 std::vector<keeper> keeper_changes::wanted() const {
   const view& newest = *my_.views.newest;
   const std::vector<keeper> here = present();
@@ -120,9 +125,15 @@ std::vector<keeper> keeper_changes::wanted() const {
     (known == all.end() ? all.emplace_back() : *known) = one;
   }
   const auto is_leaver = [&](const member& m) { return leaving_.is_leaver(m.seat); };
-  if (!is_asked_for && std::ranges::none_of(newest.members, is_leaver)) return all;
   std::vector<keeper> absent = all;
   std::erase_if(absent, [&](const keeper& one) { return has_name(here, one.name); });
+  if (!is_asked_for && std::ranges::none_of(newest.members, is_leaver)) {
+    std::erase_if(absent, [&](const keeper& one) {
+      const auto since = absent_since_.find(one.name);
+      return since == absent_since_.end() || my_.now < since->second + my_.settings.keeper_absence;
+    });
+    return without_absent(std::move(all), absent, keepers_least);
+  }
   const bool has_grown = all.size() > before;
   all = without_absent(std::move(all), absent);
   return has_grown ? with_dropped(std::move(all)) : all;
@@ -146,6 +157,21 @@ void keeper_changes::note_committed(const keeper_set& keepers) {
   }
   std::erase_if(dropped_, [&](const keeper& one) { return !keepers.is_binding() || is_dismissed(one); });
   if (dropped_.size() > base::limits::members_max) dropped_.resize(base::limits::members_max);
+}
+
+// A member whose file has failed is absent, too.
+void keeper_changes::note_absent() {
+  if (!my_.views.committed || my_.views.committed->keepers.now.size() <= keepers_least)
+    return absent_since_.clear();
+  const view& now = *my_.views.committed;
+  std::erase_if(absent_since_, [&](const auto& one) { return !now.keepers.names(one.first); });
+  for (const keeper& one : now.keepers.now) {
+    const member* m = now.find_name(one.name);
+    if (m != nullptr && !storing_.said_by(*m).id.is_nil())
+      absent_since_.erase(one.name);
+    else
+      absent_since_.try_emplace(one.name, my_.now);
+  }
 }
 
 bool keeper_changes::holds_leavers() const {

@@ -1,7 +1,9 @@
 // As leader: which keepers the next view names (DURABLE 5, 6).
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "replica/durable/storing.hpp"
@@ -12,7 +14,9 @@
 namespace hauberk::replica {
 
 /// `all` without the oldest of those that are `absent`, as many as make the quorum smallest.
-[[nodiscard]] std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent);
+/// At least `remaining` stay.
+[[nodiscard]] std::vector<keeper> without_absent(std::vector<keeper> all, const std::vector<keeper>& absent,
+                                                 std::size_t remaining = 0);
 
 class keeper_changes {
  public:
@@ -24,6 +28,8 @@ class keeper_changes {
   [[nodiscard]] std::optional<keeper_set> next_step() const;
   /// At every member, since it may lead later.
   void note_committed(const keeper_set& keepers);
+  /// The same, in each step.
+  void note_absent();
   /// Nobody may leave yet: the keepers have to change first, and that may need its file.
   [[nodiscard]] bool holds_leavers() const;
   /// The next eviction has to wait until no file in a quorum names its member as a keeper: that could not
@@ -47,6 +53,7 @@ class keeper_changes {
   const requests& requests_;
 
   std::vector<keeper> dropped_;  ///< because they were absent; the newest first
+  std::map<std::string, time_point> absent_since_;
 };
 
 }  // namespace hauberk::replica

@@ -62,9 +62,7 @@ refounding::decision refounding::consider() {
   if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
   if (is_anybody_seated() || !are_members_back(those)) return {.is_durable = true};
   const file_assembly::one* founder = those.founder();
-  if (founder == nullptr)
-    say_waiting("no node in reach has data from which the history files go on, up to position " +
-                std::to_string(those.best()->said->file.end.position) + ", so start the other nodes");
+  if (founder == nullptr) say_waiting(those.lacking_founder());
   if (founder != nullptr && founder->process == my_.self.process)
     return {.is_durable = true, .founds = lead(those)};
   follow(those);
@@ -146,6 +144,9 @@ bool refounding::lead(const file_assembly& those) {
 
 // A higher file has all that was stored of this one. So this one may become a copy of it at any time.
 bool refounding::is_copying(const file_assembly& those) {
+  if (const file_assembly::one* further = those.ahead();
+      further != nullptr && further->process == my_.self.process)
+    return false;
   const file_assembly::one* source = my_.file.can_claim() ? those.source_for(my_.file) : nullptr;
   if (source == nullptr) return !is_insisting_ && my_.file.rank() < those.best()->said->file.rank();
   if (my_.now >= copies_at_) {

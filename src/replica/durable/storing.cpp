@@ -18,7 +18,7 @@ void storing::handle(const peer& from, const synced& m) {
 void storing::handle_file(file_state now, std::uint64_t answers) {
   file_ = std::move(now);
   answered_ = std::max(answered_, answers);
-  if (!file_.id.is_nil()) has_asked_for_id_ = false;
+  if (!file_.id.is_nil() || answers == 0) has_asked_for_id_ = false;
 }
 
 // A file ends in this history only if it has the first view of that. So entries of earlier eras count

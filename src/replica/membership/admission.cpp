@@ -82,6 +82,11 @@ bool admission::admissible(candidate& c, view& next) {
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
+  if (std::string why = my_.views.newest->refusal_for(asked.acceptable); !why.empty()) {
+    c.is_refused = true;
+    refuse_join(asked.seat, errc::refused, true, std::move(why));
+    return false;
+  }
   if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
   const member* missing = missing_link(asked.seat.process, next);
   c.missing = missing == nullptr ? uuid{} : missing->seat.process;

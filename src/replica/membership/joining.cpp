@@ -24,7 +24,7 @@ next_step joining::handle(const peer& from, const join_refused& m) {
 // No history file can mend a state of another line. One from before the lines parted needs no mending.
 next_step joining::leave_line(position_t shared, std::string why) {
   const bool is_shared = recovered_.position <= shared;
-  recorder_.give_up(is_shared ? 0 : recovered_.position);
+  recorder_.give_up(is_shared ? 0 : recovered_.position, shared);
   forget_file();
   if (!is_shared) return step::say_farewell{errc::state_transfer_needed, std::move(why)};
   out_.say(base::level::info, "its application has nothing of that line: this node asks again");
@@ -72,6 +72,8 @@ void joining::ask() {
   // members of any version understand.
   if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
   if (is_line_known()) ask.line = recorder_.known().line;
+  if (!my_.identity.arbitrator)
+    ask.acceptable = recorder_.known().acceptable(recovered_.history, my_.identity.accepted_history);
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;

@@ -61,7 +61,8 @@ claim claims::make() const {
     c.held = my_.progress.held();
     c.committed = my_.committed();
   } else if (!my_.identity.arbitrator) {
-    c.recovered = {my_.history.id, my_.committed()};  // it was still catching up
+    // It was still catching up. What is not stored is no state.
+    c.recovered = {my_.history.id, my_.progress.is_durable() ? my_.progress.released() : my_.committed()};
   }
   return c;
 }

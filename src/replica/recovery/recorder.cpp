@@ -49,8 +49,8 @@ void recorder::note_view(position_t at) {
   amend();
 }
 
-void recorder::give_up(position_t upto) {
-  known_.give_up(upto);
+void recorder::give_up(position_t upto, position_t shared) {
+  known_.give_up(upto, shared);
   past_seats_.clear();
   newest_at_ = 0;
   amend(true);

@@ -27,7 +27,7 @@ class recorder {
   /// The view at `at` is in the log, with or without this member: notes whom it removes, and its line.
   void note_view(position_t at);
   /// See `record::given_up`.
-  void give_up(position_t upto);
+  void give_up(position_t upto, position_t shared);
   /// For the next record: a node that is no member of `history` so far may have all that the log has.
   void note_departure(const std::string& name, std::uint64_t view_number, const uuid& history);
   /// Puts on file that the group is not re-formed from `base` without that node. True once the disk has it.

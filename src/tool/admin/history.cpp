@@ -3,16 +3,19 @@
 #include <sys/stat.h>
 
 #include <cstdint>
+#include <functional>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <variant>
 #include <vector>
 
+#include "api/fragments.hpp"
 #include "base/format.hpp"
-#include "engine/history_file/history_disk.hpp"
+#include "engine/history_file/own_history.hpp"
 #include "history/ring.hpp"
 #include "tls/files/key_file.hpp"
+#include "tool/admin/binlog_writer.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -47,26 +50,17 @@ void count(const replica::past& record, contents& into) {
   into.read_upto = record.last();
 }
 
-result<void> unlock(engine::history_disk& disk, const history_request& what) {
-  if (!disk.is_encrypted()) return {};
-  if (what.key_file.empty())
-    return error(errc::bad_file, what.file + " is encrypted: name its key with --key-file");
-  const auto read = tls::read_key_file(what.key_file);
-  if (!read) return error(errc::bad_file, what.key_file + ": " + read.error().text);
-  if (disk.unlock(read->key)) return {};
-  return error(errc::bad_file, what.file + " is encrypted with another key than that in " + what.key_file);
-}
+using message_taker = std::function<void(const replica::message_event&)>;
 
-result<contents> read(const history_request& what) {
-  auto disk = engine::history_disk::open_to_read(what.file);
+result<contents> read(const history_request& what, const message_taker& take) {
+  auto disk = open_unlocked(what.file, what.key_file);
   if (!disk) return disk.error();
-  if (auto unlocked = unlock(**disk, what); !unlocked) return unlocked.error();
   const history::ring all(**disk);
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   contents made;
   made.version = (*disk)->segment_bytes() == 0 ? 1 : 2;
   made.is_encrypted = (*disk)->is_encrypted();
-  if (all.is_end_damaged()) made.damage = "entries that were synced are missing";
+  if (all.is_end_damaged() || all.lost_upto() != 0) made.damage = "entries that were synced are missing";
   made.is_in_use = (*disk)->is_in_use();
   made.file_bytes = (*disk)->bytes();
   made.first = all.first();
@@ -78,6 +72,7 @@ result<contents> read(const history_request& what) {
     if (!record) made.damage = record.error().text;
     if (!record || !*record) return made;
     count(**record, made);
+    if (take) engine::each_event(**record, made.first, take, [](const replica::filler_event& /*one*/) {});
   }
 }
 
@@ -105,6 +100,16 @@ void print(const std::string& path, const contents& what) {
               << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");
 }
 
+void print_message(position_t at, std::span<const std::byte> payload) {
+  std::string line = std::to_string(at) + " ";
+  for (const std::byte each : payload) {
+    const auto one = std::to_integer<unsigned>(each);
+    line += one < 0x20 || one > 0x7e || one == '\\' ? fmt::format("\\x{:02x}", one)
+                                                    : std::string(1, static_cast<char>(one));
+  }
+  std::cout << line << "\n";
+}
+
 void print_json(const std::string& path, const contents& what) {
   nlohmann::ordered_json line{{"file", path},
                               {"bytes", what.file_bytes},
@@ -125,10 +130,31 @@ void print_json(const std::string& path, const contents& what) {
 
 }  // namespace
 
+result<std::unique_ptr<engine::history_disk>> open_unlocked(const std::string& file,
+                                                            const std::string& key_file) {
+  auto disk = engine::history_disk::open_to_read(file);
+  if (!disk || !(*disk)->is_encrypted()) return disk;
+  if (key_file.empty()) return error(errc::bad_file, file + " is encrypted: name its key with --key-file");
+  const auto read = tls::read_key_file(key_file);
+  if (!read) return error(errc::bad_file, key_file + ": " + read.error().text);
+  if ((*disk)->unlock(read->key)) return disk;
+  return error(errc::bad_file, file + " is encrypted with another key than that in " + key_file);
+}
+
 int run_history(const history_request& what) {
-  const auto found = read(what);
+  std::optional<binlog_writer> binlog;
+  const message_taker take = [&](const replica::message_event& one) {
+    const std::span<const std::byte> payload = unwrap(one.payload.bytes()).bytes;
+    if (!what.binlog) return print_message(one.position, payload);
+    (binlog ? *binlog : binlog.emplace(std::cout)).add(one.position, payload);
+  };
+  const bool is_summary = !what.messages && !what.binlog;
+  const auto found = read(what, is_summary ? message_taker() : take);
   if (!found) return logger("info").said(bad_material, found.error().text);
-  what.json ? print_json(what.file, *found) : print(what.file, *found);
+  if (is_summary) what.json ? print_json(what.file, *found) : print(what.file, *found);
+  if (!is_summary && !found->damage.empty())
+    logger("info")(log_level::warning,
+                   fmt::format("behind position {}: {}", found->read_upto, found->damage));
   return found->damage.empty() || found->is_in_use ? done : bad_material;
 }
 

@@ -215,7 +215,7 @@ void clients::release(abi::handle& handle) {
   const bool has_passed = one->end == fate::passed;
   hold.unlock();
   // The server has dropped the table again, and has not synced that: a power cut would bring half of it back.
-  if (!has_passed && one->creates_table) of_.folder.sync();
+  if (!has_passed && one->creates_table) of_.folder.sync_or_fail();
   if (!has_passed) return;
   if (one->creates_table) {  // its client hears nothing before the tables have its position
     one->released.put(true);

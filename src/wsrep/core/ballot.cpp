@@ -1,6 +1,7 @@
 #include "wsrep/core/ballot.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <iterator>
 #include <utility>
@@ -19,6 +20,20 @@ ballot ballot::of_failure(std::string_view words) {
     made.code = code;
   }
   return made;
+}
+
+bool ballot::names_the_machine() const {
+  constexpr auto of_machine = std::to_array<std::uint32_t>({
+      3, 1004, 1026, 1030,              // a file cannot be written, or the engine fails
+      20, 28, 1021, 1114,               // a disk or a table is full
+      5, 1037, 1038, 1041, 1135, 1206,  // no memory, also for a thread or for locks
+  });
+  return std::ranges::any_of(of_machine,
+                             [&](std::uint32_t one) { return code == one || others.contains(one); });
+}
+
+ballot ballot::unlike_all(std::uint32_t random) const {
+  return {error_of(code) | (random % 0xFFFFU + 1) << 16U};
 }
 
 bool ballot::is_like(const ballot& other) const {

@@ -20,6 +20,15 @@ struct ballot {
 
   /// From what a server says of a failure.
   [[nodiscard]] static ballot of_failure(std::string_view words);
+  /// It names a lack of room or memory, or a failing disk. That says nothing about the data.
+  [[nodiscard]] bool names_the_machine() const;
+  /// The same failure, but like no other: so it outvotes nobody, also at servers of older versions.
+  [[nodiscard]] ballot unlike_all(std::uint32_t random) const;
+  [[nodiscard]] bool is_unlike_all() const noexcept { return code != error_of(code); }
+  [[nodiscard]] static constexpr std::uint32_t error_of(std::uint32_t code) noexcept {
+    return code & 0xFFFFU;
+  }
+
   [[nodiscard]] bool has_failed() const noexcept { return code != 0; }
   [[nodiscard]] bool may_have(std::uint32_t error) const {
     return code == unnamed || code == error || others.contains(error);

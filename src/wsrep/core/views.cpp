@@ -10,6 +10,7 @@ namespace hauberk::wsrep {
 void views::start(const origin& from) {
   const recovered_position at = from.here.value_or(recovered_position());
   stay_ = {.last = at.position, .named = from.members, .founds = !from.here};
+  stay_.has_donors_view = from.is_copy;
   stay_.fragments.start(from.is_copy || from.may_have_parts);
   history_ = at.history;
   if (from.is_copy || last_message_ == 0 || last_message_ > at.position) last_message_ = at.position;
@@ -195,10 +196,13 @@ void views::begin_view(const view& now, bool is_own, const surroundings& around)
 }
 
 // A server takes a primary view with the same members as the one before for a group that had died, and ends
-// all transactions that are sent in parts. So it is shown another one in between.
+// all transactions that are sent in parts. So it is shown another one in between. After a copy the one before
+// is the donor's, of which only this is known: it lacks this server.
 void views::show(view_image image, bool has_quorum) {
   const std::set<uuid> servers = servers_in(image.members);
-  if (std::exchange(stay_.shown, servers) == servers && (life().is_primary() || may_have_parts())) {
+  const bool may_be_donors = std::exchange(stay_.has_donors_view, false) && !servers.contains(own_.server);
+  if ((std::exchange(stay_.shown, servers) == servers || may_be_donors) &&
+      (life().is_primary() || may_have_parts())) {
     view_image between = image;
     between.members.push_back(server_card::unknown());
     common_.add(effect::show{.image = std::move(between), .behind = stay_.before_view});

@@ -104,9 +104,10 @@ class views {
     hiccup pause{};
     half_watch half{};
     fragment_watch fragments{};
-    std::vector<std::string> named{};         // the members that grastate.dat is to name
-    std::uint64_t returned = 0;               // see `news`
-    std::set<uuid> shown{};                   // the servers of the last primary view
+    std::vector<std::string> named{};  // the members that grastate.dat is to name
+    std::uint64_t returned = 0;        // see `news`
+    std::set<uuid> shown{};            // the servers of the last primary view
+    bool has_donors_view = false;
     std::optional<std::set<uuid>> reached{};  // of the last view without a quorum, while that is the newest
     instant reach_due{};
     bool founds = false, has_set = false, owes_returned = false;

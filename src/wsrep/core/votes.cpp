@@ -14,7 +14,8 @@ constexpr std::size_t remembered_max = 1024;
 /// Of a change where one server stands alone, `code` being its error.
 std::string how_it_went(const std::string& where, std::uint32_t code) {
   if (code == 0) return " succeeded " + where + ", and failed at most servers";
-  return " failed " + where + " with error " + std::to_string(code) + ", and not so at other servers";
+  return " failed " + where + " with error " + std::to_string(ballot::error_of(code)) +
+         ", and not so at other servers";
 }
 
 template <typename Map>
@@ -52,11 +53,14 @@ votes::tally votes::conclude(position_t at) {
   const ballot own = own_[at];
   tally end = one.end.value_or(tally::unknown);
   if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
+  // It may have succeeded at a server that has gone since.
+  if (end == tally::failed && own.is_unlike_all() && voter_gone_at_ > at) end = tally::unknown;
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
   if (end != tally::unknown || common_.life().has_failed()) return end;
   common_.change(&server_life::need_restart);
   failures_.fail(
-      "the change at position " + std::to_string(at) + " failed here with error " + std::to_string(own.code) +
+      "the change at position " + std::to_string(at) + " failed here with error " +
+      std::to_string(ballot::error_of(own.code)) +
       ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy "
       "of the state, unless no other has newer data");
   return end;
@@ -75,6 +79,7 @@ void votes::fail_alone(position_t at, std::uint32_t code) {
 void votes::start(const recovered_position& here) {
   history_ = here.history;
   started_at_ = here.position;
+  voter_gone_at_ = 0;
   is_member_ = is_stopping_ = false;
   polls_.clear();
   voters_.clear();
@@ -96,6 +101,11 @@ void votes::begin(const view& now, bool is_own) {
     const bool is_new = std::ranges::find(now.joined, one.name) != now.joined.end();
     voters[one.name] = is_new ? now.start : known == voters_.end() ? 0 : known->second;
   }
+  if (std::ranges::any_of(voters_, [&](const auto& one) {
+        const auto stays = voters.find(one.first);
+        return stays == voters.end() || stays->second != one.second;
+      }))
+    voter_gone_at_ = now.start;
   voters_ = std::move(voters);
   std::erase_if(seen_, [&](const auto& each) {
     const auto since = voters_.find(each.first);

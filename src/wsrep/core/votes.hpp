@@ -86,6 +86,7 @@ class votes {
   std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of
   bool is_quiet_ = true;
   position_t started_at_ = 0;
+  position_t voter_gone_at_ = 0;  // the last view that has ended a voter's membership
   int waiting_ = 0;
   bool is_member_ = false;
   bool is_stopping_ = false;

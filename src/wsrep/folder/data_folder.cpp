@@ -7,8 +7,12 @@
 
 namespace hauberk::wsrep {
 
-data_folder::data_folder(const server& host)
-    : file(host.folder), checkpoints(host.folder), host_(host), state_(*this, file.load(), host.recovered) {}
+data_folder::data_folder(const server& host, std::function<void()> fail)
+    : file(host.folder),
+      checkpoints(host.folder),
+      host_(host),
+      fail_(std::move(fail)),
+      state_(*this, file.load(), host.recovered) {}
 
 bool data_folder::is_usable() const {
   if (os::is_usable(file.path())) return true;
@@ -28,8 +32,14 @@ void data_folder::doubt_for_a_while(std::function<bool()> has_begun) {
   doubts_.emplace_back([this, has_begun = std::move(has_begun)] {
     while (!has_begun()) os::sleep(20ms);
     for (int step = 0; step < 100; ++step) os::sleep(20ms);
-    with(&folder_state::end_aftermath);
+    if (!with(&folder_state::end_aftermath)) fail_();
   });
+}
+
+bool data_folder::await_aftermath() {
+  for (int step = 0; step < 150 && with(&folder_state::has_aftermath); ++step)
+    os::sleep(std::chrono::milliseconds(20));
+  return !with(&folder_state::has_aftermath);
 }
 
 void data_folder::save_soon(wire::Checkpoint checkpoint) {
@@ -38,7 +48,7 @@ void data_folder::save_soon(wire::Checkpoint checkpoint) {
 }
 
 void data_folder::save(const wire::Checkpoint& checkpoint) {
-  if (!sync_tables()) return;
+  if (!sync_tables()) return fail_();
   if (checkpoints.save(checkpoint)) {
     replays_after_ = wsrep::replays_after(checkpoint);
     return;
@@ -60,16 +70,35 @@ bool data_folder::write(const saved_position& now) {
   return false;
 }
 
+// `wsrep_data_home_dir` may name another folder.
+std::string data_folder::tables_folder() const {
+  return host_.names.tables_folder != nullptr ? host_.names.tables_folder : host_.folder;
+}
+
+bool data_folder::is_full() const { return os::is_full(tables_folder()); }
+
+bool data_folder::note_sync(bool is_done, const std::string& what) {
+  if (!is_done && !has_sync_failed_.exchange(true))
+    host_.log(log_level::error, what + " cannot be synced to its disk: " + os::last_cause());
+  return !has_sync_failed_;
+}
+
+// InnoDB may have mapped its log, and closed it. Before it has begun it has no variables, and has written
+// nothing.
 bool data_folder::sync_tables() {
-  if (os::sync_redo_log()) return true;
-  host_.log(log_level::error, "InnoDB's redo log cannot be synced to its disk: " + os::last_cause());
-  return false;
+  if (const auto is_done = os::sync_redo_log()) return note_sync(*is_done, "InnoDB's redo log");
+  const auto* const home =
+      static_cast<const char* const*>(host_.names.value(host_.names.variable("innodb_log_group_home_dir")));
+  return note_sync(home == nullptr || os::sync_volume(*home == nullptr ? tables_folder() : *home),
+                   "InnoDB's redo log");
 }
 
 bool data_folder::sync() {
-  if (os::sync_volume(host_.folder) && os::sync_redo_log()) return true;
-  host_.log(log_level::error, host_.folder + " cannot be synced to its disk: " + os::last_cause());
-  return false;
+  return note_sync(os::sync_volume(tables_folder()), tables_folder()) && sync_tables();
+}
+
+void data_folder::sync_or_fail() {
+  if (!sync()) fail_();
 }
 
 }  // namespace hauberk::wsrep

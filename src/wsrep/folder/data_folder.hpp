@@ -15,10 +15,12 @@
 
 namespace hauberk::wsrep {
 
-/// Safe from any thread. What the disk refuses is an error in the server's log.
+/// Safe from any thread. What the disk refuses is an error in the server's log. After a failed sync all fail:
+/// the system may have dropped the pages, and would not say so again.
 class data_folder final : private folder_disk {
  public:
-  explicit data_folder(const server& host);
+  /// `fail`: is told of a sync that has failed, if no caller hears of that.
+  data_folder(const server& host, std::function<void()> fail);
 
   /// Calls `then` with the state.
   template <typename Call>
@@ -29,9 +31,15 @@ class data_folder final : private folder_disk {
   /// False, and says why, if the server must not join: its position could not be kept.
   [[nodiscard]] bool is_usable() const;
 
+  [[nodiscard]] bool is_full() const;
+  /// The tables on the disk may not be what the system shows.
+  [[nodiscard]] bool has_sync_failed() const { return has_sync_failed_; }
+
   /// The server finishes something of a change of the schema behind its position, and tells nobody when. So
   /// the data stay in doubt until two seconds after `has_begun`.
   void doubt_for_a_while(std::function<bool()> has_begun = [] { return true; });
+  /// Until there is no such doubt, for a little longer than one lasts. False: there still is.
+  [[nodiscard]] bool await_aftermath();
   /// The server has written a position behind that checkpoint to its tables. Another thread syncs them, and
   /// then saves the checkpoint. It is dropped if the last one is still being saved.
   void save_soon(wire::Checkpoint checkpoint);
@@ -39,17 +47,23 @@ class data_folder final : private folder_disk {
   [[nodiscard]] position_t replays_after() const { return replays_after_; }
   /// Waits for what these two have begun.
   void await_threads();
-  bool sync() override;
+  /// All that the server has written.
+  void sync_or_fail();
 
   const position_file file;
   const checkpoint_file checkpoints;
 
  private:
   bool write(const saved_position& now) override;
+  bool sync() override;
   bool sync_tables() override;
+  bool note_sync(bool is_done, const std::string& what);
+  [[nodiscard]] std::string tables_folder() const;
   void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;
+  const std::function<void()> fail_;
+  std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
   std::atomic<position_t> replays_after_{0};

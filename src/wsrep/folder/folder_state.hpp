@@ -114,6 +114,7 @@ class folder_state {
   /// Keeps the doubt of a change beyond its end, while others begin and end.
   void begin_aftermath() noexcept { ++aftermaths_; }
   [[nodiscard]] bool end_aftermath();
+  [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
   [[nodiscard]] bool set_apart(bool is_so);
   /// Most servers have other data at the same position.
   [[nodiscard]] bool spoil();

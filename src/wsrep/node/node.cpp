@@ -6,6 +6,7 @@
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
 
@@ -136,6 +137,11 @@ void node::carry_out(effect::order what) {
   }
 }
 
+void node::fail_for_disk() {
+  if (folder.has_sync_failed()) folder.with([](folder_state& data) { return data.set_apart(true); });
+  fail("this server leaves the group, since it could not tell after a crash where its data are");
+}
+
 void node::tell_holders() {
   const std::lock_guard hold(holders_mutex_);
   if (const auto group = out.to())
@@ -155,10 +161,16 @@ std::uint64_t node::waiting(const metrics& now) const {
 }
 
 bool node::is_shared(position_t at, const abi::buffer* words) {
-  if (words == nullptr || words->size == 0) return true;
+  const std::uint32_t ignored = take_machine_error();
+  const bool is_told = words != nullptr && words->size != 0;
+  if (!is_told && ignored == 0) return true;
   // The tables have its position already.
   if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
-  decide(&votes::cast, at, ballot::of_failure({static_cast<const char*>(words->bytes), words->size}));
+  const ballot own =
+      is_told ? ballot::of_failure({static_cast<const char*>(words->bytes), words->size}) : ballot{ignored};
+  decide(&votes::cast, at,
+         ignored != 0 || own.names_the_machine() || folder.is_full() ? own.unlike_all(os::random_number())
+                                                                     : own);
   {
     std::unique_lock hold(mutex_);
     decided_.wait(hold, [&] { return core_.handle(&votes::is_decided, at); });
@@ -169,7 +181,10 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
 bool node::begin_change(position_t at) {
   schema.begin_change();
   schema.keep_turn(at);
-  if (!has_failed() && keep([at](folder_state& data) { return data.begin_change(at); })) return true;
+  if (!has_failed() && keep([at](folder_state& data) { return data.begin_change(at); })) {
+    watch_for_machine_errors(host.names);
+    return true;
+  }
   schema.end_change();
   return false;
 }

@@ -39,7 +39,7 @@ class node {
   std::atomic<bool> is_durable{false};  ///< `pc.durable`, as the reader last saw it
   prepare_order prepares{host};
   source_position source{host};
-  data_folder folder{host};
+  data_folder folder{host, [this] { fail_for_disk(); }};
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
@@ -108,7 +108,7 @@ class node {
   template <typename Change>
   bool keep(Change change) {
     if (folder.with(change)) return true;
-    fail("this server leaves the group, since it could not tell after a crash where its data are");
+    fail_for_disk();
     return false;
   }
   /// Around a change of the schema, which runs alone. False: it must not run; it must not count as applied.
@@ -123,6 +123,7 @@ class node {
                    position_t after = 0);
 
  private:
+  void fail_for_disk();
   /// Publishes the state, and frees the lock first.
   void carry_out(std::unique_lock<os::mutex>& hold);
   void carry_out(const effect::say& what) const { host.log(what.level, what.text); }

@@ -1,6 +1,7 @@
 #include "wsrep/options/advice.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -26,6 +27,14 @@ bool is_loopback_only(const std::string& list) {
 
 log_level level_of_risk(std::string_view own_address) {
   return is_loopback_only(std::string(own_address)) ? log_level::info : log_level::warning;
+}
+
+std::string exposed_history_file(const server& of, const config& how) {
+  namespace fs = std::filesystem;
+  const fs::path tables = of.names.tables_folder != nullptr ? of.names.tables_folder : of.folder;
+  const fs::path file = tables / *how.get("gcache.dir") / *how.get("gcache.name");
+  const fs::path below = file.lexically_normal().parent_path().lexically_relative(tables.lexically_normal());
+  return below.empty() || below == "." || *below.begin() == ".." ? "" : file.string();
 }
 
 void advise_on_security(const server& to, const group& in) {

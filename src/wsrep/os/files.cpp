@@ -75,13 +75,18 @@ bool sync_volume(const std::string& folder) {
 
 // The server does not say where it is. Its own descriptor is used: closing another one would release its lock
 // on the file.
-bool sync_redo_log() {
+std::optional<bool> sync_redo_log() {
   std::error_code ignored;
   for (fs::directory_iterator one("/proc/self/fd", ignored), end; one != end; one.increment(ignored))
     if (fs::read_symlink(one->path(), ignored).filename() == "ib_logfile0")
-      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0 ||
-             errno != EIO;
-  return true;
+      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0;
+  return std::nullopt;
+}
+
+bool is_full(const std::string& folder) {
+  constexpr std::uintmax_t bytes_least = 8U << 20U;
+  std::error_code unknown;
+  return fs::space(folder, unknown).available < bytes_least;
 }
 
 mapped_file::~mapped_file() {

@@ -27,8 +27,10 @@ bool remove_file(const std::string& path);
 
 /// All that was written to the volume of that folder.
 [[nodiscard]] bool sync_volume(const std::string& folder);
-/// InnoDB's, on whichever volume it is.
-[[nodiscard]] bool sync_redo_log();
+/// InnoDB's, on whichever volume it is. Nothing: this process does not have it open.
+[[nodiscard]] std::optional<bool> sync_redo_log();
+/// The volume of that folder has next to no room.
+[[nodiscard]] bool is_full(const std::string& folder);
 
 /// A small file in memory: what is written there outlives the process, without a system call.
 class mapped_file {

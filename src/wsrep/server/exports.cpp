@@ -49,6 +49,9 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
 
   want(is_shutting_down, "abort_loop", "a shutdown has to wait until the server has joined its cluster");
   want(sst_method, "wsrep_sst_method", "it has to be started again to take a copy by mysqldump");
+  want(on_error, "error_handler_hook",
+       "DDL that fails here for a full disk is noticed only by what follows it");
+  want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
        "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "
        "twice");
@@ -94,13 +97,16 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_replicas(replication.close, "server_mysql_close");
 }
 
-void* server_exports::variable(std::string_view name, void* session) const {
-  const void* const found =
-      find_variable == nullptr || value_of == nullptr ? nullptr : find_variable(name.data(), name.size());
+const void* server_exports::variable(std::string_view name) const {
+  return find_variable == nullptr || value_of == nullptr ? nullptr : find_variable(name.data(), name.size());
+}
+
+void* server_exports::value(const void* variable, void* session) const {
   constexpr int by_default = 0, of_session = 1;
   const text none;
-  return found == nullptr ? nullptr
-                          : value_of(found, session, session == nullptr ? by_default : of_session, &none);
+  return variable == nullptr
+             ? nullptr
+             : value_of(variable, session, session == nullptr ? by_default : of_session, &none);
 }
 
 }  // namespace hauberk::wsrep

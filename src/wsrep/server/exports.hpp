@@ -75,6 +75,7 @@ struct server_exports {
 
   const volatile bool* is_shutting_down = nullptr;
   const char* const* sst_method = nullptr;
+  const char* tables_folder = nullptr;  ///< `datadir`
   const bool* has_binary_log = nullptr;
   const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
@@ -82,11 +83,15 @@ struct server_exports {
   void* (*own_session)() = nullptr;
   int (*kill_level)(const void* session) = nullptr;
   unsigned (*error_number)(const void* session) = nullptr;
+  using error_hook = void (*)(unsigned code, const char* text, unsigned long flags);
+  error_hook* on_error = nullptr;  ///< every error of the server passes through it
   gtid_exports gtids;
   replication_exports replication;
 
-  /// Where the server keeps a variable: for that session, or else the global one. Null if it does not tell.
-  [[nodiscard]] void* variable(std::string_view name, void* session = nullptr) const;
+  /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.
+  [[nodiscard]] const void* variable(std::string_view name) const;
+  /// Where the server keeps it: for that session, or else the global one. Null for no variable.
+  [[nodiscard]] void* value(const void* variable, void* session = nullptr) const;
 
   /// False: it has none of the names, and is not called like MariaDB's server. It gets the wsrep interface
   /// alone.

@@ -11,7 +11,8 @@ bool prepare_order::is_needed(bool is_durable) {
   const server_exports& names = host_.names;
   if (names.has_binary_log == nullptr || !*names.has_binary_log) return false;
   std::call_once(has_looked_, [&] {
-    flush_setting_ = static_cast<unsigned long*>(names.variable("innodb_flush_log_at_trx_commit"));
+    flush_setting_ =
+        static_cast<unsigned long*>(names.value(names.variable("innodb_flush_log_at_trx_commit")));
     if (flush_setting_ == nullptr && names.find_variable != nullptr && names.value_of != nullptr)
       host_.log(log_level::warning,
                 "this server has a binary log and no innodb_flush_log_at_trx_commit, so it prepares one "

@@ -58,12 +58,16 @@ bool goes_by_gtids(std::span<const char* const> connection) {
 
 }  // namespace
 
-std::optional<binlog_gtid> source_position::of_this_session() const {
+std::optional<binlog_gtid> source_position::of_this_session() {
   void* const session = names_.is_whole ? host_.names.own_session() : nullptr;
   if (session == nullptr || names_.is_replica(session) == 0) return std::nullopt;
-  const auto* domain = static_cast<const std::uint32_t*>(host_.names.variable("gtid_domain_id", session));
-  const auto* server = static_cast<const unsigned long*>(host_.names.variable("server_id", session));
-  const auto* number = static_cast<const std::uint64_t*>(host_.names.variable("gtid_seq_no", session));
+  std::call_once(has_looked_, [this] {
+    const server_exports& all = host_.names;
+    variables_ = {all.variable("gtid_domain_id"), all.variable("server_id"), all.variable("gtid_seq_no")};
+  });
+  const auto* domain = static_cast<const std::uint32_t*>(host_.names.value(variables_.domain, session));
+  const auto* server = static_cast<const unsigned long*>(host_.names.value(variables_.server, session));
+  const auto* number = static_cast<const std::uint64_t*>(host_.names.value(variables_.number, session));
   if (domain == nullptr || server == nullptr || number == nullptr || *number == 0) return std::nullopt;
   return binlog_gtid{{*domain, static_cast<std::uint32_t>(*server)}, *number};
 }

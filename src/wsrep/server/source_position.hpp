@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <functional>
+#include <mutex>
 #include <optional>
 
 #include "wsrep/os/threads.hpp"
@@ -22,7 +23,7 @@ class source_position {
   ~source_position() { is_ending_ = true; }
 
   /// Of what the calling thread commits, if that comes from a source with GTIDs.
-  [[nodiscard]] std::optional<binlog_gtid> of_this_session() const;
+  [[nodiscard]] std::optional<binlog_gtid> of_this_session();
   /// The tables have that transaction already. It says so in the log.
   [[nodiscard]] bool is_repeated(const binlog_gtid& one) const;
 
@@ -45,6 +46,10 @@ class source_position {
 
   const server& host_;
   const replication_exports& names_;
+  std::once_flag has_looked_;
+  struct {
+    const void *domain = nullptr, *server = nullptr, *number = nullptr;
+  } variables_;
   bool has_crashed_ = false;
   std::atomic<bool> is_held_{false}, is_ending_{false};
   std::optional<os::thread> starting_;

@@ -1,4 +1,4 @@
-// What the server does not tell a provider about the statement of the calling client thread.
+// What the server does not tell a provider about the statement of the calling thread.
 #pragma once
 
 #include <cstdint>
@@ -14,5 +14,10 @@ namespace hauberk::wsrep {
 /// error of DDL by default (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is
 /// not.
 [[nodiscard]] std::uint32_t error_of_kill(const server_exports& names);
+
+/// For the same reason: from now on, errors of this thread that come from a lack of room or memory are noted.
+void watch_for_machine_errors(const server_exports& names);
+/// Ends that. The first such error; 0 if there was none.
+[[nodiscard]] std::uint32_t take_machine_error();
 
 }  // namespace hauberk::wsrep

@@ -38,7 +38,7 @@ void server::end(bool is_silent) {
   if (!processes_.empty()) processes_.back().kill();
   member = nullptr;
   taking = nullptr;
-  is_paused_ = disk.is_full = false;
+  is_paused_ = disk.is_full = disk.fails_a_sync = false;
   home.crash(is_silent);
 }
 

@@ -383,11 +383,12 @@ class trial {
     storage& at = one.database()->store();
     at.next_mishap = pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success});
     has_had_lone_success_ = has_had_lone_success_ || at.next_mishap == mishap::lone_success;
-    one.disk.is_full = at.next_mishap == mishap::none;
+    if (at.next_mishap == mishap::none)
+      (chance_.percent(50) ? one.disk.is_full : one.disk.fails_a_sync) = true;
     if (mariadb* const other = servers_[any()].database()) other->run(statement::failing_alter);
     time().after(1s, [&one, &at] {
       at.next_mishap = mishap::none;
-      one.disk.is_full = false;
+      one.disk.is_full = one.disk.fails_a_sync = false;
     });
   }
 

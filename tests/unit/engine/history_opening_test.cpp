@@ -54,7 +54,7 @@ class HistoryOpening : public testing::Test {
     stop();
     node_.encryption = keys;
     if (auto prepared = prepare_history(node_); !prepared) return prepared;
-    auto file = open_history(node_);
+    auto file = open_history(node_, node_.encryption);
     if (!file) return file.error();
     file_ = std::move(*file);
     ring_ = std::make_unique<history::ring>(*file_, file_->bytes());

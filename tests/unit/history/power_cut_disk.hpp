@@ -46,6 +46,7 @@ class power_cut_disk final : public disk {
     return {};
   }
   [[nodiscard]] std::uint64_t size() const override { return bytes.size(); }
+  [[nodiscard]] std::uint64_t easy_size() const override { return easy_room; }
   result<void> shorten(std::uint64_t size) override {
     if (!step()) return error(errc::bad_file, "the power is gone");
     bytes.resize(size);
@@ -80,7 +81,7 @@ class power_cut_disk final : public disk {
 
   std::vector<std::byte> bytes;
   std::uint64_t steps_left = UINT64_MAX;  ///< writes and syncs until the power is gone
-  std::uint64_t room = UINT64_MAX;
+  std::uint64_t room = UINT64_MAX, easy_room = UINT64_MAX;
   std::uint64_t syncs = 0, syncs_of_new_size = 0;
 
  private:

@@ -95,6 +95,9 @@ class trial {
   void check(ring& kept) {
     ASSERT_FALSE(kept.failure());
     ASSERT_FALSE(kept.is_end_damaged());
+    ASSERT_EQ(kept.lost_upto(), 0U);
+    kept.scrub(ring_bytes * 4);
+    ASSERT_FALSE(kept.is_damaged());
     ASSERT_TRUE(kept.label() == label_ || kept.label() == synced_label_);
     const entries found = entries_in(kept);
     for (const auto& [position, one] : found)
@@ -148,7 +151,7 @@ class trial {
   }
 
   void sync(ring& kept) {
-    if (!kept.sync()) return;
+    if (!(dice_.percent(20) ? kept.sync_the_proof() : kept.sync())) return;
     synced_ = kept.last();
     synced_label_ = label_;
   }
@@ -225,9 +228,9 @@ TEST(labelled_ring, keeps_its_label_when_one_copy_is_damaged) {
   ASSERT_TRUE(kept.relabel("old") && kept.sync() && kept.relabel("new") && kept.sync());
   for (const std::size_t copy : {0U, 1U}) {
     const auto damaged = disk_with(disk.bytes);
-    damaged->bytes[copy * label_copies::copy_bytes + 20] ^= std::byte{1};
+    damaged->bytes[copy * two_copies::of_label.copy_bytes + 20] ^= std::byte{1};
     EXPECT_EQ(ring(*damaged, ring_bytes).label(), "new");
-    damaged->bytes[(1 - copy) * label_copies::copy_bytes + 20] ^= std::byte{1};
+    damaged->bytes[(1 - copy) * two_copies::of_label.copy_bytes + 20] ^= std::byte{1};
     EXPECT_EQ(ring(*damaged, ring_bytes).label(), "new") << "the first one was repaired";
   }
 }
@@ -241,32 +244,97 @@ TEST(labelled_ring, loses_no_more_than_an_amendment_when_one_copy_is_damaged) {
   std::set<std::string> found;
   for (const std::size_t copy : {0U, 1U}) {
     const auto damaged = disk_with(disk.bytes);
-    damaged->bytes[copy * label_copies::copy_bytes + 20] ^= std::byte{1};
+    damaged->bytes[copy * two_copies::of_label.copy_bytes + 20] ^= std::byte{1};
     found.insert(ring(*damaged, ring_bytes).label());
   }
   EXPECT_EQ(found, (std::set<std::string>{"newer", "newest"}));
 }
 
-TEST(labelled_ring, loses_its_label_whenever_damage_has_taken_a_synced_entry_of_its_end) {
+/// Zeros, a flipped bit, bytes that were there earlier, or a short file.
+void harm(std::vector<std::byte>& bytes, const std::vector<std::byte>& earlier, std::size_t at,
+          base::random& dice) {
+  const std::size_t begin = at - at % sector_bytes;
+  const std::size_t count =
+      std::min(std::array<std::size_t, 3>{512, 4096, 16384}[dice.below(3)], bytes.size() - begin);
+  const std::uint64_t how = dice.below(4);
+  if (how == 0) bytes[at] ^= std::byte{4};
+  if (how == 1) bytes.resize(at);
+  for (std::size_t i = begin; how > 1 && i < begin + count; ++i)
+    bytes[i] = how == 3 && i < earlier.size() ? earlier[i] : std::byte{0};
+}
+
+// Opening or the scrub finds it. What is left is true, and the ring never passes for one that had less.
+TEST(labelled_ring, knows_what_it_had_after_damage_anywhere) {
+  int lost_ends = 0, lost_beginnings = 0;
+  for (std::uint64_t seed = 1; seed <= 25; ++seed) {
+    base::random dice(seed);
+    power_cut_disk whole(seed);
+    ring written(whole, ring_bytes);
+    ASSERT_TRUE(written.relabel("promise"));
+    append_synced(written, 20, 900);
+    const std::vector<std::byte> earlier = whole.bytes;
+    append_synced(written, static_cast<int>(1 + dice.below(100)), 200 + dice.below(3000));
+    const entries all = entries_in(written);
+    const std::size_t last_byte = static_cast<std::size_t>(
+        whole.bytes.rend() - std::ranges::find(whole.bytes.rbegin(), whole.bytes.rend(), std::byte{'x'}));
+    for (int blow = 0; blow < 60; ++blow) {
+      SCOPED_TRACE("seed " + std::to_string(seed) + ", blow " + std::to_string(blow));
+      const auto disk = disk_with(whole.bytes);
+      harm(disk->bytes, earlier, dice.percent(40) ? last_byte - 1 - dice.below(8000) : dice.below(last_byte),
+           dice);
+      std::optional<ring> kept(std::in_place, *disk, ring_bytes);
+      for (kept->scrub(ring_bytes); kept->is_damaged(); kept->scrub(ring_bytes)) {
+        ASSERT_TRUE(kept->give_up_damaged());
+        kept.emplace(*disk, ring_bytes);
+      }
+      kept.emplace(*disk, ring_bytes);
+      for (const auto& [position, one] : entries_in(*kept)) ASSERT_EQ(all.at(position), one);
+      if (kept->label().empty()) continue;
+      ASSERT_EQ(std::max(kept->last(), kept->lost_upto()), written.last());
+      lost_ends += kept->lost_upto() != 0 ? 1 : 0;
+      lost_beginnings += kept->first() > 1 ? 1 : 0;
+    }
+  }
+  EXPECT_GT(lost_ends, 300);
+  EXPECT_GT(lost_beginnings, 50);
+}
+
+TEST(labelled_ring, counts_a_last_sync_without_a_proof_among_what_it_had) {
+  power_cut_disk disk(1);
+  ring kept(disk, ring_bytes);
+  ASSERT_TRUE(kept.relabel("promise"));
+  append_synced(kept, 10, 900);
+  const std::vector<std::byte> proven = disk.bytes;
+  append_synced(kept, 1, 900);
+  std::memcpy(disk.bytes.data(), proven.data(), two_copies::of_proof.end());
+  disk.bytes[4 * bytes_of_segment + 3000] ^= std::byte{1};
+  EXPECT_EQ(ring(disk, ring_bytes).lost_upto(), 11U);
+}
+
+TEST(labelled_ring, says_what_it_has_lost_until_its_owner_has_noted_that_whenever_the_power_fails) {
   power_cut_disk whole(1);
   ring written(whole, ring_bytes);
   ASSERT_TRUE(written.relabel("promise"));
-  append_synced(written, 70, 900);
-  int noticed = 0;
-  for (std::size_t at = 0; at < 5 * bytes_of_segment; at += at < 3 * bytes_of_segment ? 4096 : 211) {
-    for (const bool is_shortened : {false, true}) {
-      if (is_shortened && at % bytes_of_segment > 300) continue;  // within a segment it looks like a torn end
-      const auto disk = disk_with(whole.bytes);
-      disk->bytes[at] ^= std::byte{4};
-      if (is_shortened) disk->bytes.resize(at - at % bytes_of_segment);
-      const position_t last = ring(*disk, ring_bytes).last();
-      const ring again(*disk, ring_bytes);
-      ASSERT_EQ(again.last(), last);
-      ASSERT_EQ(again.label(), last == written.last() ? "promise" : "") << at;
-      noticed += again.label().empty() ? 1 : 0;
-    }
+  append_synced(written, 10, 900);
+  whole.bytes[4 * bytes_of_segment + 3000] ^= std::byte{1};
+  for (std::uint64_t steps = 1; steps < 30; ++steps) {
+    const auto disk = disk_with(whole.bytes);
+    ASSERT_TRUE(disk->sync());
+    disk->steps_left = steps;
+    if (ring kept(*disk, ring_bytes); kept.relabel("noted")) (void)kept.sync();
+    disk->cut_power();
+    const ring again(*disk, ring_bytes);
+    EXPECT_TRUE(again.label() == "noted" || (again.label() == "promise" && again.lost_upto() == 10)) << steps;
   }
-  EXPECT_GT(noticed, 20);
+}
+
+TEST(labelled_ring, stays_small_on_a_volume_that_is_nearly_full) {
+  power_cut_disk disk(1);
+  disk.room = disk.easy_room = 10 * bytes_of_segment;
+  ring kept(disk, ring_bytes);
+  ASSERT_TRUE(kept.relabel("promise"));
+  append_synced(kept, 300, 10'000);
+  EXPECT_GT(entries_in(kept).size(), 20U);
 }
 
 TEST(labelled_ring, grows_for_what_it_retains_and_shrinks_again) {

@@ -80,6 +80,16 @@ TEST_F(Core, TheDataOfAServerThatLeavesEndBeforeTheViewWithoutIt) {
   EXPECT_THAT(take<effect::show_last>(), ElementsAre(Field(&effect::show_last::at, 10U)));
 }
 
+// With the members of the donor's last view the server would drop all fragments that the copy has.
+TEST_F(Core, AfterACopyAViewWithoutThisServerIsNeverTakenForTheOneBefore) {
+  one.handle(&views::start, views::origin{here, true, false, {}});
+  one.handle(&views::take_past_view, view_of(10, {2, 3}), surroundings());
+  const auto shown = take<effect::show>();
+  ASSERT_EQ(shown.size(), 2U);
+  EXPECT_EQ(shown.front().image.members.size(), 3U);
+  EXPECT_EQ(shown.back().image.members.size(), 2U);
+}
+
 TEST_F(Core, RollbacksAreSentAgainWhenTheQuorumIsBack) {
   join();
   view now = view_of(10, {2, 3, 1});

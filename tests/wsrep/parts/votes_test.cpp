@@ -66,6 +66,34 @@ TEST_F(Votes, MostOfThoseWhoApplyAChangeDecide) {
       << "it has told of it after the others had decided";
 }
 
+TEST_F(Votes, FullDisksOutvoteNobody) {
+  const ballot full = ballot::of_failure("Error_code: 1114; Error_code: 1005;");
+  ASSERT_TRUE(full.names_the_machine());
+  EXPECT_FALSE(ballot::of_failure("Error_code: 1005;").names_the_machine());
+  one.begin(three(), true);
+  one.count("a", 5, full.unlike_all(1), 5);
+  one.count("b", 5, full.unlike_all(2), 5);
+  one.count("c", 5, {0}, 5);
+  EXPECT_FALSE(shared.life().has_failed());
+  EXPECT_THAT(said(), testing::Each(HasSubstr("failed there with error 1005")));
+  for (const auto& [name, random] : {std::pair{"a", 1U}, {"b", 2U}, {"c", 3U}})
+    one.count(name, 6, full.unlike_all(random), 5);
+  EXPECT_EQ(ask(6, full.unlike_all(3)), votes::tally::failed) << "it has failed at all";
+}
+
+TEST_F(Votes, FullDisksDoNotWinAgainstAServerThatHasGone) {
+  one.begin(three(), true);
+  view two = three();
+  two.members.erase(two.members.begin());
+  two.start = 6;
+  one.begin(two, true);
+  const ballot full{1114};
+  one.count("b", 5, full.unlike_all(1), 4);
+  one.count("c", 5, full.unlike_all(2), 4);
+  EXPECT_EQ(ask(5, full.unlike_all(2)), votes::tally::unknown);
+  EXPECT_FALSE(is_outvoted()) << "its data may be the newest";
+}
+
 TEST_F(Votes, ServersWithDifferentErrorsOutvoteNobodyTogether) {
   one.begin(three(), true);
   for (const position_t at : {5U, 6U, 7U}) {

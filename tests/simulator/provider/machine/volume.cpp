@@ -2,6 +2,7 @@
 
 #include <cerrno>
 #include <system_error>
+#include <utility>
 
 #include "simulator/provider/server.hpp"
 #include "wsrep/os/files.hpp"
@@ -53,8 +54,11 @@ bool sync_volume(const std::string& /*folder*/) {
   return true;
 }
 
-bool sync_redo_log() {
+bool is_full(const std::string& /*folder*/) { return disk().is_full; }
+
+std::optional<bool> sync_redo_log() {
   wait_for_disk();
+  if (std::exchange(disk().fails_a_sync, false)) return false;
   disk().sync_redo_log();
   return true;
 }

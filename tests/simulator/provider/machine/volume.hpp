@@ -25,9 +25,10 @@ struct folder {
 
 class volume {
  public:
-  folder now;             ///< as the server sees it
-  bool is_full = false;   ///< it refuses the provider's writes
-  bool has_copy = false;  ///< the tables are files that a script has written, and nobody has synced
+  folder now;                 ///< as the server sees it
+  bool is_full = false;       ///< it refuses the provider's writes
+  bool fails_a_sync = false;  ///< the next one of the redo log
+  bool has_copy = false;      ///< the tables are files that a script has written, and nobody has synced
 
   std::set<transaction_id> binary_log;  ///< with `sync_binlog=1`: on the disk at once
 

@@ -121,6 +121,8 @@ void* mariadb::find_symbol(const std::string& name) {
       {"sync_binlog_period", &around_.binary_log_sync_period},
       {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
       {"thd_get_error_number", address_of(+[](const void* /*session*/) { return 0U; })},
+      {"mysql_real_data_home", tables_folder_.data()},
+      {"error_handler_hook", static_cast<void*>(&on_error_)},
       {"abort_loop", &is_shutting_down_},
       {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},
       {"_Z19intern_find_sys_varPKcm", address_of(+[](const char* text, std::size_t size) -> const void* {

@@ -8,8 +8,10 @@
 #include <set>
 #include <string>
 
+#include "simulator/provider/machine/volume.hpp"
 #include "simulator/provider/mariadb/source_link.hpp"
 #include "simulator/provider/mariadb/storage.hpp"
+#include "wsrep/server/exports.hpp"
 
 namespace hauberk::simulator::provider {
 
@@ -96,6 +98,8 @@ class mariadb {
   // Variables that it exports.
   bool is_shutting_down_ = false, is_new_cluster_;
   const char *address_ = "gcomm://n1,n2", *start_position_ = "";
+  std::string tables_folder_ = data_folder;
+  wsrep::server_exports::error_hook on_error_ = nullptr;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;
 };

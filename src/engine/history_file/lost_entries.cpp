@@ -1,0 +1,69 @@
+#include "engine/history_file/lost_entries.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <ctime>
+#include <filesystem>
+
+#include "base/format.hpp"
+#include "base/limits.hpp"
+#include "engine/history_file/history_opening.hpp"
+
+namespace hauberk::engine {
+namespace {
+
+// What cannot be read may be one.
+bool has_message(const history::ring& in, position_t first) {
+  history::ring::cursor records = in.read(first);
+  for (;;) {
+    const auto one = records.next();
+    if (!one) return true;
+    const std::optional<replica::past>& record = *one;
+    if (!record) return false;
+    if (record->last_message() >= first) return true;
+  }
+}
+
+// It ends as the name of the history file does, which the scripts that copy a database leave alone.
+std::string lost_path(const std::string& history_file, position_t first) {
+  const std::filesystem::path own = std::filesystem::path(history_file).lexically_normal();
+  const std::string stem =
+      fmt::format("lost-{}-{}", base::utc_text(std::time(nullptr), "%Y%m%dT%H%M%SZ"), first);
+  std::error_code unknown;
+  for (std::string more;; more += '+') {
+    const std::filesystem::path path = own.parent_path() / (stem + more + "." + own.filename().string());
+    if (!std::filesystem::exists(path, unknown)) return path;
+  }
+}
+
+}  // namespace
+
+bool may_be_acknowledged(const replica::file_state& file, position_t delivered, const replica::view& by,
+                         position_t shared) {
+  if (file.marks.empty())
+    return !file.id.is_nil() || delivered > shared;  // its id is new: it could not follow
+  const replica::view& own = file.newest();
+  const bool is_reformed = by.root == own.root && by.keepers.era > file.era() && by.number > own.number &&
+                           by.number - own.number < replica::forced_step / 2;
+  const bool has_forgotten = shared == 0 && by.forks.size() >= base::limits::forks_max;
+  return !is_reformed || (!has_forgotten && std::max(delivered, file.stored) > shared);
+}
+
+result<void> save_lost(const history::ring& from, position_t shared, const std::string& why,
+                       const settings& node, const encryption_options& keys) {
+  const position_t first = std::max(shared + 1, from.first());
+  if (from.first() == 0 || first > from.last() || !has_message(from, first)) return {};
+  const std::string path = lost_path(node.history_file, first);
+  auto done = copy_history(from, first, path, keys, node.log);
+  const bool is_saved = done || std::rename(node.history_file.c_str(), path.c_str()) == 0;
+  node.log(base::level::error,
+           fmt::format("{}: the group goes on without positions {} to {} of history {}, which may have been "
+                       "acknowledged. ",
+                       why, shared + 1, from.last(), to_string(from.history())) +
+               (is_saved ? "What this node has of them is saved in " + path +
+                               " (hauberk log --help says how to read it)"
+                         : "They stay in the history file, since no other file can be written"));
+  return done;
+}
+
+}  // namespace hauberk::engine

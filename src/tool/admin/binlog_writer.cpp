@@ -1,0 +1,81 @@
+// An event has a head of 19 bytes: time (4), type (1), server id (4), length (4), next position (4), flags
+// (2).
+#include "tool/admin/binlog_writer.hpp"
+
+#include <google/protobuf/io/coded_stream.h>
+
+#include <array>
+#include <string_view>
+#include <utility>
+
+namespace hauberk::tool {
+namespace {
+
+constexpr std::size_t head_bytes = 19, type_at = 4;
+constexpr std::uint8_t query_event = 2, format_event = 15, xid_event = 16, event_types = 171;
+
+std::string number(std::uint64_t value, std::size_t bytes) {
+  std::string made;
+  for (std::size_t i = 0; i < bytes; ++i, value >>= 8U) made += static_cast<char>(value & 0xFFU);
+  return made;
+}
+
+/// The field `data` of the provider's message, which stands first (proto/wsrep.proto).
+std::string_view events_of(std::span<const std::byte> payload) {
+  constexpr std::uint32_t data_tag = 1U << 3U | 2U;
+  const auto* const bytes = reinterpret_cast<const std::uint8_t*>(payload.data());
+  google::protobuf::io::CodedInputStream from(bytes, static_cast<int>(payload.size()));
+  std::uint32_t size = 0;
+  if (from.ReadTag() != data_tag || !from.ReadVarint32(&size)) return {};
+  const std::string_view all(reinterpret_cast<const char*>(payload.data()), payload.size());
+  return all.substr(static_cast<std::size_t>(from.CurrentPosition()), size);
+}
+
+}  // namespace
+
+binlog_writer::binlog_writer(std::ostream& to) : to_(to) {
+  to_ << "\xfe"
+      << "bin";
+  put_format();
+}
+
+void binlog_writer::put_event(std::uint8_t type, const std::string& body) {
+  to_ << number(0, 4) << number(type, 1) << number(0, 4) << number(head_bytes + body.size(), 4)
+      << number(0, 6) << body;
+}
+
+// It says how long the fixed part of each type is, and that events have no checksum.
+void binlog_writer::put_format() {
+  constexpr auto fixed_parts =
+      std::to_array<std::pair<std::size_t, std::uint8_t>>({{query_event, 13},
+                                                           {format_event, 57 + event_types},
+                                                           {19, 8},
+                                                           {23, 8},
+                                                           {24, 8},
+                                                           {25, 8},  // table, rows
+                                                           {162, 19},
+                                                           {165, 13},
+                                                           {166, 8},
+                                                           {167, 8},
+                                                           {168, 8}});  // GTID; compressed statement and rows
+  std::string version = "10.11.0-MariaDB", lengths(event_types, '\0');
+  version.resize(50);
+  for (const auto& [type, bytes] : fixed_parts) lengths.at(type - 1) = static_cast<char>(bytes);
+  put_event(format_event,
+            number(4, 2) + version + number(0, 4) + number(head_bytes, 1) + lengths + number(0, 5));
+}
+
+// A change of the schema brings a format of its own, and is no transaction.
+void binlog_writer::add(position_t at, std::span<const std::byte> payload) {
+  const std::string_view events = events_of(payload);
+  if (events.size() < head_bytes) return;
+  if (events[type_at] == format_event) {
+    to_ << events;
+    return put_format();
+  }
+  put_event(query_event, std::string(14, '\0') + "BEGIN");
+  to_ << events;
+  put_event(xid_event, number(at, 8));
+}
+
+}  // namespace hauberk::tool

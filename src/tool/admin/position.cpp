@@ -1,0 +1,98 @@
+#include "tool/admin/position.hpp"
+
+#include <charconv>
+#include <filesystem>
+#include <iostream>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string_view>
+
+#include "history/keeper.hpp"
+#include "history/ring.hpp"
+#include "tool/admin/history.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
+#include "tool/options.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+struct reach {
+  recovered_position at;
+  std::uint64_t era = 0;  ///< 0: the group is not durable
+  position_t lost_upto = 0;
+};
+
+/// `mariadbd --wsrep-recover` adds a GTID behind a comma.
+std::optional<recovered_position> position_of(std::string_view text) {
+  text = text.substr(0, text.find(','));
+  const std::size_t colon = text.find(':');
+  const auto history = parse_uuid(text.substr(0, colon));
+  if (!history || colon == text.npos) return std::nullopt;
+  const std::string_view digits = text.substr(colon + 1);
+  if (digits == "-1") return recovered_position{};
+  position_t position = 0;
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), position);
+  if (read.ec != std::errc() || read.ptr != digits.data() + digits.size()) return std::nullopt;
+  return recovered_position{*history, position};
+}
+
+// A state beyond a fork of the file's history was given up; one of an unknown history came with a later copy.
+result<reach> read_reach(const std::string& path, const std::string& key_file,
+                         const recovered_position& state) {
+  if (std::error_code unknown; !state.history.is_nil() && !std::filesystem::exists(path, unknown) && !unknown)
+    return reach{state};
+  const auto disk = open_unlocked(path, key_file);
+  if (!disk) return disk.error();
+  if ((*disk)->is_in_use())
+    return error(errc::bad_file, path + " is in use: stop its node first, or ask that with hauberk status");
+  history::ring all(**disk);
+  if (const std::optional<error>& failure = all.failure(); failure) return *failure;
+  const replica::file_state kept = history::keeper(all, 0).state();
+  const bool is_older =
+      kept.can_claim() && state.history != all.history() && kept.newest().goes_on_from(state.history);
+  const bool has_more =
+      state.history == all.history() ? state.position > all.last() : !state.history.is_nil() && !is_older;
+  return reach{has_more ? state : recovered_position{all.history(), all.last()}, kept.era(),
+               kept.lost.second};
+}
+
+void print(const reach& found, bool knows_state) {
+  std::cout << "era       " << found.era << "\n"
+            << "position  " << to_string(found.at.history) << ":" << found.at.position << "\n";
+  if (found.lost_upto != 0)
+    std::cout << "damage    the history file had positions up to " << found.lost_upto
+              << ", and has lost some\n";
+  if (!knows_state && (found.era == 0 || found.lost_upto != 0))
+    std::cout
+        << "note      the tables may have more: add --recovered with what mariadbd --wsrep-recover prints\n";
+}
+
+}  // namespace
+
+int run_position(const position_request& what) {
+  const logger words("info");
+  const auto state = what.recovered.empty() ? recovered_position{} : position_of(what.recovered);
+  if (!state)
+    return words.said(bad_usage,
+                      "--recovered: expected UUID:POSITION, as mariadbd --wsrep-recover prints it");
+  const auto options = read_options(what.config_file, what.options);
+  if (!options) return words.said(exit_code_of(options.error().code), options.error().text);
+  const std::string folder = *options->get("gcache.dir");
+  if (folder.empty())
+    return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");
+  const auto found = read_reach(folder + "/" + *options->get("gcache.name"),
+                                *options->get("gcache.encryption_key_file"), *state);
+  if (!found) return words.said(bad_material, found.error().text);
+  if (what.json)
+    std::cout << nlohmann::ordered_json{{"era", found->era},
+                                        {"history", to_string(found->at.history)},
+                                        {"position", found->at.position},
+                                        {"lost_upto", found->lost_upto}}
+              << "\n";
+  else
+    print(*found, !what.recovered.empty());
+  return done;
+}
+
+}  // namespace hauberk::tool

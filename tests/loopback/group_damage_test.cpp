@@ -1,0 +1,196 @@
+// A durable group with a bad disk, with a restored folder, and with an operator who forces it.
+#include <fstream>
+#include <iterator>
+
+#include "engine/history_file/history_disk.hpp"
+#include "history/ring.hpp"
+#include "loopback/durable_cluster.hpp"
+
+namespace hauberk::test {
+namespace {
+
+class GroupDamage : public GroupDurable {
+ protected:
+  /// db3 lacks the last ten of them.
+  std::vector<seen_message> write_without_db3() {
+    form({"db1", "db2", "db3"});
+    EXPECT_TRUE(has_keepers(3));
+    (void)write("db1", 5);
+    EXPECT_TRUE(eventually([&] { return count_messages(file_of("db3")) == 5; }));
+    at("db3")->isolate();
+    nodes_.erase("db3");
+    for (std::size_t i = 0; i < 10; ++i) {
+      at("db1").send("late-" + std::to_string(i) + std::string(5000, '.'));
+      EXPECT_TRUE(at("db1").log().wait_messages(6 + i) && at("db2").log().wait_messages(6 + i));
+    }
+    line_ = at("db1").log().views().back().history;
+    return at("db1").log().messages();
+  }
+  static std::string bytes_in(const std::string& path) {
+    std::string bytes(std::filesystem::file_size(path), '\0');
+    std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes));
+    return bytes;
+  }
+  void zero_block_of(const std::string& name, const std::string& text) const {
+    const std::size_t at = bytes_in(file_of(name)).rfind(text);
+    ASSERT_NE(at, std::string::npos);
+    std::fstream file(file_of(name), std::ios::in | std::ios::out | std::ios::binary);
+    file.seekp(static_cast<std::streamoff>(at - at % 4096)) << std::string(4096, '\0');
+  }
+  /// Its one file with "lost" in the name, which an error has named.
+  std::string lost_at(const std::string& name) {
+    std::string path;
+    EXPECT_TRUE(eventually([&] {
+      for (const auto& one : std::filesystem::directory_iterator(folder_ + "/" + name))
+        if (one.path().filename().string().starts_with("lost-") && one.path().extension() != ".new")
+          path = one.path();
+      return !path.empty();
+    }));
+    EXPECT_TRUE(has_said(name + " 0 this node") && has_said("is saved in " + path));
+    return path;
+  }
+  static std::size_t count_messages(const std::string& path) {
+    const auto disk = engine::history_disk::open_to_read(path);
+    if (!disk) return 0;
+    const history::ring all(**disk);
+    if (all.first() == 0) return 0;
+    std::size_t count = 0;
+    for (auto from = all.read(all.first());;) {
+      const auto one = from.next();
+      const std::optional<history::past> record = one ? *one : std::nullopt;
+      if (!record) return count;
+      count += record->payloads.size();
+    }
+  }
+  void expect_nothing_lost() const {
+    EXPECT_EQ(words_.said().find("goes on without positions"), std::string::npos);
+  }
+
+  uuid line_;
+};
+
+TEST_F(GroupDamage, ADamagedFileAndOneThatLagsWaitForTheSoundOne) {
+  const std::vector<seen_message> all = write_without_db3();
+  crash_all();
+  zero_block_of("db2", "late-9");
+  for (const char* name : {"db2", "db3"}) restart(name);
+  ASSERT_TRUE(has_said("it needs 1 of db1, db2 (here, but its history file is damaged"));
+  crash_all();
+  for (const char* name : {"db2", "db3", "db1"}) restart(name);
+  for (const char* name : {"db1", "db2", "db3"}) expect_messages(name, all);
+  expect_nothing_lost();
+}
+
+TEST_F(GroupDamage, ADamagedFileCountsBesideTheSoundOneAndIsRepaired) {
+  const std::vector<seen_message> all = write_without_db3();
+  ASSERT_TRUE(eventually([&] { return bytes_in(file_of("db1")).find("late-9") != std::string::npos; }));
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "db2"}));
+  crash_all();
+  zero_block_of("db2", "late-4");
+  for (const char* name : {"db1", "db2"}) restart(name);
+  expect_messages("db2", all);
+  ASSERT_TRUE(at("db2").log().wait_members({"db1", "db2"}));
+  const std::vector<seen_message> more = write("db2", 1);
+  crash_all();
+  for (const char* name : {"db2", "db3"}) restart(name);
+  expect_messages("db3", more);
+}
+
+TEST_F(GroupDamage, TheScrubFindsDamageAndTheOthersRepairIt) {
+  (void)write_without_db3();
+  zero_block_of("db2", "late-4");
+  ASSERT_TRUE(has_said("is damaged: check its disk"));
+  ASSERT_TRUE(has_said("is in use again"));
+  const std::vector<seen_message> all = write("db1", 1);
+  crash_all();
+  for (const char* name : {"db2", "db3"}) restart(name);
+  expect_messages("db3", all);
+}
+
+TEST_F(GroupDamage, AStateThatIsAheadOfAllFilesGoesOn) {
+  form({"db1"});
+  ASSERT_TRUE(has_keepers(1));
+  (void)write("db1", 1, 9000);
+  at("db1").send(std::string(9000, '.') + "last");
+  ASSERT_TRUE(at("db1").log().wait_messages(2));
+  const recovered_position had{at("db1").log().views().back().history,
+                               at("db1").log().messages().back().position};
+  crash_all();
+  zero_block_of("db1", "last");
+  restart("db1", {}, had);
+  ASSERT_TRUE(at("db1").log().wait_members({"db1"}));
+  EXPECT_GT(write("db1", 1).back().position, had.position);
+}
+
+TEST_F(GroupDamage, WhatForceLeavesOutIsSaved) {
+  (void)write_without_db3();
+  crash_all();
+  restart("db3", "pc.bootstrap=force");
+  ASSERT_TRUE(at("db3").log().wait_members({"db3"}));
+  restart("db1");
+  EXPECT_EQ(count_messages(lost_at("db1")), 10U);
+}
+
+TEST_F(GroupDamage, WhatARestoredKeeperHasOutvotedIsSavedUnderItsKey) {
+  std::ofstream(folder_ + "/key") << std::string(32, 'a') << std::string(32, '7');
+  common_ += "; gcache.encryption=yes; gcache.encryption_key_file=" + folder_ + "/key";
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  nodes_.erase("db3");
+  (void)write("db1", 1);
+  std::filesystem::copy(folder_ + "/db2", folder_ + "/saved");
+  for (int i = 0; i < 3; ++i) (void)write("db1", 5);
+  crash_all();
+  std::filesystem::remove_all(folder_ + "/db2");
+  std::filesystem::rename(folder_ + "/saved", folder_ + "/db2");
+  for (const char* name : {"db2", "db3"}) restart(name);
+  ASSERT_TRUE(at("db2").log().wait_members({"db2", "db3"}));
+  restart("db1");
+  const std::string path = lost_at("db1");
+  EXPECT_EQ(bytes_in(path).find("xxxxxxxx"), std::string::npos);
+  const auto disk = engine::history_disk::open_to_read(path);
+  EXPECT_TRUE(disk && (*disk)->is_encrypted());
+}
+
+TEST_F(GroupDamage, AnUnrelatedGroupNeedsConsent) {
+  (void)write_without_db3();
+  crash_all();
+  std::filesystem::remove_all(folder_ + "/db3");
+  restart("db3", "pc.bootstrap=yes");
+  ASSERT_TRUE(at("db3").log().wait_members({"db3"}));
+  const std::string option = "pc.accept_history=" + to_string(at("db3").log().views().back().history);
+  restart("db1");
+  ASSERT_TRUE(at("db1").log().wait_farewell());
+  EXPECT_THAT(at("db1").log().end().value_or(farewell()).text, testing::HasSubstr(option));
+  nodes_.erase("db1");
+  EXPECT_EQ(count_messages(file_of("db1")), 15U);
+  restart("db1", option);
+  EXPECT_TRUE(at("db1").log().wait_members({"db1", "db3"}));
+  EXPECT_EQ(count_messages(lost_at("db1")), 15U);
+}
+
+TEST_F(GroupDamage, ABackupIsNotReplayedOverIfTheOperatorSaysThatItIsOne) {
+  const std::vector<seen_message> all = write_without_db3();
+  crash_all();
+  restart("db1", "pc.bootstrap=force; pc.restored=yes", recovered_position{line_, all[4].position});
+  ASSERT_TRUE(at("db1").log().wait_members({"db1"}));
+  EXPECT_EQ(write("db1", 1).size(), 1U);
+  EXPECT_EQ(count_messages(lost_at("db1")), 10U);
+}
+
+TEST_F(GroupDamage, AStateThatIsOlderThanAllHistoriesThatViewsNameGoesOn) {
+  common_ += "; evs.suspect_timeout=PT0.2S; evs.keepalive_period=PT0.02S";
+  form({"db1"});
+  ASSERT_TRUE(has_keepers(1));
+  const position_t last = write("db1", 1).back().position;
+  const recovered_position had{at("db1").log().views().back().history, last};
+  for (int round = 0; round < 36; ++round) {
+    crash_all();
+    restart("db1", {}, had);
+    ASSERT_TRUE(at("db1").log().wait_members({"db1"})) << round;
+  }
+  expect_nothing_lost();
+}
+
+}  // namespace
+}  // namespace hauberk::test
