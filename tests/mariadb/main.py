@@ -5,9 +5,11 @@ import faults, faults.absence, faults.copying, faults.divergence, faults.fragmen
 import faults.conflicts
 import faults.donors
 import faults.exports
+import faults.forcing
 import faults.gtids
 import faults.positions
 import faults.settings
+import faults.sources
 from booted import command as booted
 from chaos import command as chaos, cuts, durable
 import faults.standing_still

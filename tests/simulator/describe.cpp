@@ -119,7 +119,9 @@ struct teller {
     if (m.file.can_claim())
       text += ", file " + to_string(m.file.id).substr(0, 4) + " " + to_string(m.file.first) + ".." +
               to_string(m.file.end.position) + " stored " + to_string(m.file.stored) + " promised " +
-              to_string(m.file.promised) + " " + words(m.file.newest());
+              to_string(m.file.promised) +
+              (m.file.is_damaged() ? " had " + to_string(m.file.lost.second) : "") + " " +
+              words(m.file.newest());
     if (!m.is_alive) return text + ", recovered " + to_string(m.recovered.position);
     return text + ", alive, held e" + to_string(m.held_epoch) + "@" + to_string(m.held) + " committed " +
            to_string(m.committed);

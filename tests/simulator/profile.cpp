@@ -282,6 +282,7 @@ std::string describe(const profile& drawn) {
   if (drawn.settings.batch_delay != 0ms)
     text += ", batches of " + std::to_string(drawn.settings.batch_delay / 1ms) + " ms";
   if (drawn.has_one_writer) text += ", one writer";
+  if (drawn.bad_disk) text += ", bad disk at n" + std::to_string(*drawn.bad_disk + 1);
   if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
   if (!drawn.segments.empty()) text += ", segments";
   for (const auto& one : drawn.segments) text += one ? " " + std::to_string(*one) : " -";

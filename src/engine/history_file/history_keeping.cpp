@@ -13,7 +13,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto slow_words_gap = 10s, scrub_period = 10s;
-constexpr base::duration look_period = 250ms, retry_least = 1s, retry_most = 16s;
+constexpr base::duration care_period = 250ms, retry_least = 1s, retry_most = 16s;
 
 /// Under load the next sync takes the proof along. Otherwise its own sync keeps the disk busy for a small
 /// part of the time.
@@ -79,7 +79,7 @@ void history_file::hear(const replica::file_state& state, const recovered_positi
 // The proof's sync and the scrub change nothing that `kept` says, so the file stays at rest.
 void history_file::handle_time() {
   if (strand_.now < next_care()) return;
-  care_.looks_at = strand_.now + look_period;
+  care_.looks_at = strand_.now + care_period;
   const bool is_proof_due = strand_.now >= care_.proves_at;
   if (is_proof_due) care_.proves_at = base::never;
   if (!thread_ || !is_at_rest()) return;

@@ -75,14 +75,14 @@ bool file_assembly::has_weight(const one& who, const view& in) const {
 }
 
 const file_assembly::one* file_assembly::find(const keeper& wanted) const {
-  const auto at = std::ranges::find_if(all_, [&](const one& c) {
-    return c.name == wanted.name && c.said->file.id == wanted.id && c.said->file.can_claim();
-  });
+  const auto at = std::ranges::find_if(
+      all_, [&](const one& c) { return c.name == wanted.name && c.said->file.id == wanted.id; });
   return at == all_.end() ? nullptr : &*at;
 }
 
 const keeper_set& file_assembly::keepers() const {
-  const bool has_them = best_ != nullptr && best_->said->file.newest().keepers.is_binding();
+  const bool has_them =
+      best_ != nullptr && best_->said->file.newest().keepers.is_binding() && ahead() == nullptr;
   return has_them ? best_->said->file.newest().keepers : newest_->keepers;
 }
 
@@ -105,6 +105,7 @@ const file_assembly::one* file_assembly::ahead() const {
 }
 
 bool file_assembly::may_have_had_more(const one& who) const {
+  if (best_ == nullptr || !who.said->file.can_claim()) return true;
   file_rank offered = best_->said->file.rank();
   if (const one* further = ahead()) offered.second = further->said->recovered.position;
   return std::max(who.said->file.rank(), who.said->file.lost) > offered;
@@ -126,15 +127,36 @@ bool file_assembly::has_quorum() const {
 }
 
 bool file_assembly::has_promised(std::uint64_t era, const uuid& to) const {
-  return are_enough([&](const file_state& file) { return file.promised == era && file.promised_to == to; });
+  const auto has = [&](const file_state& file) { return file.promised == era && file.promised_to == to; };
+  const auto is_settled = [&](const keeper& wanted) {
+    const one* c = find(wanted);
+    return c == nullptr || has(c->said->file);
+  };
+  return are_enough(has) && (ahead() == nullptr || std::ranges::all_of(later_keepers(), is_settled));
+}
+
+// The entries that no file has may have changed the keepers. The state files of those before know that.
+std::vector<keeper> file_assembly::later_keepers() const {
+  const view& mark = best_->said->file.newest();
+  std::vector<keeper> named;
+  const auto add = [&](const view* in) {
+    if (in == nullptr || in->number < mark.number) return;
+    for (const auto* side : {&in->keepers.now, &in->keepers.next})
+      named.insert(named.end(), side->begin(), side->end());
+  };
+  add(&mark);
+  for (const one& c : all_) {
+    add(c.said->known.decided.get());
+    add(c.said->known.pending.get());
+  }
+  return named;
 }
 
 std::vector<std::string> file_assembly::absent() const {
   std::vector<std::string> names;
-  for (const auto* side : {&keepers().now, &keepers().next})
-    for (const keeper& wanted : *side)
-      if (std::ranges::count(all_, wanted.name, &one::name) + std::ranges::count(names, wanted.name) == 0)
-        names.push_back(wanted.name);
+  for (const keeper& wanted : later_keepers())
+    if (std::ranges::count(all_, wanted.name, &one::name) + std::ranges::count(names, wanted.name) == 0)
+      names.push_back(wanted.name);
   return names;
 }
 
@@ -152,7 +174,7 @@ std::string file_assembly::missing() const {
         continue;
       }
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
-      if (c != nullptr)
+      if (c != nullptr && c->said->file.is_damaged())
         away.back() += fmt::format(
             " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
             c->said->file.lost.second);

@@ -24,8 +24,8 @@ class file_assembly {
   /// The claim with the highest file; null if none has a file that can claim. A file from which nobody can go
   /// on is passed over where the others are enough.
   [[nodiscard]] const one* best() const { return best_; }
-  /// Those of the best file; or of the newest view, if durability has begun behind the end of that file. Only
-  /// if it `is_durable`.
+  /// Those of the best file; or of the newest view, if durability has begun behind the end of that file, or a
+  /// node is `ahead`. Only if it `is_durable`.
   [[nodiscard]] const keeper_set& keepers() const;
   /// A quorum of them is here, and those that may have had more than the best file are none.
   [[nodiscard]] bool has_quorum() const;
@@ -54,6 +54,9 @@ class file_assembly {
   void pass_over_unusable();
   [[nodiscard]] bool may_have_had_more(const one& who) const;
   [[nodiscard]] bool are_enough(const std::function<bool(const file_state&)>& counts) const;
+  /// For a node that is `ahead`: all that have been keepers since the best file's mark, and those of them
+  /// that are away.
+  [[nodiscard]] std::vector<keeper> later_keepers() const;
   [[nodiscard]] std::vector<std::string> absent() const;
 
   std::vector<one> all_;

@@ -106,7 +106,7 @@ bool refounding::are_members_back(const file_assembly& those) {
 }
 
 void refounding::follow(const file_assembly& those) {
-  if (!my_.file.can_claim()) return;
+  if (my_.file.id.is_nil()) return;
   const file_assembly::one* highest = nullptr;
   for (const file_assembly::one& c : those.all()) {
     const file_state& file = c.said->file;

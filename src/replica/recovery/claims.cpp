@@ -69,8 +69,9 @@ claim claims::make() const {
 
 void claims::add_file(claim& to) const {
   to.is_committing = my_.progress.is_durable() && my_.primary.is_held;
-  if (!my_.file.can_claim()) return;
+  if (my_.file.id.is_nil()) return;
   to.file = my_.file;
+  if (!my_.file.can_claim()) return to.file.marks.clear();  // it can still promise
   to.file.marks = {my_.file.marks.back()};
   const recovered_position& has = joining_.recovered();
   // An application that has been a member needs no help either.

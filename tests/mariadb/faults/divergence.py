@@ -112,3 +112,26 @@ def leaves_and_returns(cluster, server):
         server.restart()
         cluster.wait_synced()
         demand("it got a full copy", cluster.full_copies() == copies + 1)
+
+
+@fault("no-room", "DDL that two servers have no room for stays, although they ignore errors of DDL")
+def no_room(cluster, given):
+    first, *others = cluster.servers
+    first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v CHAR(200))")
+    first.query("INSERT INTO hauberk.wide SELECT seq, '' FROM hauberk.seq_1_to_2000")
+    for one in others:
+        one.stop()
+        one.restart("--max-heap-table-size=16K")
+        cluster.wait_synced()
+    with step("it fails at all: all stay"):
+        try:
+            first.query("SET STATEMENT max_heap_table_size=16384 FOR ALTER TABLE hauberk.wide ENGINE=MEMORY")
+            demand("it fails", False)
+        except SqlError:
+            first.query("DELETE FROM hauberk.wide WHERE id = 1")
+        cluster.check_equal()
+    with step("it succeeds at one: the others leave"):
+        first.query("ALTER TABLE hauberk.wide ENGINE=MEMORY")
+        first.wait_synced(1)
+        for one in others:
+            demand(f"{one.name} says why", "failed here with error 1114" in one.log())

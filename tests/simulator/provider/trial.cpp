@@ -165,6 +165,7 @@ class trial {
     site_.sizes.index.paths = pick<std::size_t>(chance_, {10, 11, 1000});
     site_.sizes.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
     site_.syncs_commits = chance_.percent(20);
+    if (drawn_.machines >= 3 && !drawn_.has_arbitrator && chance_.percent(40)) bad_disk_ = any();
     site_.has_source = chance_.percent(50);
     site_.binary_log_sync_period = site_.has_gtids && chance_.percent(50) ? 1 : 0;
     drawn_.blows.push_back(blow::cut_power);
@@ -241,6 +242,7 @@ class trial {
         servers_[i].start(false);
       });
     }
+    if (bad_disk_ && site_.is_stormy) note_keepers(servers_[*bad_disk_].home);
     if (calm_until_ && time().now() > *calm_until_ && (site_.has_mishap ? is_level() : is_whole())) {
       calm_until_.reset();
       site_.has_mishap = false;
@@ -320,6 +322,7 @@ class trial {
     mariadb* const database = one.database();
     if (how == blow::kill) one.kill();
     if (how == blow::cut_power) one.cut_power();
+    if (how <= blow::cut_power && whom == bad_disk_ && chance_.percent(50)) damage(one);
     if (how == blow::partition || how == blow::one_way) cut(whom, how == blow::partition);
     if (how == blow::pause) {
       time().after(chance_.below(duration(2s)), [&one] { one.resume(); });
@@ -331,6 +334,20 @@ class trial {
     if (how == blow::command) command(*database);
     if (how < blow::replace || cuts_ != 0 || !is_level()) return;
     how == blow::replace ? replace(one) : befall(one);
+  }
+
+  void note_keepers(const machine& bad) {
+    const replica::file_state file = bad.kept_history();
+    const auto is_it = [&](const replica::keeper& each) { return each.name == bad.name(); };
+    was_quorum_ = was_quorum_ || (file.can_claim() && file.newest().keepers.has_majority(is_it));
+  }
+
+  // Unless its file alone has been a quorum: then what it loses is lost.
+  void damage(server& one) {
+    note_keepers(one.home);
+    if (was_quorum_) return;
+    one.home.damage_history();
+    reach(moment::history_damaged, one.index);
   }
 
   void command(mariadb& at) {
@@ -358,7 +375,8 @@ class trial {
   void replace(server& one) {
     // With half of the weight the group may have gone on there, and the others rightly wait.
     const replica::view& now = *one.home.core()->newest_view();
-    if (servers_.size() < 3 || 2 * now.find_process(one.home.process_id())->weight >= now.total_weight())
+    if (servers_.size() < 3 || bad_disk_ ||
+        2 * now.find_process(one.home.process_id())->weight >= now.total_weight())
       return;
     backup older = backups_[one.index];
     // From its backup it would fail where another server alone has succeeded, and rightly be outvoted.
@@ -402,6 +420,8 @@ class trial {
   std::vector<backup> backups_;           // from before the faults
   std::optional<time_point> calm_until_;  // no further fault until then, and until all is well again
   std::uint64_t percent_blackouts_ = 0;
+  std::optional<machine_index> bad_disk_;
+  bool was_quorum_ = false;
   int cuts_ = 0;
   bool is_quiet_ = false, has_had_lone_success_ = false;
 };

@@ -1,0 +1,60 @@
+# What a durable cluster does with commits that it has to go on without.
+import json
+import re
+import subprocess
+
+from faults import fault
+from steps import demand, step, wait
+
+
+def position_of(cluster, server):
+    said = subprocess.run(
+        [cluster.tool, "position", "--json", "--config",
+         server.folder / "my.cnf"], stdout=subprocess.PIPE, check=True).stdout
+    found = json.loads(said)
+    return found["era"], found["position"]
+
+
+def shown(cluster, path):
+    log = subprocess.run([cluster.tool, "log", path, "--binlog"],
+                         stdout=subprocess.PIPE, check=True).stdout
+    return subprocess.run(["mariadb-binlog", "--no-defaults", "--verbose", "-"],
+                          input=log, stdout=subprocess.PIPE,
+                          check=True).stdout.decode(errors="replace")
+
+
+@fault("lost-file", "what force leaves out is saved, and outlives the SST",
+       options="pc.durable=yes", method="mariabackup")
+def lost_file(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.late (a VARCHAR(20) PRIMARY KEY)")
+    third.query("DO 0", sync=True)
+    with step("n3 misses some commits, and then all are killed"):
+        third.kill()
+        first.query("INSERT INTO hauberk.late VALUES ('only here')")
+        first.query("ALTER TABLE hauberk.late ADD b INT")
+        first.query("INSERT INTO hauberk.late VALUES ('and here', 7)")
+        first.kill()
+        second.kill()
+        demand("the tool shows that n3 has less",
+               position_of(cluster, third) < position_of(cluster, first))
+    with step("n3 is forced all the same"):
+        state = third.folder / "data/grastate.dat"
+        state.write_text(state.read_text().replace("strap: 0", "strap: 1"))
+        third.restart("--wsrep-new-cluster")
+        third.wait_synced(1)
+        first.restart()
+        cluster.wait_synced(120)
+    with step("n1 names a file that mariadb-binlog shows"):
+        named = re.compile(r"\[ERROR\].* saved in (\S+)")
+        wait("it says so", lambda: named.search(first.log()))
+        text = shown(cluster, named.search(first.log())[1])
+        for part in ("@1='only here'", "ADD b INT", "@1='and here'", "@2=7"):
+            demand(f"it has {part}:\n{text}", part in text)
+    with step("and still has it after another copy"):
+        first.stop()
+        (first.folder / "data/grastate.dat").unlink()
+        first.start()
+        cluster.wait_synced(120)
+        demand("it is the same",
+               shown(cluster, named.search(first.log())[1]) == text)

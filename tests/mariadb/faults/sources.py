@@ -1,0 +1,143 @@
+# A durable cluster follows a server outside, and applies each of its
+# transactions once.
+import threading
+
+from client import ROLLED_BACK, SqlError
+from cluster import free_ports
+from faults import fault
+from server import Server
+from steps import demand, step, wait
+
+DURABLE = {"options": "pc.durable=yes",
+           "config": "innodb_flush_log_at_trx_commit=0\nserver_id=1"}
+SOURCE = """wsrep_on=OFF
+wsrep_provider=none
+server_id=4
+log_bin=binlog
+binlog_format=MIXED"""
+COUNT = "SELECT v FROM e.a WHERE id = 0"
+ADD = "UPDATE e.a SET v = v + 1 WHERE id = 0"
+
+
+def follow(cluster, how):
+    source = Server(cluster, 4, free_ports(1)[0])
+    source.config = SOURCE
+    cluster.make_certificate(source.name)
+    cluster.install(source)
+    source.start()
+    wait("the source runs", source.status)
+    source.query("CREATE DATABASE e")
+    source.query("CREATE TABLE e.a (id INT PRIMARY KEY, v INT)")
+    source.query("INSERT INTO e.a VALUES (0, 0), (1, 0)")
+    first = cluster.servers[0]
+    first.query("CHANGE MASTER TO master_host='127.0.0.1', master_user='root',"
+                f" master_port={source.ports.client}, master_use_gtid={how}")
+    first.query("START SLAVE")
+    await_equal(cluster, source)
+    return source
+
+
+def await_equal(cluster, source):
+    gtid = source.value("SELECT @@gtid_binlog_pos")
+    for one in cluster.running():
+        wait(f"{one.name} is at {gtid}",
+             lambda: one.value("SELECT @@gtid_slave_pos") == gtid)
+        demand(f"{one.name} has counted as the source has",
+               one.value(COUNT, sync=True) == source.value(COUNT))
+
+
+def add(source, count):
+    with source.connect() as client:
+        for _ in range(count):
+            client.query(ADD)
+
+
+def crash_all(cluster):
+    for one in cluster.servers:
+        one.kill()
+    for one in cluster.servers:
+        one.restart()
+    cluster.wait_synced()
+
+
+def replay_one(cluster, source):
+    """The last transaction from the source is aborted, and passes."""
+    first, second, _ = cluster.servers
+
+    def disturb():
+        with second.connect() as client:
+            while not enough.is_set():
+                try:
+                    client.query("UPDATE e.a SET v = v + 1 WHERE id = 1")
+                except SqlError as error:
+                    if error.code not in ROLLED_BACK:
+                        raise
+
+    def is_replayed():
+        before = first.status()["local_replays"]
+        # As a statement it locks the other row, too.
+        source.query("UPDATE e.a SET v = v + 1 WHERE id + 0 = 0")
+        gtid = source.value("SELECT @@gtid_binlog_pos")
+        first.query(f"DO MASTER_GTID_WAIT('{gtid}', 20)")
+        return first.status()["local_replays"] != before
+
+    enough = threading.Event()
+    other = threading.Thread(target=disturb)
+    other.start()
+    try:
+        wait("a transaction of the source is replayed", is_replayed, 120)
+    finally:
+        enough.set()
+        other.join()
+
+
+@fault("source-gtids", "a replica by GTIDs goes on exactly, at any server",
+       **DURABLE)
+def by_gtids(cluster, given):
+    source = follow(cluster, "slave_pos")
+    first, second, _ = cluster.servers
+    with step("all are killed while it follows"):
+        add(source, 300)
+        crash_all(cluster)
+        add(source, 10)
+        await_equal(cluster, source)
+    with step("it restarts right after a transaction was replayed"):
+        replay_one(cluster, source)
+        first.stop()
+        first.restart()
+        cluster.wait_synced()
+        add(source, 1)
+        await_equal(cluster, source)
+    with step("another server takes over"):
+        first.stop()
+        second.query("CHANGE MASTER TO master_host='127.0.0.1',"
+                     f" master_user='root', master_port={source.ports.client},"
+                     " master_use_gtid=slave_pos")
+        second.query("START SLAVE")
+        add(source, 10)
+        await_equal(cluster, source)
+
+
+@fault("source-files", "a replica by file positions stops after a crash",
+       **DURABLE)
+def by_files(cluster, given):
+    source = follow(cluster, "no")
+    first = cluster.servers[0]
+    name, position, *_ = source.query("SHOW MASTER STATUS")[0]
+    with step("all are killed while it follows"):
+        add(source, 300)
+        await_equal(cluster, source)
+        crash_all(cluster)
+        wait("it says so", lambda: "replication stays stopped" in first.log())
+    with step("what comes again is refused"):
+        first.query(f"CHANGE MASTER TO master_log_file='{name}',"
+                    f" master_log_pos={position}")
+        first.query("START SLAVE")
+        wait("it says so", lambda: "It is refused" in first.log())
+        await_equal(cluster, source)
+    with step("the advice works"):
+        for text in ("STOP SLAVE", "CHANGE MASTER TO master_use_gtid=slave_pos",
+                     "START SLAVE"):
+            first.query(text)
+        add(source, 10)
+        await_equal(cluster, source)
