@@ -56,8 +56,7 @@ abi::status init(abi::provider* self, const abi::start* from) {
   }
 }
 
-// Servers call it twice. One that could not start does so with an applier that is stuck in it: then the
-// memory stays for as long as the process lives.
+// Servers call it twice. While an applier is stuck in the server, the memory stays.
 void free_all(abi::provider* self) {
   in_use = nullptr;
   provider* const last = ours(self);

@@ -221,7 +221,10 @@ abi::status provider::disconnect() {
 bool provider::end(std::chrono::milliseconds patience) {
   static_cast<void>(disconnect());
   for (const auto until = os::now() + patience; appliers_ != 0; os::sleep(1ms))
-    if (os::now() > until) return false;
+    if (os::now() > until) {
+      end_if_not_started(node_.host);
+      return false;
+    }
   return true;
 }
 

@@ -1,6 +1,7 @@
 #include "wsrep/server/shutdown.hpp"
 
 #include <chrono>
+#include <cstdlib>
 
 #include "wsrep/os/threads.hpp"
 
@@ -19,6 +20,13 @@ bool is_shutting_down(const server& host) {
 void end_for_stop_signal(const server& host) {
   host.log(log_level::info, "this server was told to stop before it had joined its cluster, and ends");
   os::end_with(0);
+}
+
+void end_if_not_started(const server& host) {
+  const volatile int* const has_started = host.names.replication.has_started;
+  if (has_started == nullptr || *has_started != 0) return;
+  host.log(log_level::error, "this server could not start, and ends");
+  os::end_with(EXIT_FAILURE);
 }
 
 }  // namespace hauberk::wsrep

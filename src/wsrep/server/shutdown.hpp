@@ -13,4 +13,7 @@ namespace hauberk::wsrep {
 /// Ends the process with success, as any stop does. Only for a server that has not opened its tables.
 [[noreturn]] void end_for_stop_signal(const server& host);
 
+/// A server that gives up its start would wait for ever for an applier that waits for that start.
+void end_if_not_started(const server& host);
+
 }  // namespace hauberk::wsrep

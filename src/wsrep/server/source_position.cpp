@@ -72,18 +72,33 @@ std::optional<binlog_gtid> source_position::of_this_session() {
   return binlog_gtid{{*domain, static_cast<std::uint32_t>(*server)}, *number};
 }
 
+void source_position::note(const binlog_gtid& one) {
+  const std::lock_guard hold(mutex_);
+  unseen_[one.origin.domain] = one;
+}
+
 // Sources of different server ids may share a domain, and then count each by itself.
-bool source_position::is_repeated(const binlog_gtid& one) const {
-  binlog_gtid last;
-  if (!names_.last_of_domain(*names_.state, one.origin.domain, &last) || last.origin != one.origin ||
-      last.number < one.number)
-    return false;
+std::optional<binlog_gtid> source_position::last_unseen(const gtid_origin& from) {
+  const std::lock_guard hold(mutex_);
+  const auto found = unseen_.find(from.domain);
+  if (found == unseen_.end() || found->second.origin != from) return std::nullopt;
+  return found->second;
+}
+
+// An operator who has set `gtid_slave_pos` back means it. But a replica that goes by file positions sets it
+// whenever it connects, to the place from where it fetches, which may lie before or behind the tables.
+bool source_position::is_repeated(const binlog_gtid& one) {
+  const std::optional<binlog_gtid> last = last_unseen(one.origin);
+  if (!last || last->number < one.number) return false;
+  binlog_gtid shown;
+  const bool is_set_back = !names_.last_of_domain(*names_.state, one.origin.domain, &shown) ||
+                           shown.origin != one.origin || shown.number < one.number;
+  if (is_set_back && !has_stale_files_) return false;
   host_.log(log_level::error,
             "replication has brought transaction " + one.text() + " again, and the cluster has all up to " +
-                last.text() +
-                ". It is refused. To go on from there, run STOP SLAVE; CHANGE MASTER TO "
-                "master_use_gtid=slave_pos; START SLAVE. If the source has begun to count anew, set "
-                "gtid_slave_pos before the start");
+                last->text() +
+                ". It is refused. To go on from there, run STOP SLAVE, see that gtid_slave_pos has " +
+                last->text() + ", and run CHANGE MASTER TO master_use_gtid=slave_pos; START SLAVE");
   os::sleep(1s);  // with wsrep_restart_slave it tries again at once
   return true;
 }
@@ -91,7 +106,7 @@ bool source_position::is_repeated(const binlog_gtid& one) const {
 bool source_position::is_loaded() const { return !names_.is_whole || *names_.connections != nullptr; }
 
 // Without an engine the server has no table for it, and has said so.
-bool source_position::record(const binlog_gtid& one, const std::function<bool()>& apply) const {
+bool source_position::record(const binlog_gtid& one, const std::function<bool()>& apply) {
   if (!names_.is_whole) return apply();
   const std::uint64_t row = names_.next_row_number(*names_.state, one.origin.domain);
   void* engine = nullptr;
@@ -100,6 +115,7 @@ bool source_position::record(const binlog_gtid& one, const std::function<bool()>
     return false;
   }
   if (!apply()) return false;
+  note(one);
   if (engine != nullptr) names_.publish(*names_.state, row, &one, engine, nullptr);
   return true;
 }
@@ -141,14 +157,22 @@ void source_position::release() {
   });
 }
 
-void source_position::start_replication() const {
+void source_position::start_replication() {
   const local_session session(names_);
   bool is_replica = false, goes_by_files = false;
   const bool is_known = session.run("SHOW ALL SLAVES STATUS", [&](std::span<const char* const> connection) {
     is_replica = true;
     goes_by_files = goes_by_files || !goes_by_gtids(connection);
   });
-  if (goes_by_files && has_crashed_)
+  has_stale_files_ = goes_by_files && has_crashed_;
+  const auto note_row = [this](std::span<const char* const> row) {
+    if (const auto one = binlog_gtid::parse(row.front())) note(*one);
+  };
+  if (has_stale_files_ && !session.run("SELECT CONCAT_WS('-', domain_id, server_id, seq_no) FROM "
+                                       "mysql.gtid_slave_pos ORDER BY sub_id",
+                                       note_row))
+    host_.log(log_level::warning, "mysql.gtid_slave_pos cannot be read: " + session.failure());
+  if (has_stale_files_)
     return host_.log(
         log_level::error,
         "replication stays stopped: it goes by file positions, and after a crash these may lie before "

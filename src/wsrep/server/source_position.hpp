@@ -5,6 +5,7 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <optional>
 
@@ -25,13 +26,13 @@ class source_position {
   /// Of what the calling thread commits, if that comes from a source with GTIDs.
   [[nodiscard]] std::optional<binlog_gtid> of_this_session();
   /// The tables have that transaction already. It says so in the log.
-  [[nodiscard]] bool is_repeated(const binlog_gtid& one) const;
+  [[nodiscard]] bool is_repeated(const binlog_gtid& one);
 
   /// False while a starting server has not read the position from its tables.
   [[nodiscard]] bool is_loaded() const;
   /// By an applier, outside of a transaction. `apply` runs behind the write to the tables, and before the
   /// server's sessions see the new position. False where either fails.
-  [[nodiscard]] bool record(const binlog_gtid& one, const std::function<bool()>& apply) const;
+  [[nodiscard]] bool record(const binlog_gtid& one, const std::function<bool()>& apply);
   /// Before the server replays a transaction of its own replica thread: it has rolled the position back with
   /// it.
   void record_for_replay(const binlog_gtid& one) const;
@@ -42,7 +43,10 @@ class source_position {
   void release();
 
  private:
-  void start_replication() const;
+  void start_replication();
+  void note(const binlog_gtid& one);
+  /// The last of its origin that the tables have, if the replica's thread may not know of it.
+  [[nodiscard]] std::optional<binlog_gtid> last_unseen(const gtid_origin& from);
 
   const server& host_;
   const replication_exports& names_;
@@ -50,7 +54,10 @@ class source_position {
   struct {
     const void *domain = nullptr, *server = nullptr, *number = nullptr;
   } variables_;
+  std::mutex mutex_;
+  std::map<std::uint32_t, binlog_gtid> unseen_;  ///< by domain; under `mutex_`
   bool has_crashed_ = false;
+  std::atomic<bool> has_stale_files_{false};  ///< it goes by file positions, and has crashed
   std::atomic<bool> is_held_{false}, is_ending_{false};
   std::optional<os::thread> starting_;
 };

@@ -124,9 +124,23 @@ def by_files(cluster, given):
     source = follow(cluster, "no")
     first = cluster.servers[0]
     name, position, *_ = source.query("SHOW MASTER STATUS")[0]
+    with step("it connects again while its relay log is not yet applied"):
+        first.query("STOP SLAVE SQL_THREAD")
+        add(source, 10)
+        end = source.query("SHOW MASTER STATUS")[0][1]
+        wait("all is fetched",
+             lambda: end in first.query("SHOW SLAVE STATUS")[0])
+        first.query("STOP SLAVE")
+        first.query("START SLAVE IO_THREAD")
+        gtid = source.value("SELECT @@gtid_binlog_pos")
+        first.query(f"DO MASTER_GTID_WAIT('{gtid}', 20)")
+        first.query("START SLAVE")
+        wait("all is applied",
+             lambda: first.value(COUNT) == source.value(COUNT))
     with step("all are killed while it follows"):
         add(source, 300)
         await_equal(cluster, source)
+        last = source.value("SELECT @@gtid_binlog_pos")
         crash_all(cluster)
         wait("it says so", lambda: "replication stays stopped" in first.log())
     with step("what comes again is refused"):
@@ -134,9 +148,11 @@ def by_files(cluster, given):
                     f" master_log_pos={position}")
         first.query("START SLAVE")
         wait("it says so", lambda: "It is refused" in first.log())
-        await_equal(cluster, source)
+        demand("nothing is doubled", first.value(COUNT) == source.value(COUNT))
     with step("the advice works"):
-        for text in ("STOP SLAVE", "CHANGE MASTER TO master_use_gtid=slave_pos",
+        demand("it names the position", f"pos has {last}," in first.log())
+        for text in ("STOP SLAVE", f"SET GLOBAL gtid_slave_pos = '{last}'",
+                     "CHANGE MASTER TO master_use_gtid=slave_pos",
                      "START SLAVE"):
             first.query(text)
         add(source, 10)
