@@ -202,6 +202,9 @@ step chaos "servers chaos $minutes"
 step segments "servers chaos $minutes --layout segments"
 for k in 1 2 3; do step power-cuts-$k "servers chaos --cuts 100 --durable --cluster-rounds 10 --without ddl"; done
 step power-ddl "servers chaos --cuts 60 --durable --cluster-rounds 10"
+for k in 1 2 3; do
+  step power-replicas-$k "servers chaos --rounds 100 --durable --cluster-rounds 10 --replication --log-bin yes"
+done
 step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
 
 # ---- running them ----

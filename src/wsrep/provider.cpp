@@ -112,11 +112,12 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
     if (!node_.decide(&stays::accept_copy, at, node_.look_at_data()))
       return error(errc::refused, "it keeps its own data");
     auto taken = state.take(from, at);
-    drop_exposed_history();
-    if (taken)
-      here = *taken;
-    else
+    if (!taken) {
       node_.decide(&stays::lose_copy, taken.error().text);
+      return taken;
+    }
+    drop_exposed_history();
+    here = *taken;
     return taken;
   };
   return hooks;
@@ -168,7 +169,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
 
 // The donor wrote its file while that was copied.
 void provider::drop_exposed_history() const {
-  if (!exposed_history_.empty()) os::remove_file(exposed_history_);
+  const char* const* method = node_.host.names.sst_method;
+  const bool is_dump = method != nullptr && *method != nullptr && *method == std::string_view("mysqldump");
+  if (!exposed_history_.empty() && !is_dump) os::remove_file(exposed_history_);
 }
 
 std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables, bool is_apart) {

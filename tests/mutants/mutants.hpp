@@ -239,6 +239,9 @@
   M(provider_replay_into_skip, "goes on through a file in which the group has skipped")                     \
   M(provider_replay_void_skip, "forgets at a void skip while it rebuilds its index")                        \
   M(provider_id_is_other, "takes the id and the name of a member for two senders")                          \
+  M(provider_durable_source_lost, "appliers do not record the GTID of a source")                            \
+  M(provider_durable_source_again, "takes a transaction from its source that it has")                       \
+  M(provider_durable_logged_twice, "syncs its binary log, and not its prepares")                            \
   M(provider_durable_early_save, "saves a checkpoint before the disk has the tables")                       \
   M(provider_view_unsynced, "names the members of a view before the disk has that view")                    \
   M(provider_late_vote_blind, "excuses an error in what another server has in its tables")                  \
@@ -294,6 +297,8 @@
   M(durable_promise_ignored, "counts for an era below the one that it has promised")                        \
   M(durable_founds_unpromised, "founds without the promises of a quorum")                                   \
   M(durable_founds_without_copy, "founds from its own file, though another is higher")                      \
+  M(durable_damage_ignored, "counts a damaged file for what it has now")                                    \
+  M(durable_no_proof, "writes no proof of a sync")                                                          \
   M(durable_any_file_counts, "takes a new file under an old name for the keeper")                           \
   M(durable_told_committed, "calls a broadcast committed that may not be stored")                           \
   M(durable_orders_unbounded, "orders on while nothing is stored")                                          \

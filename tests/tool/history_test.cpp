@@ -1,4 +1,5 @@
 // `hauberk log`: what a history file has, said of one in use, of one at rest, and of damaged ones.
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -83,6 +84,51 @@ TEST_F(HistoryLog, AndTheDoctorNeedTheKeyOfAnEncryptedFile) {
     EXPECT_EQ(refused.code, 3);
     EXPECT_THAT(refused.out + refused.err, HasSubstr("is encrypted with another key"));
   }
+}
+
+TEST_F(HistoryLog, AFileInClearIsTakenOnlyWithANewKey) {
+  start(0, true);
+  nodes_[0]->write("a secret\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
+  nodes_[0]->send_signal(SIGTERM);
+  ASSERT_EQ(nodes_[0]->wait_exit(), 0);
+  const std::string key = dir_ / "history.key";
+  std::ofstream(key) << std::string(64, '1') << "\n";
+  more_ += "gcache.encryption_key_file=" + key + "\n";
+  write_config(0);
+  EXPECT_THAT(tool({"doctor", "--config", config(0)}).out, HasSubstr("history: encrypted with the key"));
+
+  std::filesystem::last_write_time(key, std::filesystem::last_write_time(key) - std::chrono::hours(25));
+  for (const char* command : {"doctor", "node"}) {
+    const said refused = tool({command, "--config", config(0)});
+    EXPECT_EQ(refused.code, 3);
+    EXPECT_THAT(refused.out + refused.err, HasSubstr("is not encrypted, and its key is older than a day"));
+  }
+}
+
+TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {
+  more_ += "pc.durable=yes\n";
+  write_config(0);
+  start(0, true);
+  nodes_[0]->write("one\ntwo\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 2; })) << nodes_[0]->err();
+  EXPECT_THAT(tool({"position", "--config", config(0)}).err, HasSubstr("is in use"));
+  nodes_[0]->send_signal(SIGKILL);
+  (void)nodes_[0]->wait_exit();
+
+  const std::string file = dir_ / "n1/hauberk.history";
+  EXPECT_THAT(log_of(file, "--messages").out, testing::ContainsRegex("one\n.*two\n"));
+  const auto found = nlohmann::json::parse(tool({"position", "--json", "--config", config(0)}).out);
+  EXPECT_GT(found["era"], 0);
+  EXPECT_EQ(found["position"], nlohmann::json::parse(log_of(file).out)["last"]);
+
+  const std::string further = found["history"].get<std::string>() + ":1000";
+  EXPECT_THAT(tool({"position", "--config", config(0), "--recovered", further}).out, HasSubstr(further));
+  // Who has forgotten a folder must not be told that the tables are all.
+  const said missing = tool({"position", "--config", config(0), "--recovered", further, "--options",
+                             "gcache.dir=" + std::string(dir_ / "n2")});
+  EXPECT_EQ(missing.code, 3) << missing.out;
+  EXPECT_THAT(missing.err, HasSubstr("n2/hauberk.history"));
 }
 
 }  // namespace

@@ -133,11 +133,13 @@ std::uint64_t history_file::delivered_bytes() const {
 void history_file::forget(position_t shared) {
   forget_now(shared,
              "this node has followed another history than its group, which was begun from a backup or from "
-             "other data");
+             "other data:");
 }
 
 void history_file::forget_behind_backup(position_t backup) {
-  forget_now(backup, "this node's state is a restored backup, and its history file is newer");
+  forget_now(backup,
+             "this node's state is a restored backup, and its history file is newer. Unless this is the only "
+             "node that was restored and others run,");
 }
 
 void history_file::forget_now(position_t shared, const std::string& why) {

@@ -139,19 +139,19 @@ result<void> write_anew(history_disk& old, const std::optional<tls::secret_key>&
 
 // Nothing on the disk can show that a file in clear is this node's own: who can write there can write
 // anything. The key lies elsewhere, and is new when encryption is turned on.
-result<void> check_clear_file(const settings& node) {
+result<void> check_clear_file(const std::string& path, const std::string& key) {
   constexpr auto new_for = std::chrono::hours(24);
-  const std::string& key = node.encryption.key_file;
   std::error_code unknown;
   if (std::filesystem::last_write_time(key, unknown) + new_for >
       std::filesystem::file_time_type::clock::now())
     return {};
   return error(
       errc::bad_file,
-      "the history file " + node.history_file +
+      "the history file " + path +
           " is not encrypted, and its key is older than a day, so somebody may have replaced that file. If "
           "you are turning encryption on, run 'touch " +
-          key + "' and start this node again. Otherwise remove the history file");
+          key +
+          "', or name a new copy of that key, and start this node again. Otherwise remove the history file");
 }
 
 }  // namespace
@@ -160,6 +160,9 @@ result<std::vector<std::string>> check_history_keys(const std::string& path, con
   const auto file = history_disk::open_to_read(path);
   const auto found = unlock(file ? file->get() : nullptr, path, keys);
   if (!found) return found.error();
+  if (found->wanted && file && !(*file)->is_encrypted() && (*file)->size() > 0) {
+    if (auto trusted = check_clear_file(path, keys.key_file); !trusted) return trusted.error();
+  }
   return found->warnings;
 }
 
@@ -178,9 +181,6 @@ result<void> prepare_history(const settings& node) {
   const auto keys = unlock(&file, path, node.encryption);
   if (!keys) return keys.error();
   const std::optional<tls::secret_key>& key = keys->wanted;
-  if (key && !file.is_encrypted() && file.size() > 0) {
-    if (auto trusted = check_clear_file(node); !trusted) return trusted;
-  }
   const bool changes_key = key.has_value() != file.is_encrypted() || keys->has_old_key;
   const std::uint64_t known = file.segment_bytes();
   if (!changes_key && key) {

@@ -167,7 +167,7 @@ result<void> history_writer::save_what_is_cut(const replica::view& by, position_
     return {};
   return save_lost(*ring_, shared,
                    "this node has messages that its group lacks, since that was forced, or a "
-                   "folder was restored",
+                   "folder was restored:",
                    settings_, keys_);
 }
 

@@ -57,7 +57,7 @@ result<void> save_lost(const history::ring& from, position_t shared, const std::
   auto done = copy_history(from, first, path, keys, node.log);
   const bool is_saved = done || std::rename(node.history_file.c_str(), path.c_str()) == 0;
   node.log(base::level::error,
-           fmt::format("{}: the group goes on without positions {} to {} of history {}, which may have been "
+           fmt::format("{} the group goes on without positions {} to {} of history {}, which may have been "
                        "acknowledged. ",
                        why, shared + 1, from.last(), to_string(from.history())) +
                (is_saved ? "What this node has of them is saved in " + path +

@@ -40,8 +40,6 @@ std::optional<recovered_position> position_of(std::string_view text) {
 // A state beyond a fork of the file's history was given up; one of an unknown history came with a later copy.
 result<reach> read_reach(const std::string& path, const std::string& key_file,
                          const recovered_position& state) {
-  if (std::error_code unknown; !state.history.is_nil() && !std::filesystem::exists(path, unknown) && !unknown)
-    return reach{state};
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -78,11 +76,13 @@ int run_position(const position_request& what) {
                       "--recovered: expected UUID:POSITION, as mariadbd --wsrep-recover prints it");
   const auto options = read_options(what.config_file, what.options);
   if (!options) return words.said(exit_code_of(options.error().code), options.error().text);
-  const std::string folder = *options->get("gcache.dir");
+  std::filesystem::path folder = *options->get("gcache.dir");
   if (folder.empty())
     return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");
-  const auto found = read_reach(folder + "/" + *options->get("gcache.name"),
-                                *options->get("gcache.encryption_key_file"), *state);
+  if (*options->get("node.profile") == "mariadb")  // it works in its data directory
+    folder = *options->get("node.state_dir") / folder;
+  const auto found =
+      read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state);
   if (!found) return words.said(bad_material, found.error().text);
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},

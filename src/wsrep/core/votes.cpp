@@ -15,7 +15,7 @@ constexpr std::size_t remembered_max = 1024;
 std::string how_it_went(const std::string& where, std::uint32_t code) {
   if (code == 0) return " succeeded " + where + ", and failed at most servers";
   return " failed " + where + " with error " + std::to_string(ballot::error_of(code)) +
-         ", and not so at other servers";
+         (ballot{code}.is_unlike_all() ? ", for a lack of space or memory" : ", and not so at other servers");
 }
 
 template <typename Map>

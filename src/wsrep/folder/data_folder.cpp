@@ -75,7 +75,7 @@ std::string data_folder::tables_folder() const {
   return host_.names.tables_folder != nullptr ? host_.names.tables_folder : host_.folder;
 }
 
-bool data_folder::is_full() const { return os::is_full(tables_folder()); }
+bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
 
 bool data_folder::note_sync(bool is_done, const std::string& what) {
   if (!is_done && !has_sync_failed_.exchange(true))

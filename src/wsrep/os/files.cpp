@@ -83,10 +83,9 @@ std::optional<bool> sync_redo_log() {
   return std::nullopt;
 }
 
-bool is_full(const std::string& folder) {
-  constexpr std::uintmax_t bytes_least = 8U << 20U;
+bool is_full(const std::string& folder, std::uint64_t bytes) {
   std::error_code unknown;
-  return fs::space(folder, unknown).available < bytes_least;
+  return fs::space(folder, unknown).available < bytes;
 }
 
 mapped_file::~mapped_file() {

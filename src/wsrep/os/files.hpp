@@ -29,8 +29,8 @@ bool remove_file(const std::string& path);
 [[nodiscard]] bool sync_volume(const std::string& folder);
 /// InnoDB's, on whichever volume it is. Nothing: this process does not have it open.
 [[nodiscard]] std::optional<bool> sync_redo_log();
-/// The volume of that folder has next to no room.
-[[nodiscard]] bool is_full(const std::string& folder);
+/// The volume of that folder has less room than that.
+[[nodiscard]] bool is_full(const std::string& folder, std::uint64_t bytes);
 
 /// A small file in memory: what is written there outlives the process, without a system call.
 class mapped_file {

@@ -72,33 +72,37 @@ std::optional<binlog_gtid> source_position::of_this_session() {
   return binlog_gtid{{*domain, static_cast<std::uint32_t>(*server)}, *number};
 }
 
-void source_position::note(const binlog_gtid& one) {
+void source_position::note(const unseen& one) {
   const std::lock_guard hold(mutex_);
-  unseen_[one.origin.domain] = one;
+  unseen_[one.last.origin.domain] = one;
 }
 
 // Sources of different server ids may share a domain, and then count each by itself.
-std::optional<binlog_gtid> source_position::last_unseen(const gtid_origin& from) {
+std::optional<source_position::unseen> source_position::unseen_from(const binlog_gtid& one) {
   const std::lock_guard hold(mutex_);
-  const auto found = unseen_.find(from.domain);
-  if (found == unseen_.end() || found->second.origin != from) return std::nullopt;
-  return found->second;
+  const auto found = unseen_.find(one.origin.domain);
+  if (found == unseen_.end() || found->second.last.origin != one.origin) return std::nullopt;
+  if (one.number <= found->second.last.number) return found->second;
+  unseen_.erase(found);
+  return std::nullopt;
 }
 
 // An operator who has set `gtid_slave_pos` back means it. But a replica that goes by file positions sets it
 // whenever it connects, to the place from where it fetches, which may lie before or behind the tables.
 bool source_position::is_repeated(const binlog_gtid& one) {
-  const std::optional<binlog_gtid> last = last_unseen(one.origin);
-  if (!last || last->number < one.number) return false;
+  const std::optional<unseen> had = unseen_from(one);
+  if (!had) return false;
   binlog_gtid shown;
   const bool is_set_back = !names_.last_of_domain(*names_.state, one.origin.domain, &shown) ||
                            shown.origin != one.origin || shown.number < one.number;
-  if (is_set_back && !has_stale_files_) return false;
-  host_.log(log_level::error,
-            "replication has brought transaction " + one.text() + " again, and the cluster has all up to " +
-                last->text() +
-                ". It is refused. To go on from there, run STOP SLAVE, see that gtid_slave_pos has " +
-                last->text() + ", and run CHANGE MASTER TO master_use_gtid=slave_pos; START SLAVE");
+  if (is_set_back && !had->has_stale_files) return false;
+  host_.log(
+      log_level::error,
+      fmt::format("replication has brought transaction {0} again, and the cluster has all up to {1}. It is "
+                  "refused. To go on from there, run STOP SLAVE, see that gtid_slave_pos has {1}, and run "
+                  "CHANGE MASTER TO master_use_gtid=slave_pos; START SLAVE. If the source has begun to count "
+                  "anew, restart this server instead",
+                  one.text(), had->last.text()));
   os::sleep(1s);  // with wsrep_restart_slave it tries again at once
   return true;
 }
@@ -115,7 +119,7 @@ bool source_position::record(const binlog_gtid& one, const std::function<bool()>
     return false;
   }
   if (!apply()) return false;
-  note(one);
+  note({one});
   if (engine != nullptr) names_.publish(*names_.state, row, &one, engine, nullptr);
   return true;
 }
@@ -164,15 +168,15 @@ void source_position::start_replication() {
     is_replica = true;
     goes_by_files = goes_by_files || !goes_by_gtids(connection);
   });
-  has_stale_files_ = goes_by_files && has_crashed_;
+  const bool has_stale_files = goes_by_files && has_crashed_;
   const auto note_row = [this](std::span<const char* const> row) {
-    if (const auto one = binlog_gtid::parse(row.front())) note(*one);
+    if (const auto one = binlog_gtid::parse(row.front())) note({*one, true});
   };
-  if (has_stale_files_ && !session.run("SELECT CONCAT_WS('-', domain_id, server_id, seq_no) FROM "
-                                       "mysql.gtid_slave_pos ORDER BY sub_id",
-                                       note_row))
+  if (has_stale_files && !session.run("SELECT CONCAT_WS('-', domain_id, server_id, seq_no) FROM "
+                                      "mysql.gtid_slave_pos ORDER BY sub_id",
+                                      note_row))
     host_.log(log_level::warning, "mysql.gtid_slave_pos cannot be read: " + session.failure());
-  if (has_stale_files_)
+  if (has_stale_files)
     return host_.log(
         log_level::error,
         "replication stays stopped: it goes by file positions, and after a crash these may lie before "

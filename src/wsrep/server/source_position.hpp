@@ -43,10 +43,16 @@ class source_position {
   void release();
 
  private:
+  /// The last transaction of a domain that the tables have, and that the replica's thread may not know of.
+  struct unseen {
+    binlog_gtid last;
+    bool has_stale_files = false;  ///< it goes by file positions, and has crashed
+  };
+
   void start_replication();
-  void note(const binlog_gtid& one);
-  /// The last of its origin that the tables have, if the replica's thread may not know of it.
-  [[nodiscard]] std::optional<binlog_gtid> last_unseen(const gtid_origin& from);
+  void note(const unseen& one);
+  /// Nothing if `one` lies behind it, which ends it.
+  [[nodiscard]] std::optional<unseen> unseen_from(const binlog_gtid& one);
 
   const server& host_;
   const replication_exports& names_;
@@ -54,10 +60,9 @@ class source_position {
   struct {
     const void *domain = nullptr, *server = nullptr, *number = nullptr;
   } variables_;
-  std::mutex mutex_;
-  std::map<std::uint32_t, binlog_gtid> unseen_;  ///< by domain; under `mutex_`
+  os::mutex mutex_;
+  std::map<std::uint32_t, unseen> unseen_;  ///< by domain; under `mutex_`
   bool has_crashed_ = false;
-  std::atomic<bool> has_stale_files_{false};  ///< it goes by file positions, and has crashed
   std::atomic<bool> is_held_{false}, is_ending_{false};
   std::optional<os::thread> starting_;
 };

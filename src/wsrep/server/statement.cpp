@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "wsrep/os/files.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -21,9 +23,18 @@ std::atomic<server_exports::error_hook>& servers_hook() {
   return hook;
 }
 
-// Errors about files have their cause only in the text.
+std::atomic<const char*>& tables_folder() {
+  static std::atomic<const char*> folder;
+  return folder;
+}
+
+// Errors about files have their cause only in the text. A table is also full at the limit of a session's
+// variable, which the other servers do not have. InnoDB grows a file by 64 MiB at most.
 bool is_of_machine(unsigned code, std::string_view text) {
-  constexpr auto of_machine = std::to_array<unsigned>({5, 20, 1021, 1037, 1038, 1041, 1114, 1135});
+  constexpr unsigned table_is_full = 1114;
+  if (code == table_is_full)
+    return tables_folder() != nullptr && os::is_full(tables_folder().load(), 72U << 20U);
+  constexpr auto of_machine = std::to_array<unsigned>({5, 20, 1021, 1037, 1041, 1135});
   constexpr auto of_files =
       std::to_array<unsigned>({1, 2, 3, 4, 21, 27, 1004, 1005, 1006, 1024, 1025, 1026, 1030});
   constexpr auto causes =
@@ -48,6 +59,7 @@ void note_error(unsigned code, const char* text, unsigned long flags) {
 void watch_for_machine_errors(const server_exports& names) {
   machine_error() = 0;
   if (names.on_error == nullptr || *names.on_error == note_error) return;
+  tables_folder() = names.tables_folder;
   servers_hook() = *names.on_error;
   std::atomic_ref(*names.on_error).store(note_error);
 }

@@ -43,6 +43,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     length.add_argument("--cuts", type=int, help="so many power cuts")
     add("--durable", action="store_true",
         help="pc.durable=yes, the default timeouts, and short rounds")
+    add("--replication", action="store_true",
+        help="n1 follows a source, and with a complete log it has a replica")
     add("--flush", type=int, choices=[0, 1, 2],
         help="of InnoDB; default: 1, and from the seed with --durable")
     add("--layout", choices=SERVERS,
@@ -129,6 +131,8 @@ class Run:
             raise
         finally:
             trial.load.end()
+            if trial.replication:
+                trial.replication.pause()
             self.returns += trial.returns
             if site.keep:
                 trial.write_history()

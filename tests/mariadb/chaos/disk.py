@@ -9,7 +9,8 @@ import time
 
 from .system import Broken, call
 
-SIZE = 1 << 30
+SIZE, PAGE = 1 << 30, 4096
+HISTORY = "hauberk.galera.cache"
 SHUT_DOWN, WITHOUT_FLUSH = 0x8004587D, 2  # EXT4_IOC_SHUTDOWN, and its flag
 
 
@@ -71,6 +72,19 @@ class Disk:
 
     def wipe(self) -> None:
         call("find", self.folder, "-mindepth", 1, "-delete")
+        self.sync()
+
+    def history(self) -> list[bytes]:
+        """The pages of the history file."""
+        with contextlib.suppress(FileNotFoundError), \
+                open(self.folder / HISTORY, "rb") as file:
+            return list(iter(lambda: file.read(PAGE), b""))
+        return []
+
+    def put_page(self, number: int, content: bytes) -> None:
+        with open(self.folder / HISTORY, "r+b") as file:
+            file.seek(number * PAGE)
+            file.write(content)
         self.sync()
 
     def copy_to(self, target: pathlib.Path) -> None:

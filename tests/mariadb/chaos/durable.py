@@ -385,7 +385,7 @@ def all_cases() -> Iterator[tuple[str, Case]]:
             binary_logs, Shape("three", True, "rsync", flush, sync))
     for name, flush in (("log-bin-order", 1), ("log-bin-hole", 2)):
         yield name, Case(prepared_out_of_order,
-                         Shape("three", True, "rsync", flush))
+                         Shape("three", True, "rsync", flush, 2 - flush))
     for method in ("rsync", "mariabackup"):
         shape = Shape("three", False, method, 2)
         for name, test in (

@@ -1,5 +1,6 @@
 # The faults. Each leaves things broken, until `Stage.mend`.
 import contextlib
+import itertools
 import signal
 import time
 from collections.abc import Callable
@@ -9,6 +10,7 @@ from client import Lost, SqlError
 
 from . import segments
 from .checker import Finding
+from .disk import PAGE
 from .logs import Logs
 from .members import Database
 from .recovery import comes_back, describe, takes_writes
@@ -81,6 +83,35 @@ def majority_back(stage: Stage) -> None:
                              - max(one.launched for one in back))
         stage.tell(f"writable after {stage.returns[-1]:.2f} s")
     stage.lead_in()
+
+
+def bad_disk(stage: Stage) -> None:
+    """One misses commits. All lose power, and n2 a page of those commits.
+
+    The manual excepts damage to a sync whose proof is still on its way.
+    """
+    site, bad = stage.site, stage.site.servers[1]
+    before = bad.disk.history()
+    stage.crash([stage.dice.choice(
+        [one for one in site.members if one is not bad])], is_power_cut=True)
+    stage.lead_in(stage.dice.uniform(0.2, 2))
+    site.network.cut(itertools.permutations(site.network.names, 2))
+    time.sleep(0.3)
+    stage.crash([one for one in site.members if one.is_up()], True)
+    after = bad.disk.history()
+    before += [b""] * (len(after) - len(before))
+    changed = [number for number, page in enumerate(after)
+               if any(page) and page != before[number]]
+    if not changed:
+        return
+    number = stage.dice.choice([changed[-1], stage.dice.choice(changed)])
+    kind, page = stage.dice.choice([
+        ("zeros", bytes(PAGE)), ("noise", stage.dice.randbytes(PAGE)),
+        ("stale", before[number].ljust(PAGE, b"\0"))])
+    bad.disk.put_page(number, page)
+    stage.tell(f"{kind} in page {number} of {bad.name}")
+    stage.counts["damaged-pages"] += 1
+    stage.may_need_copy = True
 
 
 def pause(stage: Stage) -> None:
@@ -253,6 +284,7 @@ CUTS = {
     "cut-two": Fault(cut_two, 2),
     "cut-all": Fault(cut_all, 3),
     "majority-back": Fault(majority_back, 4, can_follow=False),
+    "bad-disk": Fault(bad_disk, 3, can_follow=False),
 }
 # What a cluster in two segments gets besides.
 SEGMENTS = {

@@ -48,9 +48,12 @@ class Shape:
     method: str
     flush: int = 1  # innodb_flush_log_at_trx_commit
     sync_binlog: int = 1
+    is_durable: bool = False
 
     def has_complete_log(self) -> bool:
-        return self.has_log_bin and self.flush == self.sync_binlog == 1
+        """With `sync_binlog=1` a durable server sets its flush to 1."""
+        return (self.has_log_bin and self.sync_binlog == 1
+                and (self.flush == 1 or self.is_durable))
 
     def config(self) -> str:
         # In a small pool InnoDB evicts pages, and syncs its log for that.
@@ -76,7 +79,9 @@ class Site(Cluster):
 
     def __init__(self, given: argparse.Namespace, shape: Shape,
                  own_options: str = OPTIONS) -> None:
-        self.shape, self.tool = shape, given.tool
+        self.shape = dataclasses.replace(shape,
+                                         is_durable=DURABLE in own_options)
+        self.tool = given.tool
         self.is_galera = is_galera(given.provider)
         self.network = Network()
         self.members: list[Service] = []

@@ -15,6 +15,7 @@ from .history import Lists, Outcome
 from .load import Load
 from .logs import Logs
 from .recovery import comes_back, describe, recover
+from .replication import Replication
 from .service import names
 from .site import Site
 from .stage import Stage
@@ -32,6 +33,8 @@ class Trial:
         self.judged = 0  # so much of the history was in earlier rounds
         self.reported: set[Finding] = set()
         self.returns: list[float] = []  # as a stage has them
+        self.replication = (Replication(site, given.patience)
+                            if given.replication else None)
 
     def begin(self) -> None:
         site = self.site
@@ -42,7 +45,7 @@ class Trial:
             for one in site.members:
                 one.bring_up()
             if comes_back(site, 120):
-                return
+                return self.replication.begin() if self.replication else None
         raise Broken(f"the cluster does not start: {describe(site)}")
 
     def play_round(self, number: int) -> tuple[list[str], list[Finding],
@@ -54,6 +57,8 @@ class Trial:
         stage = Stage(site, self.load, random.Random(f"{self.seed} {number}"),
                       patience, is_brief=self.given.durable)
         self.load.run()
+        if self.replication:
+            self.replication.run()
         stage.nap(*(0.1, 0.5) if self.given.durable else (0.5, 1))
         play(stage, self.given.faults)
         is_back, found = recover(site, patience)
@@ -94,6 +99,9 @@ class Trial:
             for one in self.site.servers:
                 self.site.note(f"{one.name}: {one.threads()}")
             return [Finding("hanging", f"{hanging}; {describe(self.site)}")]
+        if self.replication and (found := self.replication.judge(
+                self.site.servers[0] in logs.joiners())):
+            return found
         end = time.monotonic() + self.given.patience
         while True:
             try:

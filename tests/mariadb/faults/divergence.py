@@ -1,5 +1,7 @@
 # One server that differs from the others in what it says, or in what it has.
 import contextlib
+import shutil
+import subprocess
 import time
 
 from client import SqlError
@@ -114,24 +116,39 @@ def leaves_and_returns(cluster, server):
         demand("it got a full copy", cluster.full_copies() == copies + 1)
 
 
+@contextlib.contextmanager
+def small_volume(cluster, server, free):
+    data, aside = server.folder / "data", server.folder / "aside"
+    server.stop()
+    data.rename(aside)
+    data.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "small", data], check=True)
+    try:
+        subprocess.run(["cp", "-a", f"{aside}/.", data], check=True)
+        server.start()
+        cluster.wait_synced()
+        subprocess.run(["mount", "-o", f"remount,size={shutil.disk_usage(data).used + free}", data], check=True)
+        yield
+    finally:
+        subprocess.run(["umount", "--lazy", data], check=True)
+
+
 @fault("no-room", "DDL that two servers have no room for stays, although they ignore errors of DDL")
 def no_room(cluster, given):
-    first, *others = cluster.servers
+    first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v CHAR(200))")
     first.query("INSERT INTO hauberk.wide SELECT seq, '' FROM hauberk.seq_1_to_2000")
-    for one in others:
-        one.stop()
-        one.restart("--max-heap-table-size=16K")
+    with step("a limit that only the statement's own server lifts is no lack of room"):
+        second.stop()
+        second.restart("--max-heap-table-size=16K")
         cluster.wait_synced()
-    with step("it fails at all: all stay"):
-        try:
-            first.query("SET STATEMENT max_heap_table_size=16384 FOR ALTER TABLE hauberk.wide ENGINE=MEMORY")
-            demand("it fails", False)
-        except SqlError:
-            first.query("DELETE FROM hauberk.wide WHERE id = 1")
+        first.query("SET STATEMENT max_heap_table_size=16777216 FOR ALTER TABLE hauberk.wide ENGINE=MEMORY")
+        first.query("ALTER TABLE hauberk.wide ENGINE=InnoDB")
         cluster.check_equal()
-    with step("it succeeds at one: the others leave"):
-        first.query("ALTER TABLE hauberk.wide ENGINE=MEMORY")
+        demand("n2 has met that limit", "is full" in second.log())
+    with small_volume(cluster, second, 100 << 20), small_volume(cluster, third, 100 << 20), \
+            step("it succeeds at one: the others leave"):
+        first.query("ALTER TABLE hauberk.wide ADD w LONGBLOB AS (REPEAT('x', 70000)) STORED")
         first.wait_synced(1)
-        for one in others:
-            demand(f"{one.name} says why", "failed here with error 1114" in one.log())
+        for one in (second, third):
+            demand(f"{one.name} says why", "for a lack of space or memory" in one.log())

@@ -24,7 +24,7 @@ def shown(cluster, path):
 
 
 @fault("lost-file", "what force leaves out is saved, and outlives the SST",
-       options="pc.durable=yes", method="mariabackup")
+       options="pc.durable=yes;gcache.dir=./", method="mariabackup")
 def lost_file(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.late (a VARCHAR(20) PRIMARY KEY)")

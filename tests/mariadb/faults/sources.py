@@ -157,3 +157,10 @@ def by_files(cluster, given):
             first.query(text)
         add(source, 10)
         await_equal(cluster, source)
+    with step("the source begins to count anew"):
+        first.query("STOP SLAVE")
+        source.query("RESET MASTER")
+        first.query("SET GLOBAL gtid_slave_pos = ''")
+        first.query("START SLAVE")
+        add(source, 1)
+        await_equal(cluster, source)

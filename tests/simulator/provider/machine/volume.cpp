@@ -54,7 +54,7 @@ bool sync_volume(const std::string& /*folder*/) {
   return true;
 }
 
-bool is_full(const std::string& /*folder*/) { return disk().is_full; }
+bool is_full(const std::string& /*folder*/, std::uint64_t /*bytes*/) { return disk().is_full; }
 
 std::optional<bool> sync_redo_log() {
   wait_for_disk();
