@@ -87,6 +87,7 @@ TEST_F(HistoryLog, AndTheDoctorNeedTheKeyOfAnEncryptedFile) {
 }
 
 TEST_F(HistoryLog, AFileInClearIsTakenOnlyWithANewKey) {
+  write_config(0);
   start(0, true);
   nodes_[0]->write("a secret\n");
   ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();

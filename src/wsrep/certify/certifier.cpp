@@ -18,6 +18,7 @@ void each_path(const wire::Message& said, Then then) {
 
 void certifier::start(position_t after) {
   forget(after);
+  alone_ = after;
   is_whole_ = false;
 }
 

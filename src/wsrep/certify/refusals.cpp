@@ -4,12 +4,6 @@
 #include <utility>
 
 namespace hauberk::wsrep {
-namespace {
-
-/// A server that has long said nothing does not tell of what others have told since.
-constexpr position_t told_max = 32'768;
-
-}  // namespace
 
 // ---- to tell ----
 

@@ -17,6 +17,9 @@ namespace hauberk::wsrep {
 /// What this server has judged, or knows from others. Safe from any thread.
 class refusals_to_tell {
  public:
+  /// A server that has long said nothing does not tell of what others have told since.
+  static constexpr position_t told_max = 32'768;
+
   /// The newest of it outlives the process there: see `judged_page::use`.
   void keep_in(void* page) noexcept { page_.use(page); }
 

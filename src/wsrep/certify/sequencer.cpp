@@ -35,7 +35,7 @@ wire::Stand sequencer::stand() const {
 void sequencer::take(const ordered& one, const received_set& got, std::span<const std::byte> payload) {
   if (is_over_) return;
   newest_ = one.at;
-  if (!first_set_at_ && !got.is_note()) first_set_at_ = one.at;
+  if (cut_at_ && !got.is_note()) untold_.push_back(one.at);
   if (got.said.answers() != 0) others_.hear(one.at, one.sender, one.is_mine, got.said);
   if (got.said.has_skip()) hear_skip(one, got.said.skip());
   if (!certifier_.is_whole()) heard_.hear(got.said);
@@ -110,7 +110,37 @@ void sequencer::go_on() {
   if (!kept_.empty()) find_way_out();
 }
 
+// Another server may have newer tables, and no index. So this one finds the verdicts on what it holds back,
+// and answers with them. That uses the index up: it goes by these verdicts, too.
+void sequencer::judge_ahead() {
+  const auto has_skip = [](const kept& each) {
+    const auto* const one = std::get_if<kept_message>(&each);
+    received_set got;
+    return one != nullptr && (!read(one->payload.bytes, got) || got.said.has_skip());
+  };
+  if (newest_ - last_ > refusals_to_tell::told_max) return;
+  sender_numbers senders = senders_;
+  for (const kept& each : std::ranges::subrange(kept_.begin(), std::ranges::find_if(kept_, has_skip))) {
+    const auto* const none = std::get_if<filler>(&each);
+    const view* const then = none != nullptr && none->past ? &*none->past : std::get_if<view>(&each);
+    if (then != nullptr && then->primary && !then->joined.empty()) {
+      certifier_.forget(then->start);
+      senders.forget();
+      senders.learn(*then);
+    }
+    const auto* const one = std::get_if<kept_message>(&each);
+    received_set got;
+    if (one == nullptr || !read(one->payload.bytes, got) || got.is_note()) continue;
+    const verdict made =
+        certifier_.judge(one->at, senders.number_of(one->sender, got.said.lapses()), got.said).what;
+    if (made == verdict::unknown) break;
+    known_.note(one->at, made != verdict::passed);
+  }
+  certifier_.start(last_);
+}
+
 void sequencer::answer() {
+  if (cut_at_ && is_stuck() && certifier_.is_whole()) judge_ahead();
   answered_ = stand();
   known_.answer(view_, answered_, void_from().value_or(1) - 1);
   if (!note_ && (!is_alone_ || answered_ != wire::SOUND)) note_.emplace();
@@ -151,14 +181,20 @@ void sequencer::find_way_out() {
 
 // A server finishes a change of the schema on its disk before it acknowledges anything behind it. So if the
 // newest tables lack its position, all from there on is void. If they have it, nothing is.
-std::optional<position_t> sequencer::void_from() const {
+std::optional<position_t> sequencer::void_from() {
   if (!cut_at_) return std::nullopt;
   const position_t from = *cut_at_ <= last_ ? newest_ + 1 : std::min(*cut_at_, newest_ + 1);
-  const bool can_judge = certifier_.is_whole() || from <= first_set_at_.value_or(from);
+  while (!untold_.empty() && verdict_told(untold_.front()).has_value()) untold_.pop_front();
+  const bool can_judge = certifier_.is_whole() || untold_.empty() || from <= untold_.front();
   return can_judge ? std::optional(from) : std::nullopt;
 }
 
 // ---- in order ----
+
+std::optional<bool> sequencer::verdict_told(position_t at) const {
+  const std::optional<bool> told = heard_.is_refused(at);
+  return told ? told : known_.is_refused(at);
+}
 
 void sequencer::advance(position_t at, bool is_refused) {
   last_ = at;
@@ -183,13 +219,9 @@ bool sequencer::handle(const ordered& one, const received_set& got) {
     to_.take_note(one, got);
     return true;
   }
-  std::optional<bool> is_refused;
-  if (!certifier_.is_whole()) {
-    is_refused = heard_.is_refused(one.at);
-    if (!is_refused) is_refused = known_.is_refused(one.at);
-  }
+  const std::optional<bool> told = certifier_.is_whole() ? std::nullopt : verdict_told(one.at);
   const judgement made =
-      certifier_.judge(one.at, senders_.number_of(one.sender, got.said.lapses()), got.said, is_refused);
+      certifier_.judge(one.at, senders_.number_of(one.sender, got.said.lapses()), got.said, told);
   if (made.what == verdict::unknown) return false;
   advance(one.at, made.what != verdict::passed);
   to_.take_set(one, got, made);
@@ -260,6 +292,7 @@ void sequencer::skip(const ordered& one, const received_set& got) {
   enter(shown);
   is_in_last_view_ ? to_.take_view(shown) : to_.take_past_view(shown);
   cut_at_.reset();
+  untold_.clear();
   others_.expect_no_more();
   if (std::exchange(is_apart_, false)) to_.set_apart(false);
 }

@@ -126,7 +126,9 @@ class sequencer {
   void go_on();
   void answer();
   void find_way_out();
-  [[nodiscard]] std::optional<position_t> void_from() const;
+  void judge_ahead();
+  [[nodiscard]] std::optional<bool> verdict_told(position_t at) const;
+  [[nodiscard]] std::optional<position_t> void_from();
   /// A skip of its own lets a server that is apart go on.
   [[nodiscard]] bool is_stuck() const { return is_apart_ && skips_.empty(); }
 
@@ -161,9 +163,9 @@ class sequencer {
   std::map<position_t, position_t> skips_;  // from the first up to the second
   view last_view_;                          // that was handed on, or skipped
   bool is_in_last_view_ = false;
-  std::optional<position_t> cut_at_;        // see `cut_change`
-  std::optional<position_t> first_set_at_;  // of the first transaction that was received
-  std::uint64_t skipped_for_ = 0;           // the view for which this server has sent one
+  std::optional<position_t> cut_at_;  // see `cut_change`
+  std::deque<position_t> untold_;     // with `cut_at_`: transactions whose verdicts it may lack
+  std::uint64_t skipped_for_ = 0;     // the view for which this server has sent one
 
   std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none
   bool is_alone_ = false;   // in that
