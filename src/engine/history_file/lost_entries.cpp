@@ -26,10 +26,10 @@ bool has_message(const history::ring& in, position_t first) {
 
 // It ends as the name of the history file does, which the scripts that copy a database leave alone.
 std::string lost_path(const std::string& history_file, position_t first) {
-  const std::filesystem::path own = std::filesystem::path(history_file).lexically_normal();
+  std::error_code unknown;
+  const std::filesystem::path own = std::filesystem::absolute(history_file, unknown).lexically_normal();
   const std::string stem =
       fmt::format("lost-{}-{}", base::utc_text(std::time(nullptr), "%Y%m%dT%H%M%SZ"), first);
-  std::error_code unknown;
   for (std::string more;; more += '+') {
     const std::filesystem::path path = own.parent_path() / (stem + more + "." + own.filename().string());
     if (!std::filesystem::exists(path, unknown)) return path;

@@ -82,6 +82,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_replicas(replication.last_of_domain, "_ZN15rpl_slave_state14domain_to_gtidEjP8rpl_gtid");
   want_for_replicas(replication.next_row_number, "_ZN15rpl_slave_state11next_sub_idEj");
   want_for_replicas(replication.record, "_ZN15rpl_slave_state11record_gtidEP3THDPK8rpl_gtidybbPPv");
+  want_for_replicas(replication.commit, "_Z12trans_commitP3THD");
   want_for_replicas(replication.publish,
                     "_ZN15rpl_slave_state17update_state_hashEyP8rpl_gtidPvP14rpl_group_info");
   want_for_replicas(replication.begin_thread, "my_thread_init");

@@ -43,6 +43,7 @@ struct replication_exports {
   std::uint64_t (*next_row_number)(void* state, std::uint32_t domain) = nullptr;
   int (*record)(void* state, void* session, const binlog_gtid* one, std::uint64_t row, bool is_in_transaction,
                 bool is_in_statement, void** engine) = nullptr;
+  bool (*commit)(void* session) = nullptr;  ///< true: it has failed
   void (*publish)(void* state, std::uint64_t row, const binlog_gtid* one, void* engine,
                   void* group) = nullptr;
 

@@ -109,12 +109,15 @@ bool source_position::is_repeated(const binlog_gtid& one) {
 
 bool source_position::is_loaded() const { return !names_.is_whole || *names_.connections != nullptr; }
 
-// Without an engine the server has no table for it, and has said so.
+// Without an engine the server has no table for it, and has said so. The write leaves InnoDB registered with
+// the session: the next transaction would begin with a commit, at its own position and with a GTID.
 bool source_position::record(const binlog_gtid& one, const std::function<bool()>& apply) {
   if (!names_.is_whole) return apply();
   const std::uint64_t row = names_.next_row_number(*names_.state, one.origin.domain);
   void* engine = nullptr;
-  if (names_.record(*names_.state, host_.names.own_session(), &one, row, false, false, &engine) != 0) {
+  void* const session = host_.names.own_session();
+  if (names_.record(*names_.state, session, &one, row, false, false, &engine) != 0 ||
+      names_.commit(session)) {
     host_.log(log_level::error, "GTID " + one.text() + " cannot be written to mysql.gtid_slave_pos");
     return false;
   }

@@ -138,11 +138,11 @@ def no_room(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v CHAR(200))")
     first.query("INSERT INTO hauberk.wide SELECT seq, '' FROM hauberk.seq_1_to_2000")
-    with step("a limit that only the statement's own server lifts is no lack of room"):
+    with step("the limit of a variable is no lack of room"):
         second.stop()
         second.restart("--max-heap-table-size=16K")
         cluster.wait_synced()
-        first.query("SET STATEMENT max_heap_table_size=16777216 FOR ALTER TABLE hauberk.wide ENGINE=MEMORY")
+        first.query("ALTER TABLE hauberk.wide ENGINE=MEMORY")
         first.query("ALTER TABLE hauberk.wide ENGINE=InnoDB")
         cluster.check_equal()
         demand("n2 has met that limit", "is full" in second.log())

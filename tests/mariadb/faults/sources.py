@@ -15,6 +15,11 @@ wsrep_provider=none
 server_id=4
 log_bin=binlog
 binlog_format=MIXED"""
+GTID_MODE = """server_id=1
+log_bin=binlog
+log_slave_updates=ON
+wsrep_gtid_mode=ON
+wsrep_gtid_domain_id=77"""
 COUNT = "SELECT v FROM e.a WHERE id = 0"
 ADD = "UPDATE e.a SET v = v + 1 WHERE id = 0"
 
@@ -164,3 +169,15 @@ def by_files(cluster, given):
         first.query("START SLAVE")
         add(source, 1)
         await_equal(cluster, source)
+
+
+@fault("source-gtid-mode", "a source's transactions use no GTID of the cluster",
+       options="pc.durable=yes", config=GTID_MODE)
+def with_gtid_mode(cluster, given):
+    source = follow(cluster, "slave_pos")
+    add(source, 10)
+    await_equal(cluster, source)
+    cluster.servers[0].query("UPDATE e.a SET v = 1 WHERE id = 1")
+    logged = {one.value("SELECT @@gtid_binlog_pos", sync=True)
+              for one in cluster.servers}
+    demand(f"all have the same GTIDs: {logged}", len(logged) == 1)

@@ -2,6 +2,7 @@
 //   hauberk_provider_sim --from N --seeds K [--jobs J] [--mutant NAME]
 //   hauberk_provider_sim --seed N --trace
 // With --no-replay no server recovers from its history file. With --durable the group has pc.durable=yes.
+// --sound-disks is --durable without damage to history files.
 //
 // A server that crashes frees nothing. So the seeds run in child processes, a few in each.
 #include <sys/mman.h>
@@ -44,12 +45,16 @@ std::optional<command> parse(const std::vector<std::string_view>& words) {
   command made;
   const std::map<std::string_view, std::uint64_t*> numbers{
       {"--seed", &made.from}, {"--from", &made.from}, {"--seeds", &made.seeds}, {"--jobs", &made.jobs}};
+  const std::map<std::string_view, provider::trial_kind> kinds{
+      {"--no-replay", provider::trial_kind::no_replay},
+      {"--durable", provider::trial_kind::durable},
+      {"--sound-disks", provider::trial_kind::sound_disks}};
   for (auto word = words.begin(); word != words.end(); ++word) {
     const std::string_view key = *word;
     if (key == "--trace") {
       made.is_traced = true;
-    } else if (key == "--no-replay" || key == "--durable") {
-      made.kind = key == "--durable" ? provider::trial_kind::durable : provider::trial_kind::no_replay;
+    } else if (kinds.contains(key)) {
+      made.kind = kinds.at(key);
       made.flag = key;
     } else if (++word == words.end()) {
       return std::nullopt;
@@ -134,7 +139,7 @@ int main(int count, char** words) {
   if (!how) {
     std::cerr
         << "usage: hauberk_provider_sim --from N --seeds K [--jobs J] [--mutant NAME] | --seed N --trace; "
-           "[--no-replay | --durable]\n";
+           "[--no-replay | --durable | --sound-disks]\n";
     return 2;
   }
   std::cout << std::unitbuf;

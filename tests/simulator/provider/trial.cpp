@@ -94,7 +94,8 @@ class trial {
       servers_.emplace_back(site_, i, drawn_.has_arbitrator && i + 1 == drawn_.machines);
     is_starting_.resize(drawn_.machines);
     draw_servers();
-    if (kind == trial_kind::durable) draw_keepers();
+    if (kind >= trial_kind::durable) draw_keepers();
+    if (kind == trial_kind::sound_disks) bad_disk_.reset();
     if (kind == trial_kind::usual && seed % 3 != 0) draw_replay();
   }
 

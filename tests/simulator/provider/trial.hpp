@@ -11,8 +11,9 @@ namespace hauberk::simulator::provider {
 
 enum class trial_kind : std::uint8_t {
   usual,
-  no_replay,  ///< no server recovers from its history file
-  durable,    ///< with `pc.durable=yes`
+  no_replay,    ///< no server recovers from its history file
+  durable,      ///< with `pc.durable=yes`
+  sound_disks,  ///< the same, and no history file is damaged
 };
 
 struct trial_result {

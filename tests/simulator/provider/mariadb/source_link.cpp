@@ -86,6 +86,7 @@ void* source_link::find_symbol(const std::string& name) {
       {"_ZN15rpl_slave_state17update_state_hashEyP8rpl_gtidPvP14rpl_group_info",
        address_of(+[](void* /*state*/, std::uint64_t /*row*/, const binlog_gtid* one, void* /*engine*/,
                       void* /*group*/) { own_link().published_ = one->number; })},
+      {"_Z12trans_commitP3THD", address_of(+[](void* /*session*/) { return false; })},
       {"my_thread_init", address_of(+[] { return false; })},
       {"my_thread_end", address_of(+[] {})},
       {"server_mysql_init", address_of(+[](void* /*client*/) -> void* { return &own_link(); })},
