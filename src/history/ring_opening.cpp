@@ -28,8 +28,7 @@ result<two_copies::found> ring::load(std::uint64_t bytes) {
   auto labels = labels_.read();
   if (!labels) return labels;
   if (auto done = load_segments(labels->sound_copies > 0); !done) return done.error();
-  const auto proofs =
-      labels->sound_copies > 0 ? proofs_.read() : result<two_copies::found>(two_copies::found());
+  auto proofs = labels->sound_copies > 0 ? proofs_.read() : result<two_copies::found>(two_copies::found());
   if (!proofs) return proofs;
   proof_ = sync_proof::from(proofs->content);
   is_end_damaged_ = newest_number_ < std::max(labels_.synced_segment(), proof_.segment);

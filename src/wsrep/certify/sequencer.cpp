@@ -113,14 +113,9 @@ void sequencer::go_on() {
 // Another server may have newer tables, and no index. So this one finds the verdicts on what it holds back,
 // and answers with them. That uses the index up: it goes by these verdicts, too.
 void sequencer::judge_ahead() {
-  const auto has_skip = [](const kept& each) {
-    const auto* const one = std::get_if<kept_message>(&each);
-    received_set got;
-    return one != nullptr && (!read(one->payload.bytes, got) || got.said.has_skip());
-  };
   if (newest_ - last_ > refusals_to_tell::told_max) return;
   sender_numbers senders = senders_;
-  for (const kept& each : std::ranges::subrange(kept_.begin(), std::ranges::find_if(kept_, has_skip))) {
+  for (const kept& each : kept_) {
     const auto* const none = std::get_if<filler>(&each);
     const view* const then = none != nullptr && none->past ? &*none->past : std::get_if<view>(&each);
     if (then != nullptr && then->primary && !then->joined.empty()) {
@@ -130,7 +125,9 @@ void sequencer::judge_ahead() {
     }
     const auto* const one = std::get_if<kept_message>(&each);
     received_set got;
-    if (one == nullptr || !read(one->payload.bytes, got) || got.is_note()) continue;
+    if (one == nullptr) continue;
+    if (!read(one->payload.bytes, got) || got.said.has_skip()) break;
+    if (got.is_note()) continue;
     const verdict made =
         certifier_.judge(one->at, senders.number_of(one->sender, got.said.lapses()), got.said).what;
     if (made == verdict::unknown) break;
