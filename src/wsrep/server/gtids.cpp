@@ -93,9 +93,10 @@ void gtids::go_on_as_member(const recovered_position& at) const {
                                  "set it here with SET GLOBAL");
   counter_.set_domain(domain);
   counter_.read_again();
-  // Without a GTID in the tables it has asked its binary log, which lacks statements that failed.
+  // Without a GTID in the tables it has asked its binary log, which lacks statements that failed, or is
+  // empty.
   if (remembered_ && remembered_->rested_at == word_for(at) &&
-      counter_.in_tables().value_or(binlog_gtid{}).number < remembered_->last.number)
+      counter_.in_tables().value_or(binlog_gtid{}).number <= remembered_->last.number)
     static_cast<void>(counter_.set(remembered_->last));
 }
 

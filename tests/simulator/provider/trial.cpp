@@ -47,7 +47,7 @@ layout draw_layout(base::random& chance, trial_kind kind) {
   made.machines = pick<std::size_t>(chance, {2, 2, 3, 3, 3, 3, 3, 4, 5});
   made.has_arbitrator = made.machines < 5 && chance.percent(35);
   made.ignores_split =
-      made.machines == 2 && !made.has_arbitrator && kind != trial_kind::durable && chance.percent(20);
+      made.machines == 2 && !made.has_arbitrator && kind < trial_kind::durable && chance.percent(20);
   made.settings.suspect_timeout = 500ms;
   made.settings.keepalive_period = 150ms;
   made.settings.inactive_timeout = made.settings.peer_timeout = 1500ms;
@@ -402,8 +402,10 @@ class trial {
     storage& at = one.database()->store();
     at.next_mishap = pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success});
     has_had_lone_success_ = has_had_lone_success_ || at.next_mishap == mishap::lone_success;
+    // After a failed sync the only copy of the tables rightly waits for an operator.
+    const bool is_only_copy = drawn_.machines == (drawn_.has_arbitrator ? 2U : 1U);
     if (at.next_mishap == mishap::none)
-      (chance_.percent(50) ? one.disk.is_full : one.disk.fails_a_sync) = true;
+      (chance_.percent(50) || is_only_copy ? one.disk.is_full : one.disk.fails_a_sync) = true;
     if (mariadb* const other = servers_[any()].database()) other->run(statement::failing_alter);
     time().after(1s, [&one, &at] {
       at.next_mishap = mishap::none;

@@ -102,6 +102,14 @@ TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
     start();
     EXPECT_EQ(played.counter.text(), "7-3-61");
   }
+  // Nor does the server id of a cluster get lost that has logged nothing yet.
+  std::filesystem::remove(file);
+  played = {};
+  played.tables = {{7, 3}, 0};
+  start().rest({});
+  played.tables = {};
+  start();
+  EXPECT_EQ(played.counter.text(), "7-3-0");
 }
 
 TEST_F(Gtids, DomainZeroInTheTablesYieldsToTheConfigurationWithAWarning) {
