@@ -56,8 +56,15 @@ bool rollbacks::end(std::uint64_t transaction) {
   return !found.empty() && found.mapped().is_known;
 }
 
-std::set<std::uint64_t> rollbacks::take_unapplied() {
+void rollbacks::note_unknown_end(std::uint64_t transaction) {
   const std::lock_guard hold(mutex_);
+  unknown_ends_.insert(transaction);
+}
+
+std::optional<std::set<std::uint64_t>> rollbacks::take_unapplied() {
+  const std::lock_guard hold(mutex_);
+  if (std::ranges::any_of(unknown_ends_, [&](std::uint64_t one) { return unapplied_.contains(one); }))
+    return std::nullopt;
   return std::exchange(unapplied_, {});
 }
 
@@ -69,6 +76,7 @@ bool rollbacks::has_unapplied() {
 void rollbacks::note_applied(std::uint64_t transaction) {
   const std::lock_guard hold(mutex_);
   unapplied_.erase(transaction);
+  unknown_ends_.erase(transaction);
 }
 
 bool rollbacks::await(os::instant until) {

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "wsrep/commit/sender.hpp"
@@ -28,8 +29,11 @@ class rollbacks {
   void lose_sent();
   /// All were told. True: this server has to roll back, too.
   bool end(std::uint64_t transaction);
-  /// Those whose parts this server may still have, once: it is about to drop them.
-  [[nodiscard]] std::set<std::uint64_t> take_unapplied();
+  /// Its last part is lost with the group, and may have passed there. The server rolls it back all the same.
+  void note_unknown_end(std::uint64_t transaction);
+  /// Those whose parts this server may still have, once: it is about to drop them. Nothing if one of them may
+  /// yet commit.
+  [[nodiscard]] std::optional<std::set<std::uint64_t>> take_unapplied();
   [[nodiscard]] bool has_unapplied();
   void note_applied(std::uint64_t transaction);
   /// Waits until those that are on their way now have come back. False: one has not by that time.
@@ -48,7 +52,7 @@ class rollbacks {
   os::mutex mutex_;
   os::condition ended_;
   std::map<std::uint64_t, rollback> open_;
-  std::set<std::uint64_t> unapplied_;
+  std::set<std::uint64_t> unapplied_, unknown_ends_;
 };
 
 }  // namespace hauberk::wsrep

@@ -15,6 +15,11 @@ class failures {
   void fail(const std::string& why) {
     if (common_.change(&server_life::fail, false)) give_up(why);
   }
+  /// Its process ends, so that a service manager starts it again.
+  void fail_and_restart(const std::string& why) {
+    common_.change(&server_life::need_restart);
+    fail(why);
+  }
   /// Most servers have other data: it takes a copy when it is started again. It says so once its file does,
   /// since operators restart it at that word.
   void fail_for_good(const std::string& why) {

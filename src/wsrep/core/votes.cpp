@@ -57,8 +57,7 @@ votes::tally votes::conclude(position_t at) {
   if (end == tally::failed && own.is_unlike_all() && voter_gone_at_ > at) end = tally::unknown;
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
   if (end != tally::unknown || common_.life().has_failed()) return end;
-  common_.change(&server_life::need_restart);
-  failures_.fail(
+  failures_.fail_and_restart(
       "the change at position " + std::to_string(at) + " failed here with error " +
       std::to_string(ballot::error_of(own.code)) +
       ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy "

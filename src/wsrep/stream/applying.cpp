@@ -15,7 +15,15 @@ namespace {
 /// that are about to be rolled back, so they would stay, and take their locks again in a copy or after a
 /// crash.
 bool drop_void_parts(node& at, const recovered_position& where, void* applier, bool& is_last) {
-  return std::ranges::all_of(at.voided.take_unapplied(), [&](std::uint64_t transaction) {
+  const auto voided = at.voided.take_unapplied();
+  if (!voided) {
+    at.decide(
+        &failures::fail_and_restart,
+        "a change of the schema has met a streamed transaction that may be committed at the other servers. "
+        "This server ends, and takes a copy of the state at its next start");
+    return false;
+  }
+  return std::ranges::all_of(*voided, [&](std::uint64_t transaction) {
     const abi::meta about{to_abi(where),
                           {to_abi(at.host.card.server), transaction, 0},
                           static_cast<abi::seqno>(where.position - 1)};
