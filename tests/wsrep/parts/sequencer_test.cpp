@@ -33,6 +33,13 @@ class Sequencer : public testing::Test, protected sequence_taker {
   void set_apart(bool is_so) override { taken.emplace_back(is_so ? "apart" : "not apart"); }
   void need_copy(const std::string& /*why*/) override { taken.emplace_back("copy"); }
   void warn(const std::string& /*what*/) override {}
+  [[nodiscard]] bool may_skip() const override { return !is_durable_; }
+
+  void start_cut_in_change(position_t change) {
+    is_durable_ = true;
+    order.start(at_, true);
+    order.resume(cut_change{change, {"me"}});
+  }
 
   /// Its number is its position.
   view admit(const std::string& joiner, const std::vector<std::string>& members) {
@@ -56,6 +63,7 @@ class Sequencer : public testing::Test, protected sequence_taker {
     order.note_sent();
     said.set_seen(10);
     known_.tell(said);
+    paid = said;
     send("me", said);
   }
   void transaction() {
@@ -81,11 +89,13 @@ class Sequencer : public testing::Test, protected sequence_taker {
  private:
   uuid line_{{1}};
   position_t at_ = 10;
+  bool is_durable_ = false;
   refusals_to_tell known_;
 
  protected:
   sequencer order{*this, known_};
   std::vector<std::string> taken;
+  wire::Message paid;
 };
 
 TEST_F(Sequencer, judges_nothing_by_itself_that_lies_before_the_view_that_it_has_answered) {
@@ -98,6 +108,30 @@ TEST_F(Sequencer, judges_nothing_by_itself_that_lies_before_the_view_that_it_has
   tell_passed(13);
   transaction();
   EXPECT_THAT(taken, ElementsAre("passed 11", "view 12", "passed 13", "view 14", "passed 17"));
+}
+
+TEST_F(Sequencer, cut_in_a_change_it_tells_the_verdicts_on_what_it_holds_back) {
+  start_cut_in_change(11);
+  order.index().forget(10);
+  transaction();
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  pay();
+  EXPECT_EQ(paid.told_upto(), 12U);
+  EXPECT_THAT(taken, IsEmpty());
+}
+
+TEST_F(Sequencer, cut_in_a_change_and_without_an_index_it_goes_on_once_it_is_told) {
+  start_cut_in_change(12);
+  transaction();
+  transaction();
+  order.take(admit("me", {"me"}));
+  pay();
+  EXPECT_EQ(order.note(), nullptr);
+  tell_passed(11);
+  pay();
+  EXPECT_EQ(paid.skip().from(), 12U);
+  EXPECT_THAT(taken, ElementsAre("passed 11", "view 16", "not apart"));
 }
 
 TEST_F(Sequencer, shows_one_view_at_the_end_of_a_skip_and_judges_from_there) {
