@@ -174,7 +174,9 @@ result<void> history_writer::save_what_is_cut(const replica::view& by, position_
 result<void> history_writer::keep(history_batch what) {
   ring_->retain_from(0);
   if (std::exchange(settled_by_, what.by) != what.by) {
-    if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
+    if (settings_.common.is_durable || what.by->keepers.is_on()) {  // damage may have taken its label
+      if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
+    }
     if (auto done = history::settle(*ring_, *what.by); !done) {
       if (done.error().code != errc::refused) return done;
       settings_.log(base::level::warning, done.error().text + ": the file begins anew");
