@@ -89,7 +89,6 @@ verdict set_base_port(draft& to, const std::string& text) {
   return good();
 }
 
-// Other files are made from it: with `.old` behind, `lists.` before and more.
 verdict set_accepted_history(draft& to, const std::string& text) {
   const auto id = text.empty() ? uuid{} : parse_uuid(text);
   if (!id) return not_allowed();
@@ -97,6 +96,7 @@ verdict set_accepted_history(draft& to, const std::string& text) {
   return good();
 }
 
+// Other files are made from it: with `.old` behind, `lists.` before and more.
 verdict set_state_file(draft& to, const std::string& text) {
   constexpr std::size_t bytes_max = 200;
   const bool is_plain = !text.empty() && text != "." && text != ".." && text.size() <= bytes_max &&
