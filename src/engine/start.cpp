@@ -69,7 +69,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
           [this](stream_links::stream_ptr to, const recovered_position& behind) {
             past_.guests.serve(std::move(to), behind);
           }),
-      copies_(settings, strand, waits, streams_),
+      copies_(settings, strand, waits, streams_, [this] { return past_.own.kept(); }),
       spool_space_{settings.history_file, settings.history_bytes, settings.spool_bytes},
       spool_(settings, strand, delivery, spool_space_,
              [this](const error& why) { give_up(errc::bad_file, why.text); }),

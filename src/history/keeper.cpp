@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/limits.hpp"
 #include "wire/codec.hpp"
 
 namespace hauberk::history {
@@ -18,6 +19,17 @@ bool drop_marks_behind(replica::file_state& label, position_t last) {
 }
 
 }  // namespace
+
+bool may_be_acknowledged(const replica::file_state& file, position_t delivered, const replica::view& by,
+                         position_t shared) {
+  if (file.marks.empty())
+    return !file.id.is_nil() || delivered > shared;  // its id is new: it could not follow
+  const replica::view& own = file.newest();
+  const bool is_reformed = by.root == own.root && by.keepers.era > file.era() && by.number > own.number &&
+                           by.number - own.number < replica::forced_step / 2;
+  const bool has_forgotten = shared == 0 && by.forks.size() >= base::limits::forks_max;
+  return !is_reformed || (!has_forgotten && std::max(delivered, file.stored) > shared);
+}
 
 keeper::keeper(durable_store& in, std::uint64_t note_bytes) : in_(in), note_bytes_(note_bytes) {
   if (auto read = wire::file_state_from(in.label())) label_ = std::move(*read);
@@ -124,7 +136,6 @@ bool keeper::mark(position_t at, const replica::view& what) {
   kept.number = what.number;
   kept.keepers = what.keepers;
   label_.marks.push_back({at, std::make_shared<const replica::view>(std::move(kept))});
-  unnoted_bytes_ = note_bytes_;
   return true;
 }
 
@@ -135,7 +146,8 @@ result<void> keeper::sync(position_t stored) {
     label_.lost = {};
     return sync_label();  // behind the entries
   }
-  if (unnoted_bytes_ >= note_bytes_ && std::min(stored, in_.last()) > label_.stored) {
+  const bool is_due = unnoted_bytes_ >= note_bytes_ || label_.lacks_note(stored);
+  if (is_due && std::min(stored, in_.last()) > label_.stored) {
     label_.stored = std::min(stored, in_.last());
     unnoted_bytes_ = 0;
     const std::size_t marks = label_.marks.size();

@@ -12,15 +12,22 @@
 
 namespace hauberk::history {
 
+/// Whether an application may have had what the file has behind `shared`. An ordinary re-forming drops only
+/// entries that were never stored. `delivered`: see `ring::note_delivered`.
+[[nodiscard]] bool may_be_acknowledged(const replica::file_state& file, position_t delivered,
+                                       const replica::view& by, position_t shared);
+
 /// For one thread at a time. After an error of the disk it must not be used any more.
 class keeper {
  public:
-  /// `note_bytes`: after so many bytes the label gets a newer stored position.
+  /// `note_bytes`: after so many bytes, and after each mark, the label gets a newer stored position.
   keeper(durable_store& in, std::uint64_t note_bytes);
 
   [[nodiscard]] bool has_id() const { return !label_.id.is_nil(); }
   /// All of it is on the disk after `sync`.
   [[nodiscard]] replica::file_state state() const;
+
+  [[nodiscard]] bool lacks_note(position_t stored) const { return label_.lacks_note(stored); }
 
   /// Carries out that request, and syncs. `fresh`: the id, if it takes a new one.
   result<void> relabel(const replica::label_file& what, const uuid& fresh);

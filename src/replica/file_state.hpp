@@ -48,6 +48,21 @@ struct file_state {
       shared = std::max(shared, by.shares({fork.history, std::min(fork.position, end.position)}));
     return shared;
   }
+  /// Its newest mark is stored, and the label does not say so yet.
+  [[nodiscard]] bool lacks_note(position_t released) const {
+    return !marks.empty() && stored < marks.back().at && marks.back().at <= released;
+  }
+  /// How far it leads on from that state, or nil. What lies behind the noted position may never have been
+  /// stored.
+  [[nodiscard]] recovered_position stored_beyond(const recovered_position& from) const {
+    const bool has_more = can_claim() && !from.history.is_nil() && newest().continues(from) &&
+                          first <= from.position + 1 && stored > from.position;
+    return has_more ? recovered_position{newest().history_at(stored), stored} : recovered_position{};
+  }
+  /// It has all between that state and a running group's position, so that a node needs no copy.
+  [[nodiscard]] bool leads(const recovered_position& from, const recovered_position& to) const {
+    return !to.history.is_nil() && stored_beyond(from).history == to.history && end.position >= to.position;
+  }
   /// It may be cut and written for a group in this view.
   [[nodiscard]] bool follows(const view& by) const { return by.keepers.era >= std::max(promised, era()); }
 

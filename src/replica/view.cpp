@@ -1,6 +1,7 @@
 #include "replica/view.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/limits.hpp"
@@ -97,8 +98,8 @@ std::string view::refusal_for(const std::vector<uuid>& acceptable) const {
       std::ranges::any_of(acceptable, [&](const uuid& one) { return goes_on_from(one); }))
     return {};
   return "it has the data of a durable group, and the running group has nothing in common with that one: it "
-         "was "
-         "begun at a node that was empty, or had other data. To keep the data, stop the running group, and "
+         "was begun at a node that was empty, or had other data. To keep the data, stop the running group, "
+         "and "
          "start the nodes that have them first. To give them up, start it once with pc.accept_history=" +
          to_string(root);
 }
@@ -137,6 +138,20 @@ void view::fork(const uuid& fresh, position_t position) {
     forks.erase(forks.begin(), forks.end() - base::limits::forks_max);
   history = fresh;
   if (root.is_nil()) root = forks.empty() ? fresh : forks.front().history;
+}
+
+// The others stay known, since an application may fall back to one of them. Those that had come later end
+// where `older` begins, so that they name none of its entries.
+void view::return_to(const uuid& older) {
+  const auto own = std::ranges::find(forks, older, &recovered_position::history);
+  if (own == forks.end()) {
+    forks.clear();
+    history = older;
+    return;
+  }
+  const position_t begun = own == forks.begin() ? 0 : std::prev(own)->position;
+  forks.erase(own);
+  fork(older, begun);
 }
 
 view_ptr outline_of(const view& of) {

@@ -155,6 +155,8 @@ struct view {
   void add_launch(const launch& what);
   /// Makes this the first view of `fresh`, which shares everything up to `position` with the history so far.
   void fork(const uuid& fresh, position_t position);
+  /// Makes `older` its history again, with all that it had beyond its fork.
+  void return_to(const uuid& older);
   /// Some member has weight and data. Arbitrators alone would have nothing to go on with.
   [[nodiscard]] bool has_weighted_data() const;
 };

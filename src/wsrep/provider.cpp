@@ -21,7 +21,8 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       cache_(node_.host.folder, split_options(node_.host.options)) {
   const std::optional<saved_position> saved = node_.folder.file.load();
   node_.decide(&stays::load, saved, cache_.exists());
-  if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
+  if (saved && !saved->members.empty())
+    node_.source.hold(!saved->position, saved->is_change_of_source ? saved->history : uuid{});
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
     node_.host.log(log_level::warning, remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";

@@ -62,7 +62,6 @@ void faults::stop() {
   for (machine_index i = 0; i < group_.count(); ++i) {
     group_.at(i).resume();
     group_.at(i).set_appetite(0, 0us);
-    if (group_.at(i).has_history_failed()) group_.at(i).crash(false);  // its node has to be started again
     group_.at(i).mend_history();
   }
   group_.end_ailments();

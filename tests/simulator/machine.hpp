@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -105,7 +106,6 @@ class machine {
   [[nodiscard]] position_t saved() const { return saved_; }
   /// The disk of its history file fails, or the power does, after so many more calls.
   void fail_history_after(std::size_t calls) { archive_.fail_after(calls); }
-  [[nodiscard]] bool has_history_failed() const { return keeping_.has_failed; }
   /// Its history file syncs nothing more until the process ends.
   void hang_history() { keeping_.hangs = true; }
   /// Its next sync takes so long.
@@ -191,6 +191,7 @@ class machine {
   void lose_newest(bool is_silent);
   bool fill_gap(const replica::view& by);
   void judge_copy(const replica::farewell_event& why) const;
+  [[nodiscard]] bool is_confirmed(const recovered_position& end) const;
   [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
   void bring_own(const replica::bring_history& wanted);
   void bring_own_next(position_t next, const recovered_position& upto, std::function<void()> then);
@@ -205,6 +206,8 @@ class machine {
   void copy_file(const replica::copy_file& what);
   void after_sync(std::function<result<void>()> sync);
   void fail_keeper();
+  void reopen_keeper();
+  void judge_cut(const replica::view& by) const;
   void show(moment what);
   void show_moments(const replica::status& now);
   /// The record with that position, as far as a joiner may have it.
@@ -225,15 +228,17 @@ class machine {
   archive archive_;
   std::optional<history::keeper> keeper_;
   struct {
-    std::deque<replica::label_file> requests;
-    std::optional<replica::copy_file> copy;
-    std::optional<replica::file_state> news;  // the process has yet to hear of it
+    std::deque<replica::label_file> requests{};
+    std::optional<replica::copy_file> copy{};
+    std::optional<replica::file_state> news{};  // the process has yet to hear of it
     std::uint64_t answered = 0;
     time_point gap_since = base::never;
     duration stalled_for{};
-    replica::view_ptr idle_in;  // the file has been settled for it, and has not changed since
+    replica::view_ptr idle_in{};  // the file has been settled for it, and has not changed since
     bool is_syncing = false, has_failed = false, hangs = false;
+    bool is_closed = false;  // the process has been told of the failure
   } keeping_;
+  std::map<uuid, position_t> acknowledged_;  // by history: what its applications got while there were keepers
   position_t saved_ = 0;
   recovered_position filed_;  // up to where it was brought history, as a file names that
   bool is_brought_ = false;   // its replica gets history that it lacks

@@ -70,6 +70,22 @@ std::optional<machine_index> machine::find_archive(const recovered_position& fro
   return std::nullopt;
 }
 
+/// A keeper whose file lacks what comes next still says that its log goes on from there.
+bool machine::is_confirmed(const recovered_position& end) const {
+  for (machine_index i = 0; i < around_.machines->size(); ++i) {
+    const machine& there = (*around_.machines)[i];
+    if (i == index_ || !there.is_running() || there.is_paused() || around_.wires.is_blocked(i, index_) ||
+        around_.wires.is_blocked(index_, i))
+      continue;
+    const replica::status now = there.core()->current();
+    const auto view = there.core()->current_view();
+    if (view && view->keepers.is_on() && now.is_committing && view->continues(end) &&
+        end.position + 1 >= now.log_start && end.position <= now.committed)
+      return true;
+  }
+  return false;
+}
+
 /// Nobody takes a full copy without having looked for what is missing on the disks in reach.
 void machine::judge_copy(const replica::farewell_event& why) const {
   if (why.reason != errc::state_transfer_needed || !around_.has_files || around_.hostile ||
@@ -85,12 +101,7 @@ void machine::judge_copy(const replica::farewell_event& why) const {
 
 /// As far as its state file shows that the group went on from there.
 recovered_position machine::beyond(const recovered_position& from) const {
-  if (const replica::file_state kept = keeper_->state(); !kept.id.is_nil()) {
-    const bool has_more = kept.can_claim() && !from.history.is_nil() && kept.newest().continues(from) &&
-                          kept.first <= from.position + 1 && kept.stored > from.position;
-    return has_more ? recovered_position{kept.newest().history_at(kept.stored), kept.stored}
-                    : recovered_position{};
-  }
+  if (keeper_->has_id()) return keeper_->state().stored_beyond(from);
   if (!decided_ || from.history.is_nil() || !decided_->continues(from) || !archive_.covers(from.position + 1))
     return {};
   const position_t upto =
@@ -138,7 +149,7 @@ void machine::bring_past(const recovered_position& from) {
     is_brought_ = true;
     filed_ = from;
     if (const recovered_position own = beyond(from);
-        !own.history.is_nil() && find_archive(own, own.position + 1)) {
+        !own.history.is_nil() && (find_archive(own, own.position + 1) || is_confirmed(own))) {
       around_.seen.reach(state::own_history_confirmed);
       return bring_own_next(from.position + 1, own, [this, own] { bring_next(own, own.history); });
     }

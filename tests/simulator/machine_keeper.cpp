@@ -1,6 +1,7 @@
 // What a machine does with a history file that has an id, as the engine does it: one batch at a time, and a
 // sync that takes its time.
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "simulator/machine.hpp"
@@ -29,7 +30,36 @@ void machine::lose_history() {
   (void)archive_.sync();
 }
 
+// P23. The engine saves what `may_be_acknowledged`, so all else that is cut must have reached no application.
+void machine::judge_cut(const replica::view& by) const {
+  const replica::file_state file = keeper_->state();
+  const position_t shared = file.shared_with(by);
+  if (around_.hostile || file.marks.empty() || shared >= file.end.position || keeper_->is_later_than(by))
+    return;
+  position_t acknowledged = 0;
+  for (const machine& other : *around_.machines)
+    for (const auto& [history, upto] : other.acknowledged_)
+      acknowledged =
+          std::max(acknowledged, std::min(file.newest().shares({history, upto}), file.end.position));
+  for (position_t at = std::max(shared + 1, file.first); at <= acknowledged; ++at) {
+    if (archive_.at(at).from(at).until(at).payloads.empty()) continue;
+    if (history::may_be_acknowledged(file, 0, by, shared)) return around_.seen.reach(state::lost_saved);
+    throw violation("silent_loss", name_ + " drops the acknowledged message at " + std::to_string(at) +
+                                       " from its history file, and does not save it");
+  }
+}
+
 void machine::work_keeper() {
+  if (const replica::status& last = process_->who->status; keeper_->has_id() && last.primary) {
+    const replica::view_ptr in = process_->core.current_view();
+    if (in && in->history == last.history && in->keepers.is_binding() && !in->keepers.is_ending())
+      acknowledged_[last.history] = last.delivered;
+  }
+  for (; keeping_.is_closed && !keeping_.requests.empty(); keeping_.requests.pop_front()) {
+    keeping_.answered = keeping_.requests.front().number;
+    keeping_.news = replica::file_state{};
+    soon();
+  }
   if (keeping_.is_syncing || keeping_.has_failed || keeping_.hangs) return;
   if (!keeping_.requests.empty()) {
     const replica::label_file asked = keeping_.requests.front();
@@ -44,13 +74,15 @@ void machine::work_keeper() {
   if (const auto copy = std::exchange(keeping_.copy, std::nullopt)) return copy_file(*copy);
   const replica::view_ptr by = process_->core.view_for_file();
   if (!by || is_brought_) return;
-  if (by == keeping_.idle_in && !process_->core.next_past(archive_.last())) return;
+  const bool is_idle = by == keeping_.idle_in && !process_->core.next_past(archive_.last());
+  if (is_idle && !keeper_->lacks_note(std::numeric_limits<position_t>::max())) return;
   const replica::status now = process_->core.current();
   constexpr position_t saved_lag_max = 200;
   const position_t lag = chance_.percent(10) ? 0 : chance_.below(saved_lag_max);
   saved_ = std::max(saved_, now.delivered - std::min(now.delivered, lag));
   archive_.retain_from(saved_ + 1);
   const replica::file_state before = keeper_->state();
+  judge_cut(*by);
   result<void> done = keeper_->settle(*by);
   if (!done && done.error().code == errc::superseded) return;  // the replica has yet to hear of a copy
   while (done) {
@@ -69,7 +101,7 @@ void machine::work_keeper() {
                  : keeper_->keep(*one, *by, now.view_at);
   }
   if (!done) return fail_keeper();
-  if (keeper_->state() == before) return void(keeping_.idle_in = by);
+  if (keeper_->state() == before && !before.lacks_note(now.released)) return void(keeping_.idle_in = by);
   show(moment::sync);
   after_sync([this, stored = now.released] { return keeper_->sync(stored); });
 }
@@ -121,10 +153,23 @@ void machine::fail_keeper() {
     }
     around_.seen.reach(state::keeper_failed);
     around_.time.say(name_, "cannot write its history file");
-    keeping_.answered = ~std::uint64_t{0};
+    keeping_.is_closed = true;
     keeping_.news = replica::file_state{};
     soon();
+    around_.time.after(1s + chance_.below(duration(3s)), [this, generation] {
+      if (generation_ == generation) reopen_keeper();
+    });
   });
+}
+
+// What was not synced may be on the disk or not.
+void machine::reopen_keeper() {
+  around_.time.say(name_, "opens its history file again");
+  archive_.cut_power(chance_);
+  keeper_.emplace(archive_, around_.settings.window_bytes / 8);
+  (void)keeper_->sync(0);
+  keeping_ = {.requests = std::move(keeping_.requests), .news = keeper_->state()};
+  soon();
 }
 
 void machine::show(moment what) {

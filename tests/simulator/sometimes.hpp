@@ -107,6 +107,7 @@ enum class state : std::size_t {
   cut_between_writes,
   keeper_failed,
   history_damaged,
+  lost_saved,
   keepers_absent,
   count_
 };
@@ -205,6 +206,7 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "power cut between two writes",
     "history file failed",
     "history file damaged",
+    "acknowledged messages set aside",
     "going on without some keepers",
 };
 

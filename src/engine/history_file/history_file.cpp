@@ -291,7 +291,7 @@ void history_file::note_filled(bool is_filled) {
 
 recovered_position history_file::beyond(const recovered_position& from) const {
   if (!kept_.id.is_nil())
-    return is_at_rest() && gap_ == gap::none ? stored_beyond(from) : recovered_position{};
+    return is_at_rest() && gap_ == gap::none ? kept_.stored_beyond(from) : recovered_position{};
   const auto& [decided, first, last_message, delivered] = opened_;
   if (!writer_.is_open() || !decided || from.history.is_nil() || !decided->continues(from)) return {};
   const position_t upto = std::min(last_of(*decided), last_message);

@@ -158,7 +158,6 @@ class history_file {
   void reopen();
   void hear_reopened(bool is_open, const replica::file_state& state, const recovered_position& end);
   void hear(const replica::file_state& state, const recovered_position& end, std::uint64_t answers);
-  [[nodiscard]] recovered_position stored_beyond(const recovered_position& from) const;
 
   // Its thread.
   void report(std::uint64_t answers, base::duration took);

@@ -51,7 +51,7 @@ bool history_file::take_as_keeper() {
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
   gather(made);
-  if (made.records.empty() && !is_cut) return false;
+  if (made.records.empty() && !is_cut && !kept_.lacks_note(now.released)) return false;
   hand_over(std::move(made));
   return true;
 }
@@ -129,14 +129,6 @@ void history_file::warn_if_slow(base::duration patience) {
                 "a sync of the history file " + settings_.history_file + " has taken " +
                     std::to_string((strand_.now - work_.since) / std::chrono::seconds(1)) +
                     " s so far: check its disk. Meanwhile commits need a quorum of the other keepers");
-}
-
-// What lies behind the noted position may never have been stored.
-recovered_position history_file::stored_beyond(const recovered_position& from) const {
-  const bool has_more = kept_.can_claim() && !from.history.is_nil() && kept_.newest().continues(from) &&
-                        kept_.first <= from.position + 1 && kept_.stored > from.position;
-  return has_more ? recovered_position{kept_.newest().history_at(kept_.stored), kept_.stored}
-                  : recovered_position{};
 }
 
 // ---- its thread ----

@@ -163,7 +163,8 @@ void history_writer::tell_gap(position_t next) {
 }
 
 result<void> history_writer::save_what_is_cut(const replica::view& by, position_t shared) {
-  if (shared >= ring_->last() || !may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared))
+  if (shared >= ring_->last() ||
+      !history::may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared))
     return {};
   return save_lost(*ring_, shared,
                    "this node has messages that its group lacks, since that was forced, or a "

@@ -6,7 +6,6 @@
 #include <filesystem>
 
 #include "base/format.hpp"
-#include "base/limits.hpp"
 #include "engine/history_file/history_opening.hpp"
 
 namespace hauberk::engine {
@@ -37,17 +36,6 @@ std::string lost_path(const std::string& history_file, position_t first) {
 }
 
 }  // namespace
-
-bool may_be_acknowledged(const replica::file_state& file, position_t delivered, const replica::view& by,
-                         position_t shared) {
-  if (file.marks.empty())
-    return !file.id.is_nil() || delivered > shared;  // its id is new: it could not follow
-  const replica::view& own = file.newest();
-  const bool is_reformed = by.root == own.root && by.keepers.era > file.era() && by.number > own.number &&
-                           by.number - own.number < replica::forced_step / 2;
-  const bool has_forgotten = shared == 0 && by.forks.size() >= base::limits::forks_max;
-  return !is_reformed || (!has_forgotten && std::max(delivered, file.stored) > shared);
-}
 
 result<void> save_lost(const history::ring& from, position_t shared, const std::string& why,
                        const settings& node, const encryption_options& keys) {

@@ -54,7 +54,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
         made = streams_.open(name, purpose, answer_max, true);
       }
       if (made && !is_notice && !(*made)->brings().history.is_nil()) return made;
-      if ((made ? is_notice : made.error().code == errc::refused) || is_standing_in())  // a live group
+      if ((made ? is_notice : made.error().code == errc::refused) ||
+          own_standing() != standing::outside)  // a live group
         end = std::min(begun + std::min<std::chrono::milliseconds>(patience, 24h),
                        std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
       else
@@ -65,6 +66,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
     for (const auto& [name, refusal] : refusals) answers += "; " + refusal;
     if (answers.empty()) answers = "; there is no link with any that may be asked";
     if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");
+    if (own_standing() == standing::filled)
+      return error(errc::timed_out, "its history file has all that its state lacks by now" + answers);
     const auto now = std::chrono::steady_clock::now();
     if (now >= end) return error(errc::timed_out, "no member gives its state" + answers);
     if (now - told >= tells_every) {
@@ -89,12 +92,16 @@ void state_copies::hear(const uuid& process, const replica::envelope& said) {
   if (const auto* beat = std::get_if<replica::beat>(&said.what)) backlogs_[process] = beat->backlog;
 }
 
-// The group will be primary once this node's history file has caught up.
-bool state_copies::is_standing_in() {
-  if (!settings_.stands_in) return false;
-  const auto asked = std::make_shared<std::promise<bool>>();
+state_copies::standing state_copies::own_standing() {
+  if (!settings_.stands_in) return standing::outside;
+  const auto asked = std::make_shared<std::promise<standing>>();
   auto answer = asked->get_future();
-  strand_.post([this, asked] { asked->set_value(strand_.replica->current().is_committing); });
+  strand_.post([this, asked] {
+    const replica::status now = strand_.replica->current();
+    const bool has_all =
+        settings_.guest_has && file_().leads(*settings_.guest_has, {now.history, now.released});
+    asked->set_value(!now.is_committing ? standing::outside : has_all ? standing::filled : standing::inside);
+  });
   return answer.get();
 }
 

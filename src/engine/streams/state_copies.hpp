@@ -5,9 +5,11 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/calls/waits.hpp"
@@ -18,8 +20,10 @@ namespace hauberk::engine {
 
 class state_copies {
  public:
-  state_copies(const settings& settings, strand& strand, waits& waits, stream_links& streams)
-      : settings_(settings), strand_(strand), waits_(waits), streams_(streams) {}
+  /// `file`: the strand calls it.
+  state_copies(const settings& settings, strand& strand, waits& waits, stream_links& streams,
+               std::function<replica::file_state()> file)
+      : settings_(settings), strand_(strand), waits_(waits), streams_(streams), file_(std::move(file)) {}
 
   /// See `engine::ask_for_state`; from a thread of the application.
   result<stream_links::stream_ptr> ask(const donor_wishes& wishes, std::chrono::milliseconds timeout,
@@ -28,7 +32,13 @@ class state_copies {
   void hear(const uuid& process, const replica::envelope& said);
 
  private:
-  [[nodiscard]] bool is_standing_in();
+  enum class standing : std::uint8_t {
+    outside,
+    inside,  ///< it stands in: the group will be primary once this node's history file has caught up
+    filled,  ///< and that file leads from this node's state into the group
+  };
+
+  [[nodiscard]] standing own_standing();
   [[nodiscard]] std::vector<donor> donors();
   [[nodiscard]] std::vector<state_question> next_round(const donor_wishes& wishes);
 
@@ -36,6 +46,7 @@ class state_copies {
   strand& strand_;
   waits& waits_;
   stream_links& streams_;
+  const std::function<replica::file_state()> file_;
   std::map<uuid, std::uint64_t> backlogs_;  // the strand's: of members' applications
 };
 

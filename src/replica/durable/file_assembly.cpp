@@ -181,8 +181,7 @@ std::string file_assembly::missing() const {
       else if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
         away.back() +=
             " (here, but without a history file that counts: if its disk is full or has failed, it counts "
-            "again "
-            "once that is mended; if that file is lost, this keeper is gone for good)";
+            "again once that is mended; if that file is lost, this keeper is gone for good)";
     }
     if (side->empty() || 2 * here > total) continue;
     const std::string need = fmt::format("{}{} of {}", is_weighted ? "a weight of " : "",

@@ -70,8 +70,7 @@ view founding::by_plan(const reform_plan& plan) {
   next.launches = plan.launches;
   if (my_.is_joiner() &&
       !plan.base->continues(joining_.recovered())) {  // what its application has is not of it
-    next.history = joining_.recovered().history;
-    next.forks.clear();
+    next.return_to(joining_.recovered().history);
     next.launches = recorder_.known().line.launches;
   }
   next.number = plan.number + 1;

@@ -316,7 +316,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
   if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed ||
-      !of_.begin_change(one->at)) {
+      !of_.begin_change(one->at, one->source.has_value())) {
     if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
     os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end

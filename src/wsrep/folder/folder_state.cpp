@@ -63,6 +63,7 @@ bool folder_state::save() {
   saved_position next = now_;
   next.servers = servers_with_parts();
   if (!next.is_in_doubt || next.members.empty()) next.change.reset();
+  if (!next.change) next.is_change_of_source = false;
   if (is_copy_ || is_spoiled_) next = {};
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
@@ -148,9 +149,10 @@ bool folder_state::set_members(std::vector<std::string> servers) {
 }
 
 // What lies before the change should not have to be applied again over half of it.
-bool folder_state::begin_change(position_t at) {
+bool folder_state::begin_change(position_t at, bool is_of_source) {
   if (!now_.members.empty() && !disk_.sync_tables()) return false;
   if (!is_apart_ || now_.change) now_.change = at;
+  now_.is_change_of_source = is_of_source;
   is_changing_ = true;
   return save();
 }

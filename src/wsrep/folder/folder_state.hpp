@@ -35,6 +35,7 @@ struct saved_position {
   std::vector<std::string> members{};
   /// The doubt has no other cause than changes of the schema, and the last one began at this position.
   std::optional<position_t> change{};
+  bool is_change_of_source = false;  ///< a replica has brought it from a server outside the cluster
 
   bool operator==(const saved_position&) const = default;
 };
@@ -108,7 +109,7 @@ class folder_state {
   [[nodiscard]] const std::vector<std::string>& members() const noexcept { return now_.members; }
 
   // Around a change that is not written together with its position: of the schema, or one that has failed.
-  [[nodiscard]] bool begin_change(position_t at);
+  [[nodiscard]] bool begin_change(position_t at, bool is_of_source = false);
   [[nodiscard]] bool begin_vote(position_t at);
   [[nodiscard]] bool end_change();
   /// Keeps the doubt of a change beyond its end, while others begin and end.

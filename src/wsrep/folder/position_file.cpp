@@ -25,6 +25,7 @@ constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
                            members_key = "# members:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
+constexpr std::string_view source_mark = "# the change came from a source";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
 
@@ -74,8 +75,8 @@ std::string text_of(const saved_position& from) {
          (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
-         (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") + servers +
-         line_of(from.members);
+         (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") +
+         (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + servers + line_of(from.members);
 }
 
 void add_weight(std::string_view text, weights& to) {
@@ -105,6 +106,7 @@ std::optional<saved_position> position_file::load() const {
   for (std::string line; std::getline(from, line);) {
     if (trimmed(line) == own_mark) made.is_own = true;
     if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
+    if (trimmed(line) == source_mark) made.is_change_of_source = true;
     if (trimmed(line) == lone_mark) made.has_lone_commits = true;
     if (line.starts_with(whole_key))
       add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);

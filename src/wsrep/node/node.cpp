@@ -129,7 +129,7 @@ void node::carry_out(effect::order what) {
     case tell_synced:
       if (!host.synced())
         host.log(log_level::warning, "the server did not accept the report that it is synced");
-      return source.release();
+      return source.release(history());
     case say_inconsistent:
       return void(decide(&server_life::fail, true));
     case end_for_restart:
@@ -178,10 +178,10 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   return decide(&votes::conclude, at) == votes::tally::failed && keep(&folder_state::end_change);
 }
 
-bool node::begin_change(position_t at) {
+bool node::begin_change(position_t at, bool is_of_source) {
   schema.begin_change();
   schema.keep_turn(at);
-  if (!has_failed() && keep([at](folder_state& data) { return data.begin_change(at); })) {
+  if (!has_failed() && keep([=](folder_state& data) { return data.begin_change(at, is_of_source); })) {
     watch_for_machine_errors(host.names);
     return true;
   }

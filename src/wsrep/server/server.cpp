@@ -130,6 +130,21 @@ bool server::show(const view_image& now, void* applier) const {
   return true;
 }
 
+// DDL that is not logged, as after an error, leaves its GTID with the applier. With that MariaDB logs an
+// event without a checksum for the next fragment, at which its replicas stop.
+int server::apply(void* applier, const abi::handle& handle, std::uint32_t flags, const abi::buffer& data,
+                  const abi::meta& about, bool& is_last) const {
+  const int failure = call_.apply(applier, &handle, flags, &data, &about, &is_last);
+  const bool may_have_gtid = (flags & abi::isolated) != 0 || failure != 0;
+  if (may_have_gtid && names.gtids.is_on != nullptr && *names.gtids.is_on) {
+    std::call_once(has_looked_, [this] { gtid_number_ = names.variable("gtid_seq_no"); });
+    void* const session = names.own_session();
+    if (void* const number = session == nullptr ? nullptr : names.value(gtid_number_, session))
+      *static_cast<std::uint64_t*>(number) = 0;
+  }
+  return failure;
+}
+
 std::optional<std::string> server::request_copy() const {
   void* request = nullptr;
   std::size_t size = 0;

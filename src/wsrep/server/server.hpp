@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
@@ -51,15 +52,15 @@ class server {
   [[nodiscard]] std::optional<std::string> request_copy() const;
   [[nodiscard]] bool give_copy(void* applier, const std::string& request, const recovered_position& at) const;
   [[nodiscard]] int apply(void* applier, const abi::handle& handle, std::uint32_t flags,
-                          const abi::buffer& data, const abi::meta& about, bool& is_last) const {
-    return call_.apply(applier, &handle, flags, &data, &about, &is_last);
-  }
+                          const abi::buffer& data, const abi::meta& about, bool& is_last) const;
 
  private:
   [[nodiscard]] const server_exports& checked_exports() const;
 
   abi::start call_;  // its texts are not ours to keep: they are above
   mutable gtids gtids_;
+  mutable std::once_flag has_looked_;
+  mutable const void* gtid_number_ = nullptr;  // the variable
 };
 
 }  // namespace hauberk::wsrep

@@ -147,15 +147,18 @@ void source_position::record_for_replay(const binlog_gtid& one) const {
 }
 
 // A thread that has been started cannot be stopped while it waits for the server to be ready.
-void source_position::hold(bool has_crashed) {
+void source_position::hold(bool has_crashed, const uuid& cut_in) {
   if (!names_.is_whole || *names_.has_started != 0 || *names_.skips_start) return;
   *names_.skips_start = true;
   has_crashed_ = has_crashed;
+  cut_in_ = cut_in;
   is_held_ = true;
 }
 
-void source_position::release() {
+// In a group that has lived on, another server has finished the change and recorded its GTID.
+void source_position::release(const uuid& history) {
   if (!is_held_.exchange(false)) return;
+  if (history == cut_in_) cut_in_ = {};
   starting_.emplace([this] {
     while (*names_.has_started == 0 && !is_ending_) os::sleep(10ms);
     if (is_ending_) return;
@@ -186,6 +189,13 @@ void source_position::start_replication() {
         "transactions that the cluster has. With a MariaDB source, run CHANGE MASTER TO "
         "master_use_gtid=slave_pos; START ALL SLAVES. With another source, find its last transaction in the "
         "tables, and name the position behind that");
+  if (is_replica && !cut_in_.is_nil())
+    return host_.log(
+        log_level::error,
+        "replication stays stopped: all servers crashed during DDL from the source, which may have taken "
+        "effect "
+        "or not. It is at or right behind gtid_slave_pos in the source's binary log. Check its tables, set "
+        "gtid_slave_pos to its GTID if it has and to the one before if not, and run START ALL SLAVES");
   const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
   if ((is_known && !is_replica) || (is_shutting_down != nullptr && *is_shutting_down)) return;
   if (!is_known || !session.run("START ALL SLAVES"))

@@ -38,9 +38,10 @@ class source_position {
   void record_for_replay(const binlog_gtid& one) const;
 
   /// Keeps a starting server from fetching transactions, since its position is not final before it is Synced.
-  void hold(bool has_crashed);
-  /// It is Synced.
-  void release();
+  /// `cut_in`: the history in which it has crashed during a change of the schema from its source, or nil.
+  void hold(bool has_crashed, const uuid& cut_in);
+  /// It is Synced in that history.
+  void release(const uuid& history);
 
  private:
   /// The last transaction of a domain that the tables have, and that the replica's thread may not know of.
@@ -63,6 +64,7 @@ class source_position {
   os::mutex mutex_;
   std::map<std::uint32_t, unseen> unseen_;  ///< by domain; under `mutex_`
   bool has_crashed_ = false;
+  uuid cut_in_;
   std::atomic<bool> is_held_{false}, is_ending_{false};
   std::optional<os::thread> starting_;
 };

@@ -57,7 +57,8 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
-  if (at.has_failed() || (is_change && !at.begin_change(set.at))) return at.lose(set.at);
+  if (at.has_failed() || (is_change && !at.begin_change(set.at, set.source.has_value())))
+    return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;

@@ -478,5 +478,39 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   expect_equal();
 }
 
+// Only its own file has what follows its state, and does not know that this is stored.
+TEST_F(DurableGroupState, AKeeperThatStandsInGoesOnFromItsOwnFileIfItGetsNoCopy) {
+  enter("db1", {}, "pc.bootstrap=yes");
+  writer_ = all_.front().get();
+  enter("db2", {});
+  enter("db3", {});
+  ASSERT_TRUE(has_keepers(3));
+  ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed));
+  const ledger long_ago = crash_last();
+  ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed + 100));
+  const auto await = [&](accountant& other) {
+    return eventually([&] { return writer_->messages == sent_ && other.kept().sum == writer_->kept().sum; });
+  };
+  ASSERT_TRUE(await(*all_[1]));
+  const ledger of_db2 = all_[1]->kept();
+  send("before the file of db3 begins");
+  ASSERT_TRUE(await(*all_[1]));
+  enter("db3", long_ago);
+  ASSERT_TRUE(has_keepers(3));
+  all_.erase(all_.begin() + 1);
+  send("which makes the file of db3 the highest");
+  ASSERT_TRUE(await(*all_[1]));
+  const ledger of_db3 = crash_last();
+  (void)crash_last();
+
+  peers_.clear();
+  enter("db3", of_db3, "pc.wait_prim=no");
+  all_.front()->gives_state = false;
+  enter("db2", of_db2);
+  ASSERT_EQ(all_.size(), 2U);
+  EXPECT_THAT(words_.said(), HasSubstr("joins as an arbitrator"));
+  EXPECT_TRUE(eventually([&] { return all_[1]->kept().sum == of_db3.sum; }));
+}
+
 }  // namespace
 }  // namespace hauberk::test

@@ -245,3 +245,18 @@ def gtids_copy(cluster, given):
         third.kill()
         check(cluster)
         third.restart()
+
+
+@fault("gtids-after-failure",
+       "replicas can read a binary log in which fragments follow failed DDL",
+       config=CONFIG + "wsrep_slave_threads=1")
+def after_failure(cluster, given):
+    first, second, _ = cluster.servers
+    fragments.make_table(first)
+    with alike(cluster, "a statement fails, and a transaction is streamed"):
+        fail_a_statement(first)
+        streamed = fragments.Transaction(first)
+        streamed.add()
+        streamed.commit()
+    second.query("SET GLOBAL master_verify_checksum = ON")
+    demand("its binary log is whole", logged(second))

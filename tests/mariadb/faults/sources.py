@@ -123,6 +123,45 @@ def by_gtids(cluster, given):
         await_equal(cluster, source)
 
 
+@fault("source-ddl", "a replica stops if all crash during its source's DDL",
+       **DURABLE)
+def cut_in_ddl(cluster, given):
+    source = follow(cluster, "slave_pos")
+    first = cluster.servers[0]
+    source.query("CREATE TABLE e.b (id INT PRIMARY KEY)")
+    source.query("INSERT INTO e.b SELECT seq FROM e.seq_1_to_400000")
+    await_equal(cluster, source)
+
+    def alter(column):
+        source.query(f"ALTER TABLE e.b ADD {column} INT, ALGORITHM=COPY")
+        wait("all are at it", lambda: all(one.value(
+            "SELECT COUNT(*) FROM information_schema.processlist"
+            " WHERE state = 'copy to tmp table'") == "1"
+            for one in cluster.servers))
+
+    with step("it goes on if it alone has crashed"):
+        alter("x")
+        first.kill()
+        first.restart()
+        cluster.wait_synced()
+        add(source, 1)
+        await_equal(cluster, source)
+    with step("it says why it stays stopped if all have"):
+        before = source.value("SELECT @@gtid_binlog_pos")
+        alter("y")
+        crash_all(cluster)
+        wait("it says so", lambda: "replication stays stopped" in first.log())
+        demand("it is stopped",
+               "Yes" not in first.query("SHOW SLAVE STATUS")[0][10:12])
+    with step("the advice works"):
+        if first.query("SHOW COLUMNS FROM e.b LIKE 'y'"):
+            before = source.value("SELECT @@gtid_binlog_pos")
+        first.query(f"SET GLOBAL gtid_slave_pos = '{before}'")
+        first.query("START ALL SLAVES")
+        source.query("UPDATE e.b SET y = 1 WHERE id = 1")
+        await_equal(cluster, source)
+
+
 @fault("source-files", "a replica by file positions stops after a crash",
        **DURABLE)
 def by_files(cluster, given):

@@ -221,6 +221,7 @@ constexpr scenario all[] = {
     {"only_member_has_no_position", only_member_has_no_position, plain<2>},
     {"departed_is_given_up", departed_is_given_up, plain<3>},
     {"data_beyond_a_fork_count", data_beyond_a_fork_count, plain<3>},
+    {"founder_falls_back_behind_a_fork", founder_falls_back_behind_a_fork, plain<3>},
     {"founder_is_back_with_a_copy", founder_is_back_with_a_copy, plain<3>},
     {"leaver_alone_has_the_data", leaver_alone_has_the_data, plain<3>},
     {"arbitrator_is_first_to_deliver", arbitrator_is_first_to_deliver, plain<6>},

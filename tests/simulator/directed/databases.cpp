@@ -258,6 +258,34 @@ void data_beyond_a_fork_count(stage& s) {
   demand_kept(s, shared);
 }
 
+// A founds anew from beyond a fork, and then falls back to a history before that one. It is still the
+// group's.
+void founder_falls_back_behind_a_fork(stage& s) {
+  form_databases(s);
+  const some_machines who = shuffled(s);
+  const machine_index a = who[0];
+  const auto restart_alone = [&](const recovered_position& has) {
+    crash_and_restart(s, {a}, has);
+    s.expect([&] { return s.status(a).primary; });
+    s.wait(100ms);
+  };
+  const recovered_position others = s.at(who[1]).state();
+  for (const machine_index i : {who[1], who[2]}) {
+    s.at(i).leave();
+    s.expect([&] { return !s.at(i).is_running(); });
+  }
+  restart_alone(s.at(a).state());
+  const recovered_position first = acknowledge_some(s, a);
+  restart_alone(first);
+  const recovered_position beyond = acknowledge_some(s, a);
+  restart_alone(first);
+  restart_alone(beyond);
+  crash_and_restart(s, {a}, first);
+  for (const machine_index i : {who[1], who[2]}) start_database(s, i, others);
+  s.arrive();
+  demand_kept(s, first);
+}
+
 // A former member has a copy of a history that its file does not know, and has most. It dies when the others
 // have promised to follow it. Its file would show it if it had founded, so they need not wait for a person.
 void founder_is_back_with_a_copy(stage& s) {

@@ -87,6 +87,7 @@ void position_is_not_known(stage& s);
 void only_member_has_no_position(stage& s);
 void departed_is_given_up(stage& s);
 void data_beyond_a_fork_count(stage& s);
+void founder_falls_back_behind_a_fork(stage& s);
 void founder_is_back_with_a_copy(stage& s);
 
 // members.cpp

@@ -104,9 +104,17 @@ class entry {
       bool is_alive = at_.home.is_running() && at_.home.core()->current().is_committing;  // it stands in
       for (const donor_request& request : hooks_.choose_donors(names))
         if (copy_line* const line = ask(request, is_alive)) return line;
+      if (is_filled()) break;
       if (is_alive) until = self_.now() + alive_within;
     }
     return nullptr;
+  }
+
+  /// It stands in, and needs no copy any more.
+  [[nodiscard]] bool is_filled() const {
+    if (!at_.home.is_running() || !recovered_) return false;
+    const replica::status now = at_.home.core()->current();
+    return now.is_committing && at_.home.kept_history().leads(*recovered_, {now.history, now.released});
   }
 
   /// Sets `is_alive` if that member refuses.

@@ -131,7 +131,9 @@ void* mariadb::find_symbol(const std::string& name) {
        })},
       {"_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string",
        address_of(+[](const void* variable, void* /*session*/, int /*scope*/,
-                      const wsrep::server_exports::text* /*base*/) { return variable; })},
+                      const wsrep::server_exports::text* /*base*/) {
+         return const_cast<void*>(variable);  // NOLINT(*-const-cast)
+       })},
       {"wsrep_gtid_mode", &around_.has_gtids},
       {"wsrep_new_cluster", &is_new_cluster_},
       {"wsrep_cluster_address", static_cast<void*>(&address_)},
