@@ -118,6 +118,7 @@ void machine::bring_own(const replica::bring_history& wanted) {
   const recovered_position upto = wanted.upto.history.is_nil() ? beyond(from)
                                   : is_as_planned              ? wanted.upto
                                                                : recovered_position{};
+  process_->who->filed = upto;
   bring_own_next(from.position + 1, upto, [this, upto] {
     is_brought_ = false;
     process_->core.handle_past_end(local(), upto.history);

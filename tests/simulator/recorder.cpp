@@ -109,14 +109,23 @@ position_t recorder::position_of(const replica::event& what) {
 // In a history that is over, beyond what the newest one shares with it: nothing is promised there any more.
 bool recorder::is_void(const witness& who, const replica::event& what) const {
   const position_t where = position_of(what);
+  if (is_filed(who, where)) return chronicle_.is_void(who.filed.history, where);
   return chronicle_.is_void(who.history, where == 0 ? who.next : where) || is_past_end(who, where) ||
          (std::holds_alternative<replica::message_event>(what) &&
           chronicle_.forced.contains(history_of(who, where)) &&
           chronicle_.is_void(history_of(who, where), where));
 }
 
+// Its own file has what a forced founder held beyond the fork, and no view there says so.
+bool recorder::is_filed(const witness& who, position_t where) const {
+  const uuid& named = who.history.is_nil() ? who.recovered.history : who.history;
+  return where != 0 && where <= who.filed.position && chronicle_.forced.contains(named) &&
+         chronicle_.is_void(named, where);
+}
+
 // Who catches up before it has joined is in the history of its state.
 const uuid& recorder::history_of(const witness& who, position_t where) const {
+  if (is_filed(who, where)) return who.filed.history;
   if (!who.history.is_nil()) return who.history;
   const bool was_overruled = who.view && chronicle_.forced.contains(who.view->history);
   return was_overruled && chronicle_.is_void(who.view->history, where - 1) ? who.view->history

@@ -47,6 +47,7 @@ class recorder {
 
  private:
   [[nodiscard]] const uuid& history_of(const witness& who, position_t where) const;
+  [[nodiscard]] bool is_filed(const witness& who, position_t where) const;
   /// True for a history that goes on from one beside which another was forced: it is void, too.
   bool is_of_void(const replica::view& first);
   /// Where an entry stands that an event delivers; 0 = it delivers none.
