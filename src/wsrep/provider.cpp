@@ -21,8 +21,10 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       cache_(node_.host.folder, split_options(node_.host.options)) {
   const std::optional<saved_position> saved = node_.folder.file.load();
   node_.decide(&stays::load, saved, cache_.exists());
-  if (saved && !saved->members.empty())
-    node_.source.hold(!saved->position, saved->is_change_of_source ? saved->history : uuid{});
+  if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
+  if (saved && saved->change && saved->is_change_of_source)
+    node_.source.doubt_change(saved->history,
+                              node_.host.recovered && node_.host.recovered->position >= *saved->change);
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
     node_.host.log(log_level::warning, remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
@@ -118,6 +120,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
       return taken;
     }
     drop_exposed_history();
+    node_.source.note_copy();
     here = *taken;
     return taken;
   };

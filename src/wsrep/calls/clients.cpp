@@ -343,6 +343,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
   const bool is_applied = of_.is_shared(one->at, kill != 0 ? &killed : error);
   if (is_applied && one->source) of_.folder.doubt_for_a_while();  // its replica notes the position next
   if (is_applied && one->is_ended_by_applier) {
+    of_.host.rest(of_.position());
     of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
     one->released.put(true);
     of_.applied.wait(one->at);

@@ -190,6 +190,7 @@ bool node::begin_change(position_t at, bool is_of_source) {
 }
 
 bool node::end_change(bool is_applied) {
+  host.rest(position());
   const bool is_kept = is_applied && keep(&folder_state::end_change);
   schema.end_change();
   return is_kept;

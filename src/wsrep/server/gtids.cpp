@@ -1,5 +1,6 @@
 #include "wsrep/server/gtids.hpp"
 
+#include <charconv>
 #include <sstream>
 #include <stdexcept>
 #include <utility>
@@ -83,7 +84,7 @@ std::uint32_t gtids::domain_of(const std::optional<binlog_gtid>& tables) const {
 }
 
 // With wsrep_sst_method=mysqldump or skip the server has read its GTID before it loaded the provider.
-void gtids::go_on_as_member(const recovered_position& at) const {
+void gtids::go_on_as_member() const {
   const auto tables = counter_.in_tables();
   const std::uint32_t domain = domain_of(tables);
   if (tables && !remembered_ && tables->origin.domain != domain)
@@ -93,9 +94,15 @@ void gtids::go_on_as_member(const recovered_position& at) const {
                                  "set it here with SET GLOBAL");
   counter_.set_domain(domain);
   counter_.read_again();
-  // Without a GTID in the tables it has asked its binary log, which lacks statements that failed, or is
-  // empty.
-  if (remembered_ && remembered_->rested_at == word_for(at) &&
+}
+
+// Without a GTID in the tables it has asked its binary log, which lacks statements that failed, or is empty.
+void gtids::count_unlogged(position_t tables) const {
+  if (!remembered_) return;
+  const std::string_view rested = remembered_->rested_at;
+  const std::string_view digits = rested.substr(rested.rfind(':') + 1);
+  position_t at = 0;
+  if (std::from_chars(digits.data(), digits.data() + digits.size(), at).ec == std::errc() && at <= tables &&
       counter_.in_tables().value_or(binlog_gtid{}).number <= remembered_->last.number)
     static_cast<void>(counter_.set(remembered_->last));
 }
@@ -170,7 +177,8 @@ void gtids::after(const view_image& view) {
     else if (is_founder_)
       go_on_as_founder();
     else
-      go_on_as_member(view.at);
+      go_on_as_member();
+    if (!is_copied_) count_unlogged(view.at.position);
     follow_founder(view);
   }
   if (view.status == abi::primary) {

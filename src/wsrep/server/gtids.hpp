@@ -30,8 +30,9 @@ class gtids {
 
   /// The data are replaced, and the donor's GTID comes with them.
   void expect_copy();
-  /// The tables have this position on the disk. For a view of another history the server erases it there, and
-  /// the GTID with it.
+  /// Behind DDL, and before a view of another history. The GTID in the tables may get lost: the server erases
+  /// it for that view, and when its recovery completes a commit. Data from this position on have had this
+  /// one.
   void rest(const recovered_position& at);
   /// Around showing a view. The server opens its tables within the first.
   void before(const view_image& view);
@@ -43,13 +44,14 @@ class gtids {
     binlog_gtid last;
     bool is_final =
         false;  ///< of a regular stop; else the number means nothing, and the tables may know more
-    std::string rested_at{};  ///< of the last `rest`: there the number holds all the same
+    std::string rested_at{};  ///< of the last `rest`: from there on the number is at least that
   };
 
   [[nodiscard]] std::optional<memory> load() const;
   void save(const memory& now);
   [[nodiscard]] std::uint32_t domain_of(const std::optional<binlog_gtid>& tables) const;
-  void go_on_as_member(const recovered_position& at) const;
+  void go_on_as_member() const;
+  void count_unlogged(position_t tables) const;
   void go_on_as_founder() const;
   void follow_founder(const view_image& view);
   void notice_change();

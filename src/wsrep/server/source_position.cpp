@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/format.hpp"
 
@@ -47,13 +48,11 @@ class local_session {
   bool is_open_ = false;
 };
 
-/// A row of SHOW ALL SLAVES STATUS. Its first column is a name; where Using_Gtid stands depends on the
+/// A row of SHOW ALL SLAVES STATUS. Its first column is a name; where most others stand depends on the
 /// version.
-bool goes_by_gtids(std::span<const char* const> connection) {
-  return std::ranges::any_of(connection.subspan(1), [](const char* value) {
-    return value != nullptr &&
-           (value == std::string_view("Slave_Pos") || value == std::string_view("Current_Pos"));
-  });
+bool has_value(std::span<const char* const> connection, std::string_view wanted) {
+  return std::ranges::any_of(connection.subspan(1),
+                             [&](const char* value) { return value != nullptr && value == wanted; });
 }
 
 }  // namespace
@@ -62,6 +61,7 @@ std::optional<binlog_gtid> source_position::of_this_session() {
   void* const session = names_.is_whole ? host_.names.own_session() : nullptr;
   if (session == nullptr || names_.is_replica(session) == 0) return std::nullopt;
   std::call_once(has_looked_, [this] {
+    has_followed_ = true;
     const server_exports& all = host_.names;
     variables_ = {all.variable("gtid_domain_id"), all.variable("server_id"), all.variable("gtid_seq_no")};
   });
@@ -147,32 +147,77 @@ void source_position::record_for_replay(const binlog_gtid& one) const {
 }
 
 // A thread that has been started cannot be stopped while it waits for the server to be ready.
-void source_position::hold(bool has_crashed, const uuid& cut_in) {
+void source_position::hold(bool has_crashed) {
   if (!names_.is_whole || *names_.has_started != 0 || *names_.skips_start) return;
   *names_.skips_start = true;
   has_crashed_ = has_crashed;
-  cut_in_ = cut_in;
   is_held_ = true;
+}
+
+void source_position::doubt_change(const uuid& history, bool is_done) {
+  cut_in_ = history;
+  is_change_done_ = is_done;
+}
+
+// The donor has had no less, and appliers write the GTID before the position.
+void source_position::note_copy() {
+  if (is_held_ && is_change_done_) cut_in_ = {};
 }
 
 // In a group that has lived on, another server has finished the change and recorded its GTID.
 void source_position::release(const uuid& history) {
-  if (!is_held_.exchange(false)) return;
-  if (history == cut_in_) cut_in_ = {};
-  starting_.emplace([this] {
-    while (*names_.has_started == 0 && !is_ending_) os::sleep(10ms);
-    if (is_ending_) return;
-    *names_.skips_start = false;
-    start_replication();
+  const bool is_first = is_held_.exchange(false);
+  if (is_first && history == cut_in_) cut_in_ = {};
+  if ((!is_first && !has_followed_) || turns_++ != 0) return;
+  starting_.reset();
+  starting_.emplace([this, is_first] {
+    if (is_first) {
+      while (*names_.has_started == 0 && !is_ending_) os::sleep(10ms);
+      *names_.skips_start = false;
+      if (!is_ending_) start_replication();
+    } else {
+      resume_replication();
+    }
+    while (--turns_ != 0) resume_replication();
   });
+}
+
+// With wsrep_restart_slave MariaDB restarts a thread whose commit has failed for lack of a quorum, but not
+// one whose statement was refused for it. That one may still be about to end.
+void source_position::resume_replication() {
+  for (int naps = 0; naps < 20 && !is_ending_; ++naps) os::sleep(50ms);
+  const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
+  if (is_ending_ || (is_shutting_down != nullptr && *is_shutting_down)) return;
+  const local_session session(names_);
+  bool is_wanted = false;
+  std::vector<std::string> stopped;
+  const auto note_stopped = [&](std::span<const char* const> connection) {
+    constexpr std::size_t is_fetching = 12;  // Slave_IO_Running: else an operator has stopped it
+    if (connection.size() > is_fetching && connection[is_fetching] != std::string_view("No") &&
+        has_value(connection, "Node has dropped from cluster"))
+      stopped.emplace_back(connection.front());
+  };
+  if (!session.run(
+          "SELECT @@wsrep_restart_slave",
+          [&](std::span<const char* const> row) { is_wanted = row.front() == std::string_view("1"); }) ||
+      !is_wanted || !session.run("SHOW ALL SLAVES STATUS", note_stopped))
+    return;
+  for (const std::string& name : stopped) {
+    std::string digits;
+    for (const char one : name) digits += fmt::format("{:02x}", static_cast<unsigned char>(one));
+    if (!session.run("SET default_master_connection = _utf8 x'" + digits + "'") ||
+        !session.run("START SLAVE SQL_THREAD"))
+      host_.log(log_level::error, "replication could not be started again: " + session.failure());
+  }
 }
 
 void source_position::start_replication() {
   const local_session session(names_);
   bool is_replica = false, goes_by_files = false;
   const bool is_known = session.run("SHOW ALL SLAVES STATUS", [&](std::span<const char* const> connection) {
-    is_replica = true;
-    goes_by_files = goes_by_files || !goes_by_gtids(connection);
+    has_followed_ = is_replica = true;
+    goes_by_files =
+        goes_by_files || !(has_value(connection, "Slave_Pos") || has_value(connection, "Current_Pos"));
   });
   const bool has_stale_files = goes_by_files && has_crashed_;
   const auto note_row = [this](std::span<const char* const> row) {

@@ -38,8 +38,12 @@ class source_position {
   void record_for_replay(const binlog_gtid& one) const;
 
   /// Keeps a starting server from fetching transactions, since its position is not final before it is Synced.
-  /// `cut_in`: the history in which it has crashed during a change of the schema from its source, or nil.
-  void hold(bool has_crashed, const uuid& cut_in);
+  void hold(bool has_crashed);
+  /// It has crashed in that history, during a change of the schema from its source. `is_done`: only its GTID
+  /// may be missing.
+  void doubt_change(const uuid& history, bool is_done);
+  /// Its data were replaced.
+  void note_copy();
   /// It is Synced in that history.
   void release(const uuid& history);
 
@@ -51,6 +55,7 @@ class source_position {
   };
 
   void start_replication();
+  void resume_replication();
   void note(const unseen& one);
   /// Nothing if `one` lies behind it, which ends it.
   [[nodiscard]] std::optional<unseen> unseen_from(const binlog_gtid& one);
@@ -63,9 +68,10 @@ class source_position {
   } variables_;
   os::mutex mutex_;
   std::map<std::uint32_t, unseen> unseen_;  ///< by domain; under `mutex_`
-  bool has_crashed_ = false;
+  bool has_crashed_ = false, is_change_done_ = false;
   uuid cut_in_;
-  std::atomic<bool> is_held_{false}, is_ending_{false};
+  std::atomic<bool> is_held_{false}, has_followed_{false}, is_ending_{false};
+  std::atomic<unsigned> turns_{0};  ///< that `starting_` has yet to finish
   std::optional<os::thread> starting_;
 };
 

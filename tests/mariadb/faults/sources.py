@@ -113,6 +113,17 @@ def by_gtids(cluster, given):
         cluster.wait_synced()
         add(source, 1)
         await_equal(cluster, source)
+    with step("a statement comes while it has no quorum"):
+        first.query("SET GLOBAL wsrep_restart_slave = ON")
+        for one in cluster.servers[1:]:
+            one.freeze()
+        wait("it refuses clients", lambda: first.status()["ready"] == "OFF", 60)
+        add(source, 1)
+        wait("its thread ends", lambda: "Node has dropped" in first.log())
+        for one in cluster.servers[1:]:
+            one.thaw()
+        cluster.wait_synced()
+        await_equal(cluster, source)
     with step("another server takes over"):
         first.stop()
         second.query("CHANGE MASTER TO master_host='127.0.0.1',"

@@ -42,12 +42,13 @@ class Gtids : public testing::Test {
   void SetUp() override { played = {}; }
 
   /// A start as far as its first view, within which the server sets its counter.
-  gtids start() {
+  gtids start(position_t tables = 0) {
     played.counter = {};
     gtids made(folder, server_exports([this](const char* name) { return names[name]; }).gtids,
                [this](log_level level, const std::string& text) { said[level] += text; });
     view_image first;
     first.members.resize(1);
+    first.at.position = tables;
     made.before(first);
     played_read_again();
     if (played.is_new_cluster) played.tables = played.counter = played.last_logged;
@@ -110,6 +111,25 @@ TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
   played.tables = {};
   start();
   EXPECT_EQ(played.counter.text(), "7-3-0");
+}
+
+// The last commit came from a source, in another domain, and recovery has completed it.
+TEST_F(Gtids, AFailedStatementKeepsItsNumberBehindTransactionsOfASource) {
+  names["_Z25wsrep_start_position_initPKc"] = reinterpret_cast<void*>(+[](const char* text) {
+    played.counter = *binlog_gtid::parse(std::strchr(text, ',') + 1);
+    return false;
+  });
+  played.tables = {{7, 3}, 61};
+  start().rest({{}, 200});
+  played.tables = {};
+  played.last_logged = {{7, 3}, 60};
+  start(210);
+  EXPECT_EQ(played.counter.text(), "7-3-61");
+  start(190);
+  EXPECT_EQ(played.counter.text(), "7-3-60") << "older tables have not had that statement";
+  played.tables = played.last_logged = {{7, 3}, 70};
+  start(220);
+  EXPECT_EQ(played.counter.text(), "7-3-70");
 }
 
 TEST_F(Gtids, DomainZeroInTheTablesYieldsToTheConfigurationWithAWarning) {
