@@ -103,6 +103,10 @@ result<recovered_position> take_state(const config::values& from, const base::lo
       guest.emplace(std::move(*started));
       source = (*guest)->ask_for_state(wishes, timeout, patience);
     }
+    if (!source && source.error().code == errc::superseded) {
+      words(base::level::info, source.error().text);
+      return error(errc::timed_out, source.error().text);
+    }
     if (!source && source.error().code == errc::timed_out)
       words(base::level::info,
             "has no copy of the state yet: " + source.error().text +

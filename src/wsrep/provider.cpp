@@ -1,6 +1,7 @@
 #include "wsrep/provider.hpp"
 
 #include <algorithm>
+#include <stdexcept>
 #include <utility>
 
 #include "wsrep/options/advice.hpp"
@@ -20,11 +21,14 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       options_(node_.host.options),
       cache_(node_.host.folder, split_options(node_.host.options)) {
   const std::optional<saved_position> saved = node_.folder.file.load();
+  // A process that was killed may not have synced it, and what this server tells others rests on it.
+  if (saved && saved->is_own && (saved->is_in_doubt || saved->history.is_nil()) &&
+      !node_.folder.file.save(*saved))
+    throw std::runtime_error("grastate.dat in " + node_.host.folder +
+                             " cannot be written: " + os::last_cause());
   node_.decide(&stays::load, saved, cache_.exists());
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
-  if (saved && saved->change && saved->is_change_of_source)
-    node_.source.doubt_change(saved->history,
-                              node_.host.recovered && node_.host.recovered->position >= *saved->change);
+  if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
     node_.host.log(log_level::warning, remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
@@ -120,7 +124,6 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
       return taken;
     }
     drop_exposed_history();
-    node_.source.note_copy();
     here = *taken;
     return taken;
   };

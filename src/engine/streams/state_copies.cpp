@@ -67,7 +67,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
     if (answers.empty()) answers = "; there is no link with any that may be asked";
     if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");
     if (own_standing() == standing::filled)
-      return error(errc::timed_out, "its history file has all that its state lacks by now" + answers);
+      return error(errc::superseded,
+                   "needs no copy any more: its own history file has all that its state lacks");
     const auto now = std::chrono::steady_clock::now();
     if (now >= end) return error(errc::timed_out, "no member gives its state" + answers);
     if (now - told >= tells_every) {

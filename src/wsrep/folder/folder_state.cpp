@@ -152,7 +152,7 @@ bool folder_state::set_members(std::vector<std::string> servers) {
 bool folder_state::begin_change(position_t at, bool is_of_source) {
   if (!now_.members.empty() && !disk_.sync_tables()) return false;
   if (!is_apart_ || now_.change) now_.change = at;
-  now_.is_change_of_source = is_of_source;
+  now_.is_change_of_source = is_of_source || (aftermaths_ != 0 && now_.is_change_of_source);
   is_changing_ = true;
   return save();
 }

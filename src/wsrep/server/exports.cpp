@@ -70,6 +70,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_gtids(gtids.take_domain, "_Z27wsrep_gtid_domain_id_updateP7sys_varP3THD13enum_var_type");
   want_for_gtids(gtids.in_tables, "_Z23wsrep_get_SE_checkpointI19wsrep_server_gtid_tET_v");
   want_for_gtids(gtids.read_again, "_Z15wsrep_init_gtidv");
+  want_for_gtids(gtids.last_logged, "_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t");
   want(gtids.take_position, "_Z25wsrep_start_position_initPKc",
        "a cluster that it begins with wsrep_gtid_mode goes on from the last GTID of its binary log");
 
@@ -83,6 +84,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_replicas(replication.next_row_number, "_ZN15rpl_slave_state11next_sub_idEj");
   want_for_replicas(replication.record, "_ZN15rpl_slave_state11record_gtidEP3THDPK8rpl_gtidybbPPv");
   want_for_replicas(replication.commit, "_Z12trans_commitP3THD");
+  want_for_replicas(replication.unlock, "_Z18close_mysql_tablesP3THD");
   want_for_replicas(replication.publish,
                     "_ZN15rpl_slave_state17update_state_hashEyP8rpl_gtidPvP14rpl_group_info");
   want_for_replicas(replication.begin_thread, "my_thread_init");

@@ -26,6 +26,7 @@ struct gtid_exports {
   bool (*take_position)(const char*) = nullptr;
   binlog_gtid (*in_tables)() = nullptr;
   void (*read_again)() = nullptr;
+  bool (*last_logged)(binlog_gtid* of_origin) = nullptr;
   /// The first name that is missing, apart from that of `take_position`.
   std::string lacks;
 };
@@ -44,6 +45,7 @@ struct replication_exports {
   int (*record)(void* state, void* session, const binlog_gtid* one, std::uint64_t row, bool is_in_transaction,
                 bool is_in_statement, void** engine) = nullptr;
   bool (*commit)(void* session) = nullptr;  ///< true: it has failed
+  void (*unlock)(void* session) = nullptr;
   void (*publish)(void* state, std::uint64_t row, const binlog_gtid* one, void* engine,
                   void* group) = nullptr;
 

@@ -103,7 +103,7 @@ void gtids::count_unlogged(position_t tables) const {
   const std::string_view digits = rested.substr(rested.rfind(':') + 1);
   position_t at = 0;
   if (std::from_chars(digits.data(), digits.data() + digits.size(), at).ec == std::errc() && at <= tables &&
-      counter_.in_tables().value_or(binlog_gtid{}).number <= remembered_->last.number)
+      counter_.number_at_start() <= remembered_->last.number)
     static_cast<void>(counter_.set(remembered_->last));
 }
 
@@ -178,7 +178,7 @@ void gtids::after(const view_image& view) {
       go_on_as_founder();
     else
       go_on_as_member();
-    if (!is_copied_) count_unlogged(view.at.position);
+    is_copied_ ? rest(view.at) : count_unlogged(view.at.position);
     follow_founder(view);
   }
   if (view.status == abi::primary) {

@@ -5,9 +5,11 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/format.hpp"
+#include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -57,9 +59,18 @@ bool has_value(std::span<const char* const> connection, std::string_view wanted)
 
 }  // namespace
 
+// Copying scripts leave a file with such a name alone.
+source_position::source_position(const server& host)
+    : host_(host), names_(host.names.replication), doubt_path_(host.folder + "/hauberk.source.gvwstate.dat") {
+  const std::optional<std::string> text = os::read_file(doubt_path_);
+  is_in_doubt_ = text.has_value();
+  if (text) cut_in_ = parse_uuid(text->substr(0, text->find('\n'))).value_or(uuid{});
+}
+
 std::optional<binlog_gtid> source_position::of_this_session() {
   void* const session = names_.is_whole ? host_.names.own_session() : nullptr;
   if (session == nullptr || names_.is_replica(session) == 0) return std::nullopt;
+  end_doubt();
   std::call_once(has_looked_, [this] {
     has_followed_ = true;
     const server_exports& all = host_.names;
@@ -110,19 +121,23 @@ bool source_position::is_repeated(const binlog_gtid& one) {
 bool source_position::is_loaded() const { return !names_.is_whole || *names_.connections != nullptr; }
 
 // Without an engine the server has no table for it, and has said so. The write leaves InnoDB registered with
-// the session: the next transaction would begin with a commit, at its own position and with a GTID.
+// the session: the next transaction would begin with a commit, at its own position and with a GTID. It also
+// leaves a lock, for which a backup would wait.
 bool source_position::record(const binlog_gtid& one, const std::function<bool()>& apply) {
   if (!names_.is_whole) return apply();
   const std::uint64_t row = names_.next_row_number(*names_.state, one.origin.domain);
   void* engine = nullptr;
   void* const session = host_.names.own_session();
-  if (names_.record(*names_.state, session, &one, row, false, false, &engine) != 0 ||
-      names_.commit(session)) {
+  const bool is_written =
+      names_.record(*names_.state, session, &one, row, false, false, &engine) == 0 && !names_.commit(session);
+  names_.unlock(session);
+  if (!is_written) {
     host_.log(log_level::error, "GTID " + one.text() + " cannot be written to mysql.gtid_slave_pos");
     return false;
   }
   if (!apply()) return false;
   note({one});
+  end_doubt();
   if (engine != nullptr) names_.publish(*names_.state, row, &one, engine, nullptr);
   return true;
 }
@@ -154,20 +169,29 @@ void source_position::hold(bool has_crashed) {
   is_held_ = true;
 }
 
-void source_position::doubt_change(const uuid& history, bool is_done) {
+void source_position::doubt_change(const uuid& history) {
+  if (is_in_doubt_.exchange(true)) return;
   cut_in_ = history;
-  is_change_done_ = is_done;
+  if (!os::write_file(doubt_path_, to_string(history) + "\n"))
+    host_.log(log_level::warning, doubt_path_ + " cannot be written: " + os::last_cause());
 }
 
-// The donor has had no less, and appliers write the GTID before the position.
-void source_position::note_copy() {
-  if (is_held_ && is_change_done_) cut_in_ = {};
+void source_position::end_doubt() {
+  if (is_in_doubt_ && is_in_doubt_.exchange(false)) os::remove_file(doubt_path_);
 }
 
 // In a group that has lived on, another server has finished the change and recorded its GTID.
 void source_position::release(const uuid& history) {
+  const uuid cut_in = std::exchange(cut_in_, {});
+  if (!cut_in.is_nil() && cut_in == history) end_doubt();
+  if (!cut_in.is_nil() && is_in_doubt_)
+    host_.log(
+        log_level::error,
+        "this server has crashed during DDL from a source, and the cluster has formed anew since. The "
+        "statement may have taken effect or not. It is at or right behind gtid_slave_pos in the source's "
+        "binary log. Check its tables, and set gtid_slave_pos to its GTID if it has and to the one before if "
+        "not. Then start replication");
   const bool is_first = is_held_.exchange(false);
-  if (is_first && history == cut_in_) cut_in_ = {};
   if ((!is_first && !has_followed_) || turns_++ != 0) return;
   starting_.reset();
   starting_.emplace([this, is_first] {
@@ -189,20 +213,25 @@ void source_position::resume_replication() {
   const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
   if (is_ending_ || (is_shutting_down != nullptr && *is_shutting_down)) return;
   const local_session session(names_);
-  bool is_wanted = false;
   std::vector<std::string> stopped;
   const auto note_stopped = [&](std::span<const char* const> connection) {
     constexpr std::size_t is_fetching = 12;  // Slave_IO_Running: else an operator has stopped it
     if (connection.size() > is_fetching && connection[is_fetching] != std::string_view("No") &&
-        has_value(connection, "Node has dropped from cluster"))
+        has_value(connection, "Node has dropped from cluster") &&
+        has_value(connection, "None"))  // Until_Condition, which a start would drop
       stopped.emplace_back(connection.front());
   };
-  if (!session.run(
-          "SELECT @@wsrep_restart_slave",
-          [&](std::span<const char* const> row) { is_wanted = row.front() == std::string_view("1"); }) ||
-      !is_wanted || !session.run("SHOW ALL SLAVES STATUS", note_stopped))
+  const auto has = [&](std::string_view statement, std::string_view value) {
+    bool is_so = false;
+    return session.run(statement, [&](std::span<const char* const> row) { is_so = row.back() == value; }) &&
+           is_so;
+  };
+  // Unless the server has been ready all the time, a thread that shows that error may be waiting to restart.
+  if (!has("SELECT @@wsrep_restart_slave", "1") || !session.run("SHOW ALL SLAVES STATUS", note_stopped) ||
+      !has("SHOW STATUS LIKE 'wsrep_ready'", "ON") || turns_ != 1)
     return;
   for (const std::string& name : stopped) {
+    host_.log(log_level::info, "starts replication again, which has stopped for lack of a quorum");
     std::string digits;
     for (const char one : name) digits += fmt::format("{:02x}", static_cast<unsigned char>(one));
     if (!session.run("SET default_master_connection = _utf8 x'" + digits + "'") ||
@@ -234,13 +263,9 @@ void source_position::start_replication() {
         "transactions that the cluster has. With a MariaDB source, run CHANGE MASTER TO "
         "master_use_gtid=slave_pos; START ALL SLAVES. With another source, find its last transaction in the "
         "tables, and name the position behind that");
-  if (is_replica && !cut_in_.is_nil())
-    return host_.log(
-        log_level::error,
-        "replication stays stopped: all servers crashed during DDL from the source, which may have taken "
-        "effect "
-        "or not. It is at or right behind gtid_slave_pos in the source's binary log. Check its tables, set "
-        "gtid_slave_pos to its GTID if it has and to the one before if not, and run START ALL SLAVES");
+  if (is_replica && is_in_doubt_)
+    return host_.log(log_level::error,
+                     "replication stays stopped until its last DDL is checked: run START ALL SLAVES then");
   const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
   if ((is_known && !is_replica) || (is_shutting_down != nullptr && *is_shutting_down)) return;
   if (!is_known || !session.run("START ALL SLAVES"))

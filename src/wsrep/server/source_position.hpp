@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <string>
 
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/binlog_gtid.hpp"
@@ -18,7 +19,7 @@ namespace hauberk::wsrep {
 /// Safe from any thread.
 class source_position {
  public:
-  explicit source_position(const server& host) : host_(host), names_(host.names.replication) {}
+  explicit source_position(const server& host);
   source_position(const source_position&) = delete;
   source_position& operator=(const source_position&) = delete;
   ~source_position() { is_ending_ = true; }
@@ -39,11 +40,9 @@ class source_position {
 
   /// Keeps a starting server from fetching transactions, since its position is not final before it is Synced.
   void hold(bool has_crashed);
-  /// It has crashed in that history, during a change of the schema from its source. `is_done`: only its GTID
-  /// may be missing.
-  void doubt_change(const uuid& history, bool is_done);
-  /// Its data were replaced.
-  void note_copy();
+  /// It has crashed in that history during a change of the schema from a source. A file keeps that doubt
+  /// until the group is found to have lived on, or a transaction of a source is applied.
+  void doubt_change(const uuid& history);
   /// It is Synced in that history.
   void release(const uuid& history);
 
@@ -54,6 +53,7 @@ class source_position {
     bool has_stale_files = false;  ///< it goes by file positions, and has crashed
   };
 
+  void end_doubt();
   void start_replication();
   void resume_replication();
   void note(const unseen& one);
@@ -68,8 +68,10 @@ class source_position {
   } variables_;
   os::mutex mutex_;
   std::map<std::uint32_t, unseen> unseen_;  ///< by domain; under `mutex_`
-  bool has_crashed_ = false, is_change_done_ = false;
-  uuid cut_in_;
+  bool has_crashed_ = false;
+  const std::string doubt_path_;
+  uuid cut_in_;  ///< until it is Synced
+  std::atomic<bool> is_in_doubt_{false};
   std::atomic<bool> is_held_{false}, has_followed_{false}, is_ending_{false};
   std::atomic<unsigned> turns_{0};  ///< that `starting_` has yet to finish
   std::optional<os::thread> starting_;

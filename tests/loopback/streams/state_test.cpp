@@ -508,7 +508,7 @@ TEST_F(DurableGroupState, AKeeperThatStandsInGoesOnFromItsOwnFileIfItGetsNoCopy)
   all_.front()->gives_state = false;
   enter("db2", of_db2);
   ASSERT_EQ(all_.size(), 2U);
-  EXPECT_THAT(words_.said(), HasSubstr("joins as an arbitrator"));
+  EXPECT_THAT(words_.said(), HasSubstr("needs no copy any more"));
   EXPECT_TRUE(eventually([&] { return all_[1]->kept().sum == of_db3.sum; }));
 }
 

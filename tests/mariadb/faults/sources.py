@@ -39,6 +39,8 @@ def follow(cluster, how):
                 f" master_port={source.ports.client}, master_use_gtid={how}")
     first.query("START SLAVE")
     await_equal(cluster, source)
+    saved = first.folder / "data/grastate.dat"
+    wait("its DDL is beyond doubt", lambda: "doubt" not in saved.read_text())
     return source
 
 
@@ -150,6 +152,13 @@ def cut_in_ddl(cluster, given):
             " WHERE state = 'copy to tmp table'") == "1"
             for one in cluster.servers))
 
+    with step("its DDL leaves no lock that a backup would wait for"):
+        source.query("CREATE TABLE e.c (id INT PRIMARY KEY)")
+        await_equal(cluster, source)
+        for one in cluster.servers:
+            with one.connect() as client:
+                client.query("SET lock_wait_timeout = 10")
+                client.query("FLUSH TABLES WITH READ LOCK")
     with step("it goes on if it alone has crashed"):
         alter("x")
         first.kill()
@@ -164,6 +173,12 @@ def cut_in_ddl(cluster, given):
         wait("it says so", lambda: "replication stays stopped" in first.log())
         demand("it is stopped",
                "Yes" not in first.query("SHOW SLAVE STATUS")[0][10:12])
+    with step("also after a restart"):
+        first.stop()
+        first.restart()
+        cluster.wait_synced()
+        wait("it says so again",
+             lambda: first.log().count("replication stays stopped") == 2)
     with step("the advice works"):
         if first.query("SHOW COLUMNS FROM e.b LIKE 'y'"):
             before = source.value("SELECT @@gtid_binlog_pos")
@@ -171,6 +186,8 @@ def cut_in_ddl(cluster, given):
         first.query("START ALL SLAVES")
         source.query("UPDATE e.b SET y = 1 WHERE id = 1")
         await_equal(cluster, source)
+        demand("the doubt is over",
+               not list(cluster.folder.glob("n?/data/hauberk.source.*")))
 
 
 @fault("source-files", "a replica by file positions stops after a crash",

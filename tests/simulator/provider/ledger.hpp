@@ -56,7 +56,8 @@ struct tables {
   std::map<transaction_id, fragments> parts;
   uuid view_history;  ///< of the last primary view
   std::set<uuid> view_members;
-  bool is_mixed = false;  ///< files of a copy and older ones
+  bool ends_with_commit = false;  ///< that recovery may have had to complete
+  bool is_mixed = false;          ///< files of a copy and older ones
 };
 
 /// Each call ends the run where a promise is broken.

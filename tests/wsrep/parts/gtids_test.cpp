@@ -28,6 +28,11 @@ bool played_take_domain(void*, void*, int) {
   return false;
 }
 binlog_gtid played_in_tables() { return played.tables; }
+bool played_last_logged(binlog_gtid* of) {
+  if (of->origin != played.last_logged.origin) return false;
+  *of = played.last_logged;
+  return true;
+}
 void played_read_again() {
   const std::uint32_t domain = played.counter.origin.domain;
   const binlog_gtid nothing{{domain, static_cast<std::uint32_t>(played.server_id)}, 0};
@@ -77,6 +82,7 @@ class Gtids : public testing::Test {
       {"_Z27wsrep_gtid_domain_id_updateP7sys_varP3THD13enum_var_type",
        reinterpret_cast<void*>(played_take_domain)},
       {"_Z23wsrep_get_SE_checkpointI19wsrep_server_gtid_tET_v", reinterpret_cast<void*>(played_in_tables)},
+      {"_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t", reinterpret_cast<void*>(played_last_logged)},
       {"_Z15wsrep_init_gtidv", reinterpret_cast<void*>(played_read_again)}};
 };
 
@@ -127,7 +133,7 @@ TEST_F(Gtids, AFailedStatementKeepsItsNumberBehindTransactionsOfASource) {
   EXPECT_EQ(played.counter.text(), "7-3-61");
   start(190);
   EXPECT_EQ(played.counter.text(), "7-3-60") << "older tables have not had that statement";
-  played.tables = played.last_logged = {{7, 3}, 70};
+  played.last_logged = {{7, 3}, 70};
   start(220);
   EXPECT_EQ(played.counter.text(), "7-3-70");
 }

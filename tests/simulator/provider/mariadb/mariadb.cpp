@@ -152,6 +152,11 @@ void* mariadb::find_symbol(const std::string& name) {
          self().store_.counter = *wsrep::binlog_gtid::parse(std::strchr(text, ',') + 1);
          return false;
        })},
+      {"_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t", address_of(+[](wsrep::binlog_gtid* of) {
+         const bool is_there = of->origin == self().store_.data.logged.origin;
+         if (is_there) *of = self().store_.data.logged;
+         return is_there;
+       })},
       {"_Z15wsrep_init_gtidv", address_of(+[] { self().read_gtid(); })}};
   const auto found = exported.find(name);
   return found == exported.end() ? source_.find_symbol(name) : found->second;

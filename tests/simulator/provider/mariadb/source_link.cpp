@@ -87,6 +87,7 @@ void* source_link::find_symbol(const std::string& name) {
        address_of(+[](void* /*state*/, std::uint64_t /*row*/, const binlog_gtid* one, void* /*engine*/,
                       void* /*group*/) { own_link().published_ = one->number; })},
       {"_Z12trans_commitP3THD", address_of(+[](void* /*session*/) { return false; })},
+      {"_Z18close_mysql_tablesP3THD", address_of(+[](void* /*session*/) {})},
       {"my_thread_init", address_of(+[] { return false; })},
       {"my_thread_end", address_of(+[] {})},
       {"server_mysql_init", address_of(+[](void* /*client*/) -> void* { return &own_link(); })},

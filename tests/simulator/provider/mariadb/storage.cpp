@@ -25,7 +25,10 @@ storage::storage(process& in, abi::provider& its_provider)
       home(in.home),
       provider(its_provider),
       data(home.disk.now.data),
-      flush_setting(home.around.syncs_commits ? 1 : 2) {}
+      flush_setting(home.around.syncs_commits ? 1 : 2) {
+  // A prepared transaction has no GTID yet.
+  if (home.around.has_gtids && data.ends_with_commit && threads.chance.percent(30)) data.counter = {};
+}
 
 duration storage::home_step() const { return home.around.step_max; }
 
@@ -85,6 +88,7 @@ void storage::take_back(holder& client) {
 void storage::write_position(const recovered_position& at, bool is_judged) {
   data.at = at;
   data.counter = counter;
+  data.ends_with_commit = unseen_ != 0;
   if (flush_setting == 1 || threads.chance.percent(5)) home.disk.sync_redo_log();
   const transaction_id last = std::exchange(unseen_, 0);
   if (!is_ready || !is_judged) return;
@@ -124,8 +128,10 @@ void storage::commit(transaction_id which, const abi::meta& about) {
                         " that DDL has ended");
   ledger& book = home.around.book;
   book.commit(home.home.name(), data, which);
-  ++counter.number;
-  if (home.around.has_gtids) data.logged = counter;
+  if (book[which].from_source == 0) {  // else it keeps the GTID that it has there
+    ++counter.number;
+    if (home.around.has_gtids) data.logged = counter;
+  }
   data.parts.erase(which);
   if (home.around.binary_log_sync_period == 1 && !book[which].read.empty() &&
       !home.disk.binary_log.insert(which).second)
