@@ -382,9 +382,10 @@ class trial {
     backup older = backups_[one.index];
     // From its backup it would fail where another server alone has succeeded, and rightly be outvoted.
     const bool is_wiped = chance_.percent(25) || has_had_lone_success_;
-    // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL.
+    // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL and of commits.
     if (chance_.percent(30) && older.files.files[position_path].find("# in doubt") == std::string::npos) {
-      const tables data = older.files.data;
+      tables data = older.files.data;
+      data.ends_with_commit = false;
       const std::string says =
           "uuid: " + to_string(data.at.history) + "\nseqno: " + std::to_string(data.at.position);
       older = {{data, {{position_path, says}}}, {}};
