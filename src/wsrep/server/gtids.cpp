@@ -55,13 +55,15 @@ std::optional<gtids::memory> gtids::load() const {
 
 // In place, within one sector; what an older and longer line leaves behind is not read.
 void gtids::save(const memory& now) {
+  const bool stays_true =
+      remembered_ && !remembered_->is_final && remembered_->last.origin == now.last.origin;
   remembered_ = now;
   const std::string text = std::string(gtid_key) + " " + now.last.text() + " " +
                            std::string(now.is_final ? stopped_word : running_word) +
                            (now.rested_at.empty() ? "" : " " + now.rested_at) + "\n";
   if (os::write_file(path_, text)) return;
   const std::string why = os::last_cause();
-  os::remove_file(path_);
+  if (!stays_true) os::remove_file(path_);
   log_(log_level::warning, path_ + " cannot be written: " + why +
                                ". Before the next start see to it that this server's configuration has " +
                                "wsrep_gtid_domain_id=" + std::to_string(now.last.origin.domain));
