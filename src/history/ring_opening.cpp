@@ -41,7 +41,10 @@ result<two_copies::found> ring::load(std::uint64_t bytes) {
   if (is_end_damaged_ && (!is_proof_newest || segments_.empty())) return labels;
   const auto had = is_end_damaged_ ? last_behind_proof() : result<position_t>(position_t{0});
   if (!had) return had.error();
-  lost_upto_ = std::max(proof_.lost_upto, *had > last_ ? *had : 0);
+  // A segment that is gone may have begun with a cut, and what was cut is back then.
+  const bool is_segment_gone = is_end_damaged_ && segments_.back().number < proof_.segment;
+  if (is_segment_gone && *had < last_) return labels;
+  lost_upto_ = std::max(proof_.lost_upto, is_segment_gone || *had > last_ ? *had : 0);
   if (is_proof_newest) delivered_ = proof_.delivered;
   label_ = labels->content;
   return labels;

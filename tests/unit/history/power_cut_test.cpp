@@ -311,6 +311,23 @@ TEST(labelled_ring, counts_a_last_sync_without_a_proof_among_what_it_had) {
   EXPECT_EQ(ring(disk, ring_bytes).lost_upto(), 11U);
 }
 
+TEST(labelled_ring, does_not_pass_for_sound_when_damage_has_undone_a_cut) {
+  for (const int appended : {0, 5, 10}) {
+    power_cut_disk disk(1);
+    ring kept(disk, ring_bytes);
+    ASSERT_TRUE(kept.relabel("promise"));
+    append_synced(kept, 20, 100);
+    ASSERT_TRUE(kept.cut(10) && kept.sync_the_proof());
+    append_synced(kept, appended, 100);
+    const auto proofs = two_copies(disk, two_copies::of_proof).read();
+    ASSERT_TRUE(proofs);
+    disk.bytes[sync_proof::from(proofs->content).slot * bytes_of_segment + 20] ^= std::byte{1};  // its header
+    const ring again(disk, ring_bytes);
+    ASSERT_EQ(again.last(), 20U);
+    EXPECT_TRUE(again.label().empty() || again.lost_upto() == 20) << appended;
+  }
+}
+
 TEST(labelled_ring, says_what_it_has_lost_until_its_owner_has_noted_that_whenever_the_power_fails) {
   power_cut_disk whole(1);
   ring written(whole, ring_bytes);
