@@ -56,8 +56,7 @@ std::optional<binlog_gtid> gtid_counter::in_tables() const {
   return found.origin.server != 0 ? std::optional(found) : std::nullopt;
 }
 
-std::uint64_t gtid_counter::number_at_start() const {
-  if (const auto tables = in_tables()) return tables->number;
+std::uint64_t gtid_counter::last_logged() const {
   binlog_gtid logged{origin(), 0};
   return names_.last_logged(&logged) ? logged.number : 0;
 }

@@ -37,8 +37,8 @@ class gtid_counter {
   // Once its tables are open.
   /// Of the last commit or view. Nothing after a crash whose recovery has completed a commit.
   [[nodiscard]] std::optional<binlog_gtid> in_tables() const;
-  /// The number that it has started with: that of the tables, or else that of the binary log.
-  [[nodiscard]] std::uint64_t number_at_start() const;
+  /// The last number of its present origin in the binary log, or 0.
+  [[nodiscard]] std::uint64_t last_logged() const;
   /// Server and number from the tables, or else the last that the binary log has in the domain.
   void read_again() const { names_.read_again(); }
 

@@ -86,7 +86,7 @@ std::uint32_t gtids::domain_of(const std::optional<binlog_gtid>& tables) const {
 }
 
 // With wsrep_sst_method=mysqldump or skip the server has read its GTID before it loaded the provider.
-void gtids::go_on_as_member() const {
+std::uint64_t gtids::go_on_as_member() const {
   const auto tables = counter_.in_tables();
   const std::uint32_t domain = domain_of(tables);
   if (tables && !remembered_ && tables->origin.domain != domain)
@@ -96,37 +96,43 @@ void gtids::go_on_as_member() const {
                                  "set it here with SET GLOBAL");
   counter_.set_domain(domain);
   counter_.read_again();
+  return tables ? tables->number : counter_.last_logged();
 }
 
 // Without a GTID in the tables it has asked its binary log, which lacks statements that failed, or is empty.
-void gtids::count_unlogged(position_t tables) const {
+void gtids::count_unlogged(position_t tables, std::uint64_t number) const {
   if (!remembered_) return;
   const std::string_view rested = remembered_->rested_at;
   const std::string_view digits = rested.substr(rested.rfind(':') + 1);
   position_t at = 0;
   if (std::from_chars(digits.data(), digits.data() + digits.size(), at).ec == std::errc() && at <= tables &&
-      counter_.number_at_start() <= remembered_->last.number)
+      number <= remembered_->last.number)
     static_cast<void>(counter_.set(remembered_->last));
 }
 
-// The server has put its own choice into the tables. Its binary log lacks statements that failed, and all
-// that was logged under another server id; other servers count both. Whether it founds a cluster is not known
-// yet.
-void gtids::go_on_as_founder() const {
+// The server has made its own choice, which is in the tables unless they have no GTID. Its binary log lacks
+// statements that failed, and it passes over all that was logged under another server id; other servers count
+// both. Whether it founds a cluster is not known yet.
+std::uint64_t gtids::go_on_as_founder() const {
+  const std::optional<binlog_gtid> tables = counter_.in_tables();
+  const std::uint64_t chosen = tables ? tables->number : 0;
   auto data = counter_.recovered();
   if (!data && remembered_ && remembered_->is_final) data = remembered_->last;
+  if (!data && !remembered_) return chosen;
   if (!data) {
-    if (remembered_) counter_.set(remembered_->last.origin);
-    return;
+    const std::uint64_t number = tables ? chosen : go_on_as_member();
+    counter_.set(remembered_->last.origin);
+    const binlog_gtid logged{counter_.origin(), counter_.last_logged()};
+    return logged.number > number && counter_.set(logged) ? logged.number : number;
   }
   data->origin.domain = domain_of(data);
-  const std::uint64_t chosen = counter_.in_tables().value_or(binlog_gtid{}).number;
   counter_.set(data->origin);
-  if (chosen == data->number || (chosen < data->number && counter_.set(*data))) return;
+  if (chosen == data->number || (chosen < data->number && counter_.set(*data))) return data->number;
   log_(log_level::error, "this server goes on after GTID number " + std::to_string(chosen) +
                              " of its binary log, and its data are at " + data->text() +
                              ". Servers that join without a full copy log other GTIDs: remove their "
                              "grastate.dat before they start");
+  return chosen;
 }
 
 // ---- views ----
@@ -174,13 +180,16 @@ void gtids::before(const view_image& view) {
 void gtids::after(const view_image& view) {
   if (!is_at_work_ || (!in_force_ && view.status != abi::primary)) return;
   if (!in_force_) {
-    if (is_copied_)
+    if (is_copied_) {
       counter_.set(counter_.origin());  // mysqldump's script leaves the variable as it was
-    else if (is_founder_)
-      go_on_as_founder();
-    else
-      go_on_as_member();
-    is_copied_ ? rest(view.at) : count_unlogged(view.at.position);
+      rest(view.at);
+    } else {
+      const std::uint64_t number = is_founder_ ? go_on_as_founder() : go_on_as_member();
+      count_unlogged(view.at.position, number);
+      // The tables may have a founder's own choice until its next commit.
+      if (is_founder_ && remembered_ && number >= remembered_->last.number)
+        save({{counter_.origin(), number}, false, word_for(view.at)});
+    }
     follow_founder(view);
   }
   if (view.status == abi::primary) {

@@ -50,9 +50,10 @@ class gtids {
   [[nodiscard]] std::optional<memory> load() const;
   void save(const memory& now);
   [[nodiscard]] std::uint32_t domain_of(const std::optional<binlog_gtid>& tables) const;
-  void go_on_as_member() const;
-  void count_unlogged(position_t tables) const;
-  void go_on_as_founder() const;
+  // Both return the number behind which the server goes on.
+  [[nodiscard]] std::uint64_t go_on_as_member() const;
+  [[nodiscard]] std::uint64_t go_on_as_founder() const;
+  void count_unlogged(position_t tables, std::uint64_t number) const;
   void follow_founder(const view_image& view);
   void notice_change();
 

@@ -21,6 +21,8 @@ struct played_counter {
   unsigned long server_id = 1;  // NOLINT(google-runtime-int)
   std::uint32_t domain = 100;
   binlog_gtid counter, tables, last_logged;
+  std::optional<binlog_gtid>
+      own_choice;  ///< of a founder: the last that it has logged under its own server id
 } played;
 
 bool played_take_domain(void*, void*, int) {
@@ -56,9 +58,16 @@ class Gtids : public testing::Test {
     first.at.position = tables;
     made.before(first);
     played_read_again();
-    if (played.is_new_cluster) played.tables = played.counter = played.last_logged;
+    if (played.is_new_cluster)
+      played.tables = played.counter = played.own_choice.value_or(played.last_logged);
     made.after(first);
     return made;
+  }
+  void let_it_take_positions() {
+    names["_Z25wsrep_start_position_initPKc"] = reinterpret_cast<void*>(+[](const char* text) {
+      played.counter = *binlog_gtid::parse(std::strchr(text, ',') + 1);
+      return false;
+    });
   }
   static void stop(gtids& one) {
     view_image last;
@@ -97,10 +106,7 @@ TEST_F(Gtids, AfterACrashThatLeftNoGtidInTheTablesTheBinaryLogIsAskedForTheRemem
 }
 
 TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
-  names["_Z25wsrep_start_position_initPKc"] = reinterpret_cast<void*>(+[](const char* text) {
-    played.counter = *binlog_gtid::parse(std::strchr(text, ',') + 1);
-    return false;
-  });
+  let_it_take_positions();
   played.tables = {{7, 3}, 61};
   start().rest({});
   played.tables = {};
@@ -121,10 +127,7 @@ TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
 
 // The last commit came from a source, in another domain, and recovery has completed it.
 TEST_F(Gtids, AFailedStatementKeepsItsNumberBehindTransactionsOfASource) {
-  names["_Z25wsrep_start_position_initPKc"] = reinterpret_cast<void*>(+[](const char* text) {
-    played.counter = *binlog_gtid::parse(std::strchr(text, ',') + 1);
-    return false;
-  });
+  let_it_take_positions();
   played.tables = {{7, 3}, 61};
   start().rest({{}, 200});
   played.tables = {};
@@ -193,6 +196,35 @@ TEST_F(Gtids, AFounderWhoseNumberCannotBeMadeThatOfItsDataSaysSo) {
     start();
     EXPECT_NE(said[log_level::error].find("its data are at 100-1-50"), std::string::npos) << logged;
   }
+}
+
+TEST_F(Gtids, AFounderAfterACrashGoesOnBehindWhatItHasLoggedUnderAnotherServerId) {
+  let_it_take_positions();
+  for (const char* recovered : {"H:9,100-3-14", "H:9,0-0-0"}) {
+    played = {};
+    played.tables = {{100, 3}, 5};
+    start().rest({});
+    played.is_new_cluster = true;
+    played.start_position = recovered;
+    played.last_logged = {{100, 3}, 14};
+    played.own_choice = {{100, 1}, 2};
+    start();
+    EXPECT_EQ(played.counter.number, 14U) << recovered;
+    played.start_position = "H:9,100-1-2";
+    start();
+    EXPECT_EQ(played.counter.number, 14U) << "after one more crash";
+  }
+}
+
+TEST_F(Gtids, AFounderWithoutAGtidInItsTablesGoesByAllOfItsDomainInTheBinaryLog) {
+  let_it_take_positions();
+  played.tables = {{100, 3}, 5};
+  start().rest({});
+  played.is_new_cluster = true;
+  played.own_choice = binlog_gtid{};
+  played.last_logged = {{100, 1}, 14};
+  start();
+  EXPECT_EQ(played.counter.text(), "100-3-14");
 }
 
 TEST_F(Gtids, AServerThatLacksANameStartsOnlyWithoutTheMode) {
