@@ -91,5 +91,20 @@ TEST_F(going, a_removed_member_is_told_only_when_its_vote_is_not_needed) {
   EXPECT_EQ(told[0].what.last, 4U);
 }
 
+TEST_F(going, a_group_says_when_another_was_forced_beside_it) {
+  peer& other = peer_of('c');
+  const auto warning_at = [&](std::uint64_t view_number) {
+    for (int i = 0; i < 20; ++i) {
+      pass(my_.settings.suspect_timeout / 4, "c");
+      peer_table::note_history(other, process_of('G'));
+      other.view_number = view_number;
+      outsiders_.notice(other);
+    }
+    return out_.standing_warning();
+  };
+  EXPECT_EQ(warning_at(0), "") << "it only brings a state";
+  EXPECT_THAT(warning_at(forced_step + 1), testing::StartsWith("split brain"));
+}
+
 }  // namespace
 }  // namespace hauberk::replica::parts
