@@ -36,6 +36,8 @@ struct file_state {
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
   /// It can say how new it is, and whose quorum is needed to go on from it.
   [[nodiscard]] bool can_claim() const { return !id.is_nil() && first != 0 && era() != 0; }
+  /// It can say what it has had at most. Damage may have taken all its marks, but not its rank.
+  [[nodiscard]] bool knows_its_past() const { return can_claim() || lost.first != 0; }
   /// Of a file that has marks.
   [[nodiscard]] const view& newest() const { return *marks.back().what; }
   [[nodiscard]] std::uint64_t era() const { return marks.empty() ? 0 : newest().keepers.era; }

@@ -105,7 +105,7 @@ const file_assembly::one* file_assembly::ahead() const {
 }
 
 bool file_assembly::may_have_had_more(const one& who) const {
-  if (best_ == nullptr || !who.said->file.can_claim()) return true;
+  if (best_ == nullptr || !who.said->file.knows_its_past()) return true;
   file_rank offered = best_->said->file.rank();
   if (const one* further = ahead()) offered.second = further->said->recovered.position;
   return std::max(who.said->file.rank(), who.said->file.lost) > offered;
@@ -174,7 +174,7 @@ std::string file_assembly::missing() const {
         continue;
       }
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
-      if (c != nullptr && c->said->file.is_damaged())
+      if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
         away.back() += fmt::format(
             " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
             c->said->file.lost.second);

@@ -28,7 +28,9 @@ synced storing::mine() const {
   const bool counts = !file_.id.is_nil() && !is_busy() && my_.views.committed &&
                       my_.views.committed->history == my_.history.id && file_.follows(*my_.views.committed);
   if (!counts) return {{}, 0, my_.progress.released()};
-  const position_t upto = file_.end.history == my_.history.id ? file_.end.position : 0;
+  // Without a mark, a damaged file could not tell later that it has had more than before the damage.
+  const bool is_ranked = file_.can_claim() || !file_.is_damaged();
+  const position_t upto = is_ranked && file_.end.history == my_.history.id ? file_.end.position : 0;
   return {file_.id, std::min(upto, my_.disk.held_upto), my_.progress.released()};
 }
 

@@ -89,6 +89,19 @@ TEST_F(claimed_files, need_a_quorum_with_the_ids_that_the_view_names) {
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, count_one_that_damage_has_left_without_marks_by_what_it_had) {
+  add('a', three_, 10);
+  file_state& damaged = add('b', three_, 3).file;
+  damaged.marks.clear();
+  EXPECT_FALSE(those().has_quorum()) << "it has begun anew";
+  damaged.lost = {0, 10};
+  EXPECT_FALSE(those().has_quorum()) << "it had no marks before";
+  damaged.lost = {2, 11};
+  EXPECT_FALSE(those().has_quorum());
+  damaged.lost = {2, 10};
+  EXPECT_TRUE(those().has_quorum());
+}
+
 TEST_F(claimed_files, count_promises_of_one_era_to_one_process) {
   const auto promise = [](claim& by, std::uint64_t era, char to) {
     by.file.promised = era;
@@ -203,6 +216,11 @@ TEST_F(one_keeper, counts_only_what_its_file_has_of_this_history_and_era) {
   file = file_of('a', 2);
   file.promised = 3;
   EXPECT_EQ(says(file), 0U) << "it has promised a later era";
+  file = file_of('a', 2);
+  file.lost = {2, 5};
+  EXPECT_EQ(says(file), 2U);
+  file.marks.clear();
+  EXPECT_EQ(says(file), 0U) << "it would later claim no more than it has lost";
 }
 
 TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {
