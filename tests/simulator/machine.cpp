@@ -96,7 +96,9 @@ void machine::start(const start_mode& how) {
                               std::to_string(how.recovered.position) +
                               (before.is_nil() ? "" : ", succeeds " + base::to_string(before)));
   const time_point now = local();
-  if (how.is_bootstrap) {
+  if (how.is_forced) {
+    process_->core.bootstrap(now, chance_.id(), how.recovered, true);
+  } else if (how.is_bootstrap) {
     const uuid history = chance_.id();
     who.is_rival = !around_.record.seen().history.is_nil();
     if (!who.is_rival) around_.record.set_history(history);

@@ -49,6 +49,7 @@ struct surroundings {
 /// How a process starts.
 struct start_mode {
   bool is_bootstrap = false;
+  bool is_forced = false;        ///< with that, from its own state. Only where the oracles judge bounds alone
   bool has_state_file = true;    ///< the predecessor's seat is known: proof that it is dead
   recovered_position recovered;  ///< what the application had made durable
   std::uint8_t weight = 1;

@@ -61,13 +61,25 @@ std::string ledger::newest_of(std::uint32_t content) const {
   return "transactions" + text;
 }
 
-void ledger::close(const tables& last, bool loses_nothing) {
+std::vector<bool> ledger::transactions_of(const tables& has) const {
   std::vector<bool> is_there(all_.size() + 1);
-  for (std::uint32_t at = last.content; at != 0; at = contents_[at].before) {
+  for (std::uint32_t at = has.content; at != 0; at = contents_[at].before) {
     const transaction_id id = contents_[at].last;
     if (is_there[id]) fail("once", "transaction " + std::to_string(id) + " was applied twice");
     is_there[id] = true;
   }
+  return is_there;
+}
+
+bool ledger::lacks_acknowledged(const tables& last) const {
+  const std::vector<bool> is_there = transactions_of(last);
+  for (std::size_t i = 0; i < all_.size(); ++i)
+    if (all_[i].is_acknowledged && !is_there[i + 1]) return true;
+  return false;
+}
+
+void ledger::close(const tables& last, bool loses_nothing) {
+  const std::vector<bool> is_there = transactions_of(last);
   for (transaction_id id = 1; id <= all_.size(); ++id) {
     const transaction& one = (*this)[id];
     const std::string name = "transaction " + std::to_string(id);

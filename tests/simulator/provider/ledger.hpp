@@ -79,12 +79,17 @@ class ledger {
 
   /// All are Synced with these.
   void close(const tables& last, bool loses_nothing);
+  /// An operator gives up what was acknowledged since all had these.
+  void force(const tables& common) { acknowledged_ = common.content; }
+  [[nodiscard]] bool lacks_acknowledged(const tables& last) const;
 
  private:
   struct link {
     std::uint32_t before = 0;
     transaction_id last = 0;
   };
+  /// By id: whether these tables have it.
+  [[nodiscard]] std::vector<bool> transactions_of(const tables& has) const;
   [[nodiscard]] std::string newest_of(std::uint32_t content) const;
 
   std::deque<transaction> all_;

@@ -80,6 +80,17 @@ bool is_keeper(const machine& home) {
          std::ranges::find(keepers.now, file.id, &replica::keeper::id) != keepers.now.end();
 }
 
+bool is_quorum(const machine& home) {
+  const replica::file_state file = home.kept_history();
+  const auto is_it = [&](const replica::keeper& each) { return each.name == home.name(); };
+  return file.can_claim() && file.newest().keepers.has_majority(is_it);
+}
+
+bool serves(server& one) {
+  return one.home.is_running() && !one.is_paused() && one.home.core()->current().primary &&
+         (one.is_arbitrator || one.database()->is_ready());
+}
+
 class trial {
  public:
   trial(std::uint64_t seed, base::random chance, trial_kind kind, moment_counts& reached)
@@ -117,18 +128,55 @@ class trial {
     time().say("", "-- the faults are over --");
     group_.heal();
     for (server& one : servers_) one.resume();
+    settle(site_.loses_nothing());
+    if (site_.has_keepers && chance_.percent(15)) force_at_older();
+  }
+
+ private:
+  void settle(bool loses_nothing) {
     demand([this] { return is_whole(); });
     for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
     demand([this] { return say_synced(); });
-    site_.book.close(servers_.front().disk.now.data, site_.loses_nothing());
+    site_.book.close(servers_.front().disk.now.data, loses_nothing);
     for_all([](mariadb& one) {
       if (!one.store().is_clean())
         fail("parts", one.store().home.home.name() + " keeps parts or locks for ever");
     });
   }
 
- private:
+  // P23. An operator takes a server for the newest that has missed commits. The machines judge each entry
+  // that they drop from their files.
+  void force_at_older() {
+    server& older = servers_[chance_.below(drawn_.machines - (drawn_.has_arbitrator ? 1 : 0))];
+    const tables common = older.disk.now.data;
+    for (const server& other : servers_)
+      if (&other != &older && is_quorum(other.home)) return;  // it would rightly go on by itself
+    is_starting_.assign(servers_.size(), true);
+    is_quiet_ = false;
+    older.cut_power();
+    write();
+    time().run_until(time().now() + chance_.below(duration(3s)));
+    is_quiet_ = true;
+    for (server& one : servers_) one.cut_power();
+    site_.book.force(common);
+    std::string& says = older.disk.now.files[position_path];
+    says.at(says.find_first_of("01", says.find("safe_to_bootstrap:"))) = '1';
+    reach(moment::forced, older.index);
+    older.start(true);
+    for (std::size_t i = 0; i < servers_.size(); ++i) {
+      server& one = servers_[(older.index + i) % servers_.size()];
+      is_starting_[one.index] = false;
+      demand([&] { return serves(one); });
+    }
+    settle(false);
+    site_.book.read(older.home.name(), older.disk.now.data, common.content);
+    if (!site_.book.lacks_acknowledged(older.disk.now.data)) return;
+    if (group_.reached().of(state::lost_saved) == 0)
+      fail("silent_loss", "acknowledged transactions are gone, and no server has set any aside");
+    reach(moment::commits_set_aside, older.index);
+  }
+
   void draw_servers() {
     site_.options = "evs.suspect_timeout=PT0.5S;evs.inactive_timeout=PT1.5S;evs.keepalive_period=PT0.15S";
     if (drawn_.ignores_split) site_.options += ";pc.ignore_sb=true";
@@ -205,11 +253,11 @@ class trial {
 
   bool is_whole() {
     return std::ranges::all_of(servers_, [this](server& one) {
-      if (!one.home.is_running() || one.is_paused() || !one.home.core()->current().primary) return false;
+      if (!serves(one)) return false;
       const auto& members = one.home.core()->current_view()->members;
       return members.size() == servers_.size() &&
              std::ranges::none_of(members, &replica::member::catching_up) &&
-             (one.is_arbitrator || one.database()->is_ready()) && (!site_.has_keepers || is_keeper(one.home));
+             (!site_.has_keepers || is_keeper(one.home));
     });
   }
 
@@ -337,11 +385,7 @@ class trial {
     how == blow::replace ? replace(one) : befall(one);
   }
 
-  void note_keepers(const machine& bad) {
-    const replica::file_state file = bad.kept_history();
-    const auto is_it = [&](const replica::keeper& each) { return each.name == bad.name(); };
-    was_quorum_ = was_quorum_ || (file.can_claim() && file.newest().keepers.has_majority(is_it));
-  }
+  void note_keepers(const machine& bad) { was_quorum_ = was_quorum_ || is_quorum(bad); }
 
   // Unless its file alone has been a quorum: then what it loses is lost.
   void damage(server& one) {

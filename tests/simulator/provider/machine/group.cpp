@@ -41,6 +41,7 @@ class entry {
   [[nodiscard]] start_mode mode(bool founds) const {
     start_mode how;
     how.is_bootstrap = founds;
+    how.is_forced = founds && recovered_ && hooks_.may_found;
     how.recovered = recovered_.value_or(recovered_position());
     how.needs_copy = hooks_.needs_copy;
     how.has_unplaced_state = hooks_.has_unplaced_state && !recovered_;

@@ -191,7 +191,7 @@ void mariadb::open_tables() {
   process_.sleep_below(100ms);
   is_open_ = true;
   read_gtid();
-  if (is_new_cluster_) store_.counter = {{gtid_domain_, static_cast<std::uint32_t>(server_id_)}, 0};
+  if (is_new_cluster_) choose_gtid();
   store_.notify();
 }
 
@@ -204,6 +204,16 @@ void mariadb::read_gtid() {
   if (data.counter.origin.server == 0 && data.logged.number != 0 && data.logged.origin.domain == domain)
     store_.counter = data.logged;
   store_.counter.origin.domain = domain;
+}
+
+// It goes on behind the last one that its binary log has under its own server id, which may be old.
+void mariadb::choose_gtid() {
+  wsrep::binlog_gtid& made = store_.counter;
+  made.origin = {gtid_domain_, static_cast<std::uint32_t>(server_id_)};
+  if (made.origin == store_.data.logged.origin)
+    made.number = store_.data.logged.number;
+  else if (made.number != 0 && process_.chance.percent(50))
+    made.number = process_.chance.below(made.number);
 }
 
 void mariadb::disconnect() {

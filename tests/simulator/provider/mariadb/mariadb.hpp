@@ -60,6 +60,7 @@ class mariadb {
   void disconnect();
   void open_tables();
   void read_gtid();
+  void choose_gtid();
   /// A thread that a shutdown waits for; none unless the server takes clients.
   void serve_client(std::function<void()> work);
   /// Until the time is over, or the connection is closed.
