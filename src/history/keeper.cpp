@@ -57,8 +57,13 @@ result<void> keeper::relabel(const replica::label_file& what, const uuid& fresh)
     label_.promised = what.era;
     label_.promised_to = what.to;
   } else {
+    const replica::file_state old = state();
     label_ = {};
-    if (what.does == replica::label_file::step::take_new_id) label_.id = fresh;
+    if (what.does == replica::label_file::step::take_new_id) {
+      label_.id = fresh;
+      label_.former_id = old.knows_its_past() ? old.id : old.former_id;
+      label_.former_rank = old.knows_its_past() ? std::max(old.rank(), old.lost) : old.former_rank;
+    }
   }
   return sync_label();
 }

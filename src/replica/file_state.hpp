@@ -32,6 +32,8 @@ struct file_state {
   recovered_position end;        ///< its last entry, named by the history in which that was ordered
   std::vector<file_mark> marks;  ///< the newest last; none lies behind `end`
   file_rank lost{};              ///< the rank that it had before damage, until it has that again
+  uuid former_id{};              ///< the one that it has given up for `id`
+  file_rank former_rank{};       ///< nothing beyond this was ever counted for that one
 
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
   /// It can say how new it is, and whose quorum is needed to go on from it.

@@ -112,6 +112,9 @@ void put(FileState* into, const replica::file_state& what) {
   into->set_end_position(what.end.position);
   into->set_lost_era(what.lost.first);
   into->set_lost_position(what.lost.second);
+  if (!what.former_id.is_nil()) put(into->mutable_former_id(), what.former_id);
+  into->set_former_era(what.former_rank.first);
+  into->set_former_position(what.former_rank.second);
   for (const replica::file_mark& one : what.marks) {
     auto& made = *into->add_marks();
     made.set_at(one.at);
@@ -130,7 +133,9 @@ replica::file_state take(taker& with, const FileState& from) {
                     [&](const FileMark& one) {
                       return replica::file_mark{one.at(), take(with, one.view())};
                     }),
-          {from.lost_era(), from.lost_position()}};
+          {from.lost_era(), from.lost_position()},
+          from.former_id().empty() ? uuid{} : with.id(from.former_id()),
+          {from.former_era(), from.former_position()}};
 }
 
 void put(Lineage* into, const replica::lineage& what) {

@@ -399,44 +399,6 @@ void machine::carry_out(const replica::effect& what) {
   }
 }
 
-// As the engine does it: one write at a time, beside everything else.
-void machine::keep(const replica::persist& what) {
-  file_before_ = file_;
-  const bool is_at_once =
-      around_.keeping.usual == duration{} && stalled_for_ == duration{} && !writes_.under_way;
-  if (is_at_once || what.is_awaited) {
-    writes_ = {};
-    file_ = what.what;
-    process_->core.handle_recorded(local(), what.number);
-    return process_->core.flush(local());
-  }
-  writes_.next = what;
-  if (!writes_.under_way) begin_write();
-}
-
-void machine::begin_write() {
-  writes_.under_way = std::exchange(writes_.next, std::nullopt);
-  writes_.began = around_.time.now();
-  const bool is_stuck = chance_.percent(around_.keeping.percent_stuck);
-  const duration takes = std::max(std::exchange(stalled_for_, duration{}),
-                                  chance_.below(is_stuck ? around_.keeping.stuck : around_.keeping.usual));
-  if (is_stuck) around_.seen.reach(state::disk_stuck);
-  around_.time.after(takes, [this, generation = generation_, number = writes_.under_way->number] {
-    if (generation_ != generation || !writes_.under_way || writes_.under_way->number != number) return;
-    file_ = std::exchange(writes_.under_way, std::nullopt)->what;
-    writes_.recorded = number;
-    if (writes_.next) begin_write();
-    soon();
-  });
-}
-
-// What was under way may have come to the disk, or not.
-void machine::lose_writes() {
-  if (writes_.under_way && chance_.percent(50)) file_ = writes_.under_way->what;
-  if (writes_.under_way) around_.seen.reach(state::write_lost);
-  writes_ = {};
-}
-
 void machine::apply(const replica::group_policy& policy) {
   const replica::group_policy before = protection_.known();
   protection_.apply(policy);
@@ -554,7 +516,9 @@ void machine::count_message(const replica::send& out) {
 }
 
 void machine::take_events(time_point now) {
-  process_->who->history = process_->core.current().history;
+  const replica::status last = process_->core.current();
+  process_->who->history = last.history;
+  const bool is_durable = delivers_durably(last);
   constexpr std::uint64_t event_bytes = 1000;
   const auto is_hungry = [this] { return appetite_ == 0 || eaten_ < appetite_; };
   for (; spooled_ != 0 && is_hungry(); --spooled_) ++eaten_;
@@ -564,7 +528,9 @@ void machine::take_events(time_point now) {
     if (!what && spooled_ == 0) return;
     if (!what) break;
     ++(is_hungry() ? eaten_ : spooled_);
-    if (const auto* last = std::get_if<replica::farewell_event>(&*what)) farewell_ = *last;
+    if (const auto* got = std::get_if<replica::message_event>(&*what); got != nullptr && is_durable)
+      acknowledged_[last.history] = got->position;
+    if (const auto* end = std::get_if<replica::farewell_event>(&*what)) farewell_ = *end;
     if (farewell_) judge_copy(*farewell_);
     around_.record.handle_event(*process_->who, *what);
     if (application_) application_(*what);

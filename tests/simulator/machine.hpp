@@ -182,11 +182,12 @@ class machine {
   void carry_out(const replica::effect& what);
   void send_out(const replica::send& out);
   void close(const replica::drop_link& what);
+  void apply(const replica::group_policy& policy);
+  void prove(time_point now);
+  // machine_state_file.cpp
   void keep(const replica::persist& what);
   void begin_write();
   void lose_writes();
-  void apply(const replica::group_policy& policy);
-  void prove(time_point now);
   // machine_history.cpp
   void keep_past();
   void lose_newest(bool is_silent);
@@ -208,6 +209,7 @@ class machine {
   void after_sync(std::function<result<void>()> sync);
   void fail_keeper();
   void reopen_keeper();
+  [[nodiscard]] bool delivers_durably(const replica::status& now) const;
   void judge_cut(const replica::view& by) const;
   void show(moment what);
   void show_moments(const replica::status& now);

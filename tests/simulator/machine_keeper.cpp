@@ -30,6 +30,11 @@ void machine::lose_history() {
   (void)archive_.sync();
 }
 
+bool machine::delivers_durably(const replica::status& now) const {
+  const replica::view_ptr in = keeper_->has_id() && now.primary ? process_->core.current_view() : nullptr;
+  return in && in->history == now.history && in->keepers.is_binding() && !in->keepers.is_ending();
+}
+
 // P23. The engine saves what `may_be_acknowledged`, so all else that is cut must have reached no application.
 void machine::judge_cut(const replica::view& by) const {
   const replica::file_state file = keeper_->state();
@@ -50,11 +55,6 @@ void machine::judge_cut(const replica::view& by) const {
 }
 
 void machine::work_keeper() {
-  if (const replica::status& last = process_->who->status; keeper_->has_id() && last.primary) {
-    const replica::view_ptr in = process_->core.current_view();
-    if (in && in->history == last.history && in->keepers.is_binding() && !in->keepers.is_ending())
-      acknowledged_[last.history] = last.delivered;
-  }
   for (; keeping_.is_closed && !keeping_.requests.empty(); keeping_.requests.pop_front()) {
     keeping_.answered = keeping_.requests.front().number;
     keeping_.news = replica::file_state{};

@@ -111,6 +111,15 @@ bool file_assembly::may_have_had_more(const one& who) const {
   return std::max(who.said->file.rank(), who.said->file.lost) > offered;
 }
 
+// Its file has another id now, and the group may have died before it named that one.
+bool file_assembly::has_retired_with_no_more(const keeper& wanted) const {
+  return best_ != nullptr && std::ranges::any_of(all_, [&](const one& c) {
+           const file_state& file = c.said->file;
+           return c.name == wanted.name && file.former_id == wanted.id &&
+                  file.former_rank <= best_->said->file.rank();
+         });
+}
+
 // Whatever follows the best file was stored at a quorum of its keepers, or not at all.
 bool file_assembly::are_enough(const std::function<bool(const file_state&)>& counts) const {
   const auto is_here = [&](const keeper& wanted) {
@@ -118,7 +127,7 @@ bool file_assembly::are_enough(const std::function<bool(const file_state&)>& cou
     return c != nullptr && counts(c->said->file);
   };
   return is_durable() && keepers().agreed(is_here) && !keepers().has_majority([&](const keeper& wanted) {
-    return !is_here(wanted) || may_have_had_more(*find(wanted));
+    return is_here(wanted) ? may_have_had_more(*find(wanted)) : !has_retired_with_no_more(wanted);
   });
 }
 

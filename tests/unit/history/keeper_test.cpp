@@ -143,6 +143,22 @@ TEST(Keeper, NotesWhatIsStoredWithTheSyncOfItsEntries) {
   EXPECT_EQ(keeper(again, 4096).state().stored, 10U);
 }
 
+TEST(Keeper, RemembersWhatItHadUnderItsFormerId) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, ring::bytes_min);
+  keeper kept(file, 4096);
+  line_of_histories group(1);
+  const replica::label_file renames{.does = replica::label_file::step::take_new_id};
+  ASSERT_TRUE(kept.relabel(renames, uuid{{1}}) && group.write_to(kept));
+  const replica::file_rank had = kept.state().rank();
+  ASSERT_TRUE(kept.relabel(renames, uuid{{2}}) && kept.relabel(renames, uuid{{3}}));
+  disk.cut_power();
+  ring again(disk, ring::bytes_min);
+  const replica::file_state found = keeper(again, 4096).state();
+  EXPECT_EQ(found.former_id, uuid{{1}});
+  EXPECT_EQ(found.former_rank, had);
+}
+
 TEST(Keeper, IsNotCutForAnEarlierEra) {
   testing::power_cut_disk disk(1);
   ring file(disk, ring::bytes_min);

@@ -102,6 +102,20 @@ TEST_F(claimed_files, count_one_that_damage_has_left_without_marks_by_what_it_ha
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, know_that_a_damaged_one_was_alone_with_more_if_the_third_has_taken_a_new_id_before) {
+  add('a', three_, 10);
+  add('b', three_, 8).file.lost = {2, 12};
+  file_state& renamed = add('c', three_, 9).file;
+  renamed.marks.clear();
+  renamed.id = process_of('z');
+  EXPECT_FALSE(those().has_quorum());
+  renamed.former_id = process_of('c');
+  renamed.former_rank = {2, 11};
+  EXPECT_FALSE(those().has_quorum());
+  renamed.former_rank = {2, 9};
+  EXPECT_TRUE(those().has_quorum());
+}
+
 TEST_F(claimed_files, count_promises_of_one_era_to_one_process) {
   const auto promise = [](claim& by, std::uint64_t era, char to) {
     by.file.promised = era;
