@@ -2,8 +2,6 @@
 
 #include <chrono>
 
-#include "tls/diagnosis/galera.hpp"
-
 namespace hauberk::link {
 
 bool is_like_galera(const silence& peer) {
@@ -16,10 +14,7 @@ std::string words_for(const silence& peer) {
   if (!peer.suspicion.empty()) return ": " + std::string(peer.suspicion);
   if (peer.has_hello) return ", before its welcome came";
   std::string stage = peer.is_securing ? ", in the TLS handshake" : ", before its hello came";
-  if (is_like_galera(peer))
-    return stage +
-           ": it waited for this side to speak first, as garbd and a server with Galera's provider do. " +
-           tls::galera_advice;
+  if (is_like_galera(peer)) return stage + ": it waited for this side to speak first (a port monitor?)";
   if (!peer.is_securing && peer.is_encrypted) return stage;
   const bool has_only_looked = peer.is_cut && peer.is_accepted && !peer.has_heard;
   return stage + (has_only_looked ? " (it said nothing: a port scan or a health check?)"

@@ -24,6 +24,10 @@ constexpr auto all_passages = std::to_array<passage>({
     {"no gmcast.peers are configured", "no servers are listed in wsrep_cluster_address"},
     {"and their gmcast.listen_addr and node.address", "and their gmcast.listen_addr and wsrep_node_address"},
     {"that gmcast.peers has the addresses", "that wsrep_cluster_address has the addresses"},
+    {"to speak first (a port monitor?)",
+     "to speak first, as a port monitor, garbd and a server with Galera's provider do. The last two cannot "
+     "join this cluster: load "
+     "Hauberk's provider at every server, and replace garbd with Hauberk's arbitrator (pc.arbitrator=yes)"},
     {"the host program of ", "wsrep_allowlist of "},
     {"(by gmcast.allowed, its program, its clock", "(by gmcast.allowed, wsrep_allowlist, its clock"},
     {"If it cannot be repaired, evict one of them", "If it cannot be repaired, stop one of them"},

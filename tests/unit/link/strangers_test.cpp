@@ -29,7 +29,7 @@ TEST(stranger, the_handshake_of_galera_is_recognised) {
   }
 }
 
-TEST(stranger, one_that_waits_to_be_greeted_may_be_garbd_and_a_health_check_is_not) {
+TEST(stranger, one_that_waits_to_be_greeted_is_told_from_a_health_check) {
   const auto words_after = [](base::duration silence) {
     link listener(node("db2"), tls::role::server, "10.0.0.9:1", start);
     listener.handle_time(start + silence);
@@ -38,8 +38,8 @@ TEST(stranger, one_that_waits_to_be_greeted_may_be_garbd_and_a_health_check_is_n
     said.drain(listener);
     return said.text();
   };
-  EXPECT_THAT(words_after(3s), HasSubstr("garbd"));
-  EXPECT_THAT(words_after(100ms), Not(HasSubstr("garbd")));
+  EXPECT_THAT(words_after(3s), ::testing::EndsWith("to speak first (a port monitor?)"));
+  EXPECT_THAT(words_after(100ms), Not(HasSubstr("speak first")));
 }
 
 }  // namespace
