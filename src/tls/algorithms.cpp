@@ -356,6 +356,14 @@ std::string algorithms::versions_text() const {
   return version_text(version_min) + "-" + version_text(version_max);
 }
 
+bool has_only_refused_old_names(std::string_view ciphers) {
+  const std::vector<std::string> names = split(upper(std::string(ciphers)));
+  return !names.empty() && std::ranges::none_of(names, [](const std::string& name) {
+    return name.starts_with("TLS_") ||
+           std::ranges::any_of(allowed, [&](const auto& one) { return one.name == name; });
+  });
+}
+
 result<algorithms> read_algorithms(const settings& from, std::string_view key) {
   algorithms made;
   const auto highest = read_version("socket.ssl_max_version", from.max_version);

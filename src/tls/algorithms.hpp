@@ -32,6 +32,9 @@ struct algorithms {
 /// bad_option, with advice that fits the node's `key` ("EC P-256", "RSA 2048"; empty = not known).
 [[nodiscard]] result<algorithms> read_algorithms(const settings& from, std::string_view key = {});
 
+/// The list has only names for TLS 1.2 and before, and none of them is allowed.
+[[nodiscard]] bool has_only_refused_old_names(std::string_view ciphers);
+
 /// OpenSSL's name of a group as the options have it: "P-256" for "secp256r1".
 [[nodiscard]] std::string group_name(std::string_view openssl);
 

@@ -36,11 +36,12 @@ using testing::Not;
 TEST_F(ProviderHabits, what_managers_write_starts_with_a_warning_and_links_have_tls) {
   const node_files secret = ca_.node("any");
   ASSERT_EQ(::chmod(secret.key.c_str(), 0644), 0);
-  all_.push_back(
-      make(0, ";socket.dynamic=true;socket.ssl_cert=" + secret.cert + ";socket.ssl_key=" + secret.key));
+  all_.push_back(make(0, ";socket.dynamic=true;socket.ssl_cipher=AES128-SHA256;socket.ssl_cert=" +
+                             secret.cert + ";socket.ssl_key=" + secret.key));
   ASSERT_TRUE(at(0).start(address(), true));
-  EXPECT_THAT(take_complaints(), testing::UnorderedElementsAre(HasSubstr("socket.dynamic=true is ignored"),
-                                                               HasSubstr("mode 0644")));
+  EXPECT_THAT(take_complaints(),
+              testing::UnorderedElementsAre(HasSubstr("socket.dynamic=true is ignored"),
+                                            HasSubstr("AES128-SHA256 is ignored"), HasSubstr("mode 0644")));
   EXPECT_THAT(shown(), testing::AllOf(HasSubstr("socket.dynamic = no;"), HasSubstr("socket.ssl = yes;")));
   EXPECT_EQ(set("socket.ssl_reload=1"), abi::ok);
 }

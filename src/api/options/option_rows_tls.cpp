@@ -6,6 +6,7 @@
 #include "api/options/option_setters.hpp"
 #include "base/limits.hpp"
 #include "base/options.hpp"
+#include "tls/algorithms.hpp"
 #include "tls/trust/identity.hpp"
 
 namespace hauberk::options {
@@ -13,6 +14,15 @@ namespace {
 
 using namespace std::chrono_literals;
 namespace grammar = base::options;
+
+// With Galera such a list does not concern TLS 1.3, so deployments ship one without ever using it.
+verdict set_ciphers(draft& to, const std::string& text) {
+  if (to.is_server && tls::has_only_refused_old_names(text))
+    return withheld(
+        "it names no cipher with forward secrecy and authenticated encryption, so the default ciphers stay. "
+        "Remove it, or name a suite such as TLS_AES_128_GCM_SHA256");
+  return text_at([](draft& v) { return &v.security.ciphers; })(to, text);
+}
 
 verdict set_tls(draft& to, const std::string& text) {
   if (grammar::lower(text) == "permissive")
@@ -221,7 +231,7 @@ section tls_options() {
        .fallback = "",
        .allowed = "a list of cipher names",
        .change = change_kind::group,
-       .apply = text_at([](draft& v) { return &v.security.ciphers; }),
+       .apply = set_ciphers,
        .meaning = "TLS 1.3 suites and TLS 1.2 names. Default: AES-GCM and ChaCha20",
        .manual = "The cipher suites for TLS 1.3 and TLS 1.2."},
       {.key = "socket.ssl_groups",
