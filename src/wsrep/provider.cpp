@@ -242,6 +242,7 @@ abi::status provider::serve(void* applier) {
   ++appliers_;
   const std::unique_ptr<void, std::function<void(void*)>> leaving(this, [this](void*) { --appliers_; });
   while (auto one = node_.queue.take(node_.duty)) {
+    if (one->bytes != 0 && node_.applied.passed() < one->after) ++node_.counted.apply_waits;
     node_.applied.wait(one->after);
     bool is_last = false;
     one->run(applier, is_last);

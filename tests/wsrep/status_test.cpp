@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "cluster.hpp"
@@ -23,6 +24,19 @@ TEST_F(ProviderStatus, tells_of_traffic_queues_and_links) {
   auto own = at(0).stats(), other = at(1).stats();
   EXPECT_EQ(own["local_state_comment"], "Synced");
   EXPECT_GE(number(own["replicated"]), 30);
+  EXPECT_GE(number(own["repl_keys"]), 30);
+  EXPECT_GE(number(own["repl_data_bytes"]), 30);
+  EXPECT_GE(number(own["repl_other_bytes"]), 30);
+  EXPECT_EQ(number(own["repl_keys_bytes"]) + number(own["repl_data_bytes"]) + number(own["repl_other_bytes"]),
+            number(own["replicated_bytes"]));
+  EXPECT_EQ(own["open_transactions"], "0");
+  EXPECT_EQ(own["gmcast_segment"], "0");
+  EXPECT_GE(number(own["protocol_gcs"]), 1);
+  EXPECT_TRUE(eventually([&] {
+    const std::array leads{at(0).stats()["hauberk_leader"], at(1).stats()["hauberk_leader"],
+                           at(2).stats()["hauberk_leader"]};
+    return std::ranges::count(leads, "ON") == 1;
+  }));
   EXPECT_GE(number(other["received"]), 30);
   EXPECT_GE(number(other["cert_deps_distance"]), 1) << "the same rows, again and again";
   EXPECT_GE(number(other["apply_window"]), 1);

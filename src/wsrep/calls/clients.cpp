@@ -31,7 +31,7 @@ bool has_statement(const abi::buffer& events) {
   return false;
 }
 
-void seal(transaction& one, const uuid& server) {
+void seal(transaction& one, const uuid& server, counters& counted) {
   wire::Message about;
   if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
   about.set_flags(one.flags);
@@ -44,6 +44,11 @@ void seal(transaction& one, const uuid& server) {
   about.set_transaction(one.id);
   about.set_client(one.client);
   one.content.seal(about);
+  ++counted.replicated;
+  counted.replicated_bytes += one.content.size();
+  counted.data_bytes += one.content.data().size;
+  counted.keys += static_cast<std::uint64_t>(about.shared_size() + about.reference_size() +
+                                             about.update_size() + about.exclusive_size());
 }
 
 }  // namespace
@@ -120,9 +125,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
     one->is_last_part = (flags & abi::ends) != 0;
     one->has_parts = true;
   }
-  seal(*one, of_.host.card.server);
-  ++of_.counted.replicated;
-  of_.counted.replicated_bytes += one->content.size();
+  seal(*one, of_.host.card.server, of_.counted);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.
@@ -313,9 +316,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   one->flags = flags | abi::isolated;
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
   for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
-  seal(*one, of_.host.card.server);
-  ++of_.counted.replicated;
-  of_.counted.replicated_bytes += one->content.size();
+  seal(*one, of_.host.card.server, of_.counted);
   of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
@@ -329,6 +330,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   one->is_killed = is_statement_killed(of_.host.names);  // from here on the server refuses that
   const std::lock_guard hold(mutex_);
   alone_[client] = one;
+  of_.counted.open_changes = alone_.size();
   return abi::ok;
 }
 
@@ -338,6 +340,7 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     const std::lock_guard hold(mutex_);
     auto found = alone_.extract(client);
     if (!found.empty()) one = std::move(found.mapped());
+    of_.counted.open_changes = alone_.size();
   }
   if (!one) return abi::ok;
   const std::uint32_t kill =

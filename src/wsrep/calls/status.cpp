@@ -74,6 +74,8 @@ void status_list::add_state(const node& of, const metrics& measured) {
   add("local_state_comment", of.life().is_inconsistent() ? "Inconsistent" : words_of(shown));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});
+  add("protocol_application", std::uint64_t{protocol});
+  add("protocol_replicator", std::uint64_t{protocol});
   add("last_committed", of.applied.passed());
   add("local_cached_downto",
       measured.history_file_start != 0 ? measured.history_file_start : measured.history_start);
@@ -82,13 +84,21 @@ void status_list::add_state(const node& of, const metrics& measured) {
 void status_list::add_traffic(const node& of) {
   const counters& counted = of.counted;
   add("replicated", counted.replicated.load());
-  add("replicated_bytes", counted.replicated_bytes.load());
+  const std::uint64_t keys = counted.keys, key_bytes = keys * sizeof(touched::path),
+                      data_bytes = counted.data_bytes, bytes = counted.replicated_bytes;
+  add("replicated_bytes", bytes);
+  add("repl_keys", keys);
+  add("repl_keys_bytes", key_bytes);
+  add("repl_data_bytes", data_bytes);
+  add("repl_other_bytes", bytes - std::min(bytes, key_bytes + data_bytes));
   add("received", counted.received.load());
   add("received_bytes", counted.received_bytes.load());
   add("local_commits", counted.commits.load());
   add("local_cert_failures", counted.refused.load());
   add("local_replays", counted.replays.load());
   add("causal_reads", counted.causal_reads.load());
+  add("open_transactions", of.running.count());
+  add("open_connections", counted.open_changes.load());
 }
 
 void status_list::add_queues(const node& of, const metrics& measured) {
@@ -119,6 +129,7 @@ void status_list::add_parallelism(const counters& counted) {
   add("apply_oooe", share(counted.began_early, applied));
   add("apply_oool", share(counted.ended_early, applied));
   add("apply_window", counted.apply_window.mean());
+  add("apply_waits", counted.apply_waits.load());
   add("commit_oooe", 0.0);  // commits are strictly in order
   add("commit_oool", 0.0);
   add("commit_window", counted.commit_window.mean());
@@ -137,9 +148,12 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
         return one.from == measured.node && one.word == link_row::check::missing ? one.to : std::string();
       }));
   add("evs_evict_list", seen ? base::join(seen->banned, ",") : "");
-  add("evs_repl_latency", in_seconds(of.counted.round_trip));
+  add("evs_repl_latency", in_seconds(of.counted.round_trip.at(os::now())));
   add("evs_state", std::string(in == nullptr ? "CLOSED" : measured.primary ? "OPERATIONAL" : "GATHER"));
   add("gcomm_uuid", to_string(of.host.card.server));
+  add("protocol_gcs", std::uint64_t{seen ? seen->protocol : 0});
+  const auto segment = in == nullptr ? result<std::string>("0") : in->get_option("gmcast.segment");
+  add("gmcast_segment", segment ? *segment : "0");
   const auto count = [&](std::string_view name) {
     const auto value = in == nullptr ? result<double>(0.0) : in->metric(name);
     return value ? static_cast<std::uint64_t>(*value) : 0;
@@ -151,6 +165,7 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("hauberk_forwarded_bytes", count("hauberk_forwarded_bytes_total"));
   add("hauberk_keepers", count("hauberk_keepers"));
   add("hauberk_keepers_present", count("hauberk_keepers_present"));
+  add("hauberk_leader", std::string(measured.leader && measured.primary ? "ON" : "OFF"));
   add("hauberk_links", text_of(links));
   add("hauberk_slowest", measured.waits_for);
   add("hauberk_spool_bytes", measured.spool_file_bytes);

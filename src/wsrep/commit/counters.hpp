@@ -48,6 +48,20 @@ class tally {
   std::atomic<double> squares_{0};
 };
 
+/// A tally that begins anew each minute. Safe from any thread.
+class minute_tally {
+ public:
+  [[nodiscard]] tally& at(os::instant now) const noexcept {
+    auto since = since_.load(std::memory_order_relaxed);
+    if (now >= since + std::chrono::minutes(1) && since_.compare_exchange_strong(since, now)) values_.reset();
+    return values_;
+  }
+
+ private:
+  mutable tally values_;
+  mutable std::atomic<os::instant> since_{};
+};
+
 /// Of senders, for somebody's application or for the history window.
 struct waits {
   std::uint64_t times = 0, for_this_server = 0, ns = 0;
@@ -82,25 +96,29 @@ class wait_count {
 
 struct counters {
   std::atomic<std::uint64_t> replicated{0}, replicated_bytes{0}, received{0}, received_bytes{0};
+  std::atomic<std::uint64_t> keys{0}, data_bytes{0};  ///< of what was replicated
   std::atomic<std::uint64_t> commits{0}, refused{0}, replays{0}, causal_reads{0};
   /// Applied while an earlier one was not, and finished before one.
   std::atomic<std::uint64_t> began_early{0}, ended_early{0};
-  std::atomic<std::uint64_t> index_size{0};  ///< paths that certification remembers
+  std::atomic<std::uint64_t> apply_waits{0};   ///< for a transaction that it depends on
+  std::atomic<std::uint64_t> open_changes{0};  ///< clients that are in a change of the schema
+  std::atomic<std::uint64_t> index_size{0};    ///< paths that certification remembers
   wait_count waited;
 
-  tally distance;       ///< of each transaction to the last one that it has to wait for
-  tally interval;       ///< how many came between what its server had seen and itself
-  tally apply_window;   ///< positions that are being applied at once
-  tally commit_window;  ///< the same for commits, with those that wait for their turn
-  tally queued;         ///< what waits to be applied, whenever something is added
-  tally blocked;        ///< transactions that may not be sent yet, whenever one is
-  tally round_trip;     ///< µs from sending a transaction until it is in order here
+  tally distance;           ///< of each transaction to the last one that it has to wait for
+  tally interval;           ///< how many came between what its server had seen and itself
+  tally apply_window;       ///< positions that are being applied at once
+  tally commit_window;      ///< the same for commits, with those that wait for their turn
+  tally queued;             ///< what waits to be applied, whenever something is added
+  tally blocked;            ///< transactions that may not be sent yet, whenever one is
+  minute_tally round_trip;  ///< µs from sending a transaction until it is in order here
 
   void reset() {
     for (auto* one : {&replicated, &replicated_bytes, &received, &received_bytes, &commits, &refused,
-                      &replays, &causal_reads, &began_early, &ended_early})
+                      &replays, &causal_reads, &began_early, &ended_early, &keys, &data_bytes, &apply_waits})
       one->store(0);
-    for (auto* one : {&distance, &interval, &apply_window, &commit_window, &queued, &blocked, &round_trip})
+    for (auto* one :
+         {&distance, &interval, &apply_window, &commit_window, &queued, &blocked, &round_trip.at(os::now())})
       one->reset();
   }
 };

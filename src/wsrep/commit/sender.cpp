@@ -117,8 +117,9 @@ std::shared_ptr<transaction> sender::take(cookie_t number) {
   const std::lock_guard hold(mutex_);
   auto found = waiting_.extract(number);
   if (found.empty()) return nullptr;
-  const auto took = os::now() - found.mapped().since;
-  counted_.round_trip.add(static_cast<std::uint64_t>(took / std::chrono::microseconds(1)));
+  const auto now = os::now();
+  counted_.round_trip.at(now).add(
+      static_cast<std::uint64_t>((now - found.mapped().since) / std::chrono::microseconds(1)));
   return std::move(found.mapped().one);
 }
 

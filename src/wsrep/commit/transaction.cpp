@@ -77,6 +77,11 @@ bool transactions::has_one_with_parts() const {
   return std::ranges::any_of(all_, [](const auto& one) { return one.second->has_parts.load(); });
 }
 
+std::uint64_t transactions::count() const {
+  const std::lock_guard hold(mutex_);
+  return all_.size();
+}
+
 void transactions::drop(std::uint64_t id) {
   std::shared_ptr<transaction> last;  // its memory is given back without the lock
   const std::lock_guard hold(mutex_);

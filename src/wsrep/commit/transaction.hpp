@@ -84,6 +84,7 @@ class transactions {
   [[nodiscard]] std::shared_ptr<transaction> find(std::uint64_t id) const;
   void drop(std::uint64_t id);
   [[nodiscard]] bool has_one_with_parts() const;
+  [[nodiscard]] std::uint64_t count() const;
   /// For its next part: an abort finds it at any time in between.
   std::shared_ptr<transaction> renew(std::uint64_t id);
 

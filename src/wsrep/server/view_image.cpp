@@ -13,6 +13,7 @@ std::string server_card::text() const {
   made.set_incoming(incoming.substr(0, 255));
   made.set_protocol(protocol);
   made.set_started(started);
+  made.set_has_arbitrators_last(has_arbitrators_last);
   if (founds_with) {
     made.set_gtid_domain(founds_with->domain);
     made.set_gtid_server(founds_with->server);
@@ -29,11 +30,26 @@ server_card server_card::of(const member& one) {
     made.incoming = said.incoming();
     made.protocol = said.protocol();
     made.started = said.started();
+    made.has_arbitrators_last = said.has_arbitrators_last();
     if (said.has_gtid_domain()) made.founds_with = gtid_origin{said.gtid_domain(), said.gtid_server()};
   } else {
     made.server = parse_uuid(one.id).value_or(uuid{});
     made.name = one.name;
   }
+  return made;
+}
+
+std::vector<server_card> sorted_cards(const view& from) {
+  std::vector<server_card> made, arbitrators;
+  for (const member& one : from.members)
+    (one.arbitrator ? arbitrators : made).push_back(server_card::of(one));
+  const bool are_last = std::ranges::all_of(made, &server_card::has_arbitrators_last);
+  const auto servers = static_cast<std::ptrdiff_t>(made.size());
+  made.insert(made.end(), arbitrators.begin(), arbitrators.end());
+  const auto is_before = [](const server_card& a, const server_card& b) { return a.is_before(b); };
+  const auto border = are_last ? made.begin() + servers : made.end();
+  std::sort(made.begin(), border, is_before);
+  std::sort(border, made.end(), is_before);
   return made;
 }
 

@@ -24,6 +24,7 @@ struct server_card {
   std::uint32_t protocol = 0;
   std::uint64_t started = 0;  ///< ms since 1970
   std::optional<gtid_origin> founds_with{};
+  bool has_arbitrators_last = true;  ///< earlier versions have them first
 
   /// Servers number their rows by their place in a view, and tools write to the first: the one that runs
   /// longest.
@@ -45,13 +46,8 @@ struct view_image {
   std::vector<server_card> members{};
 };
 
-/// In the order in which a server is shown them.
-[[nodiscard]] inline std::vector<server_card> sorted_cards(const view& from) {
-  std::vector<server_card> made;
-  for (const member& one : from.members) made.push_back(server_card::of(one));
-  std::ranges::sort(made, [](const server_card& a, const server_card& b) { return a.is_before(b); });
-  return made;
-}
+/// In the order in which each server is shown them.
+[[nodiscard]] std::vector<server_card> sorted_cards(const view& from);
 
 [[nodiscard]] inline unsigned weight_of(const view& of) {
   return std::accumulate(of.members.begin(), of.members.end(), 0U,
