@@ -123,6 +123,9 @@ void describe(CLI::App& command, setup_request& setup) {
       .add_option("--durable", setup.is_durable,
                   "whether the cluster has pc.durable; default: as the last time, and yes for a new one")
       ->type_name("yes|no");
+  command.add_flag_function(
+      "--strict", [&setup](std::int64_t said) { setup.is_strict = said > 0; },
+      "no stale reads and no lost updates, at a price; --strict=no undoes it; default: as the last time");
   command
       .add_option("--arbitrator", setup.arbitrators, "also a folder for an arbitrator, named like a SERVER")
       ->type_name("NAME")

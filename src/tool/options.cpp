@@ -5,11 +5,9 @@
 #include <utility>
 
 #include "api/options/config_reader.hpp"
-#include "api/options/option_file.hpp"
 #include "api/options/server_profile.hpp"
 #include "base/options.hpp"
 #include "tool/garb_file.hpp"
-#include "tool/server_groups.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -37,11 +35,9 @@ result<config> read_options(const std::string& config_file, const std::vector<st
   std::vector<base::options::assignment> all;
   if (!config_file.empty()) {
     const auto garb = garb_text_of(config_file);
-    auto file = garb ? read_garb(*garb, config_file) : options::read_option_file(config_file);
+    auto file = garb ? read_garb(*garb, config_file) : read_config_file(config_file, use);
     if (!file) return file.error();
     all = std::move(*file);
-    // An arbitrator may have the file of a server at another machine.
-    if (!garb && use == purpose::look) drop_other_versions(all);
     if (!garb) adapt_server_file(all, use);
   }
   if (use == purpose::arbitrate) all.insert(all.begin(), {"node.state_dir", arbitrator_folder});

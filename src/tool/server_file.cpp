@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
+#include <utility>
 
 #include "api/options/option_file.hpp"
 #include "api/options/server_profile.hpp"
@@ -50,9 +52,62 @@ bool holds_database(const std::string& folder) {
              [&](const char* name) { return fs::exists(fs::path(folder) / name, unknown); });
 }
 
+std::vector<file_line> variables_of(const my_cnf& file) {
+  std::vector<file_line> lines;
+  lines.reserve(file.settings.size());
+  for (const my_cnf::setting& one : file.settings)
+    lines.push_back({variable_of(one.name), one.value.value_or("on"), one.at.number, true, one.at.file});
+  return lines;
+}
+
+/// Nothing unless a server starts from this file, and loads our provider.
+std::optional<my_cnf> file_of_our_server(const std::string& path, purpose use) {
+  // An arbitrator may have the file of a server at another machine.
+  auto file = read_my_cnf(path, server_groups(use != purpose::look));
+  const bool is_it = file && std::ranges::none_of(file->flaws, &my_cnf::flaw::stops_server) &&
+                     loads_our_provider(variables_of(*file));
+  return is_it ? std::move(file) : std::nullopt;
+}
+
+/// Lines that follow each other in a file are one text, in which each keeps its number.
+result<void> add_own_lines(const std::vector<my_cnf::line>& own, std::vector<file_line>& lines) {
+  for (auto one = own.begin(); one != own.end();) {
+    const std::string& path = one->file;
+    std::string text;
+    for (std::size_t number = 0; one != own.end() && one->file == path && one->number > number; ++one)
+      text += std::string(one->number - 1 - std::exchange(number, one->number), '\n') + one->text + '\n';
+    auto read = base::options::parse_file(
+        std::move(text), [](const std::string& /*line*/) { return std::vector<file_line>(); });
+    if (!read) return error(read.error().code, path + ": " + read.error().text);
+    for (file_line& line : *read) lines.emplace_back(std::move(line)).file = path;
+  }
+  return {};
+}
+
 }  // namespace
 
+result<std::vector<file_line>> read_config_file(const std::string& path, purpose use) {
+  const auto file = file_of_our_server(path, use);
+  if (!file) {
+    auto lines = options::read_option_file(path);
+    if (lines && use == purpose::look) drop_other_versions(*lines);
+    return lines;
+  }
+  std::vector<file_line> lines = variables_of(*file);
+  std::erase_if(lines, [](const file_line& one) {
+    return !one.key.starts_with("wsrep_") && !one.key.starts_with("base_") &&
+           one.key != base::options::data_folder && one.key.find('.') == std::string::npos;
+  });
+  if (auto added = add_own_lines(file->own_lines, lines); !added) return added.error();
+  return lines;
+}
+
+std::vector<my_cnf::flaw> flaws_of(const std::string& path) {
+  return read_my_cnf(path, server_groups(false)).value_or(my_cnf()).flaws;
+}
+
 std::vector<file_line> all_server_lines(const std::string& path) {
+  if (const auto file = file_of_our_server(path, purpose::look)) return variables_of(*file);
   std::error_code unknown;
   if (!fs::is_regular_file(path, unknown)) return {};
   auto lines = options::read_option_file(path, base::options::server_lines::all);

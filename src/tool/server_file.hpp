@@ -6,6 +6,7 @@
 
 #include "base/options.hpp"
 #include "hauberk/config.hpp"
+#include "tool/my_cnf.hpp"
 
 namespace hauberk::tool {
 
@@ -18,6 +19,14 @@ enum class purpose {
 };
 
 inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
+
+/// By the server's rules if a server starts from that file with our provider, and else by Hauberk's grammar.
+/// Errors: bad_file, bad_option.
+[[nodiscard]] result<std::vector<base::options::assignment>> read_config_file(const std::string& path,
+                                                                              purpose use);
+
+/// What this machine's server refuses or passes over in this file, and in those that it includes.
+[[nodiscard]] std::vector<my_cnf::flaw> flaws_of(const std::string& path);
 
 /// All lines of this file that this machine's server reads. Empty for a pipe, and for a file with an error.
 [[nodiscard]] std::vector<base::options::assignment> all_server_lines(const std::string& path);

@@ -54,6 +54,19 @@ headings headings_of(const std::string& path) {
 
 }  // namespace
 
+group_filter server_groups(bool has_all_versions) {
+  return [has_all_versions, installed = std::optional<std::string>()](std::string_view name) mutable {
+    for (const std::string_view program : {"mysqld-", "mariadb-", "mariadbd-"}) {
+      const std::string version = name.starts_with(program) ? version_at(name.substr(program.size())) : "";
+      if (version.empty() || name.size() != program.size() + version.size()) continue;
+      if (!installed) installed = has_all_versions ? "" : installed_version();
+      return installed->empty() || version == *installed;
+    }
+    constexpr std::array names{"mysqld", "mariadb", "mariadbd", "server", "client-server", "galera"};
+    return std::ranges::find(names, name) != names.end();
+  };
+}
+
 void drop_other_versions(std::vector<base::options::assignment>& lines) {
   std::map<std::string, headings> files;
   std::optional<std::string> installed;

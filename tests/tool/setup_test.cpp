@@ -271,10 +271,10 @@ TEST_F(ClusterSetup, DoctorReadsOnlyTheGroupsOfTheInstalledVersion) {
   set_up({"db1"});
   const std::string lines =
       "[mariadb-10.11]\nbinlog_format=mixed\nwsrep_provider_options='gcache.size=plenty'\n"
-      "[mysqld-11.8]\nwsrep_sync_wait=0\n[mariadb-11.80]\nwsrep_on=OFF\n[mariadb]\nlog_bin\n";
+      "[mysqld-11.8]\ninnodb_autoinc_lock_mode=1\n[mariadb-11.80]\nwsrep_on=OFF\n[mariadb]\nlog_bin\n";
   add_program("mariadbd", "echo 'mariadbd  Ver 11.8.3-MariaDB-0+deb13u1 for debian-linux-gnu'");
   EXPECT_EQ(doctor_says(lines),
-            "warning:innodb_flush_log_at_trx_commit warning:wsrep_sync_wait warning:sync_binlog ");
+            "warning:innodb_autoinc_lock_mode warning:innodb_flush_log_at_trx_commit warning:sync_binlog ");
   add_program("mariadbd", "echo 'mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu'");
   EXPECT_THAT(doctor_text(2), HasSubstr("plenty"));
 }
@@ -298,6 +298,28 @@ TEST_F(ClusterSetup, DoctorNamesAFileThatTheServerDoesNotRead) {
   EXPECT_EQ(doctor_says("!include " + more), "");
   std::filesystem::permissions(more, std::filesystem::perms::all);
   EXPECT_EQ(doctor_says("!include " + more, 3), "bad:my.cnf ");
+  EXPECT_EQ(doctor_says("socket.compression=no", 3), "bad:my.cnf ");
+  EXPECT_THAT(doctor_text(3), HasSubstr("the server does not start"));
+}
+
+TEST_F(ClusterSetup, ChangesTheIsolationOnlyIfAskedAndRemembersThat) {
+  const auto is_strict_after = [&](std::vector<std::string> flags) {
+    flags.insert(flags.end(), {"db1", "db2"});
+    set_up(flags);
+    const std::string lines = content_of(path("db1/90-hauberk.cnf"));
+    const bool waits = lines.find("\nwsrep_sync_wait=1\n") != std::string::npos;
+    EXPECT_EQ(lines.find("innodb_snapshot_isolation=ON\n") != std::string::npos, waits);
+    EXPECT_EQ(doctor_says(""), "");
+    EXPECT_THAT(doctor_text(), HasSubstr(waits ? "reads see all" : "a read can miss"));
+    return waits;
+  };
+  EXPECT_FALSE(is_strict_after({}));
+  EXPECT_FALSE(is_strict_after({}));
+  EXPECT_TRUE(is_strict_after({"--strict"}));
+  EXPECT_TRUE(is_strict_after({}));
+  EXPECT_FALSE(is_strict_after({"--strict=no"}));
+  std::filesystem::remove(path("authority/not-strict.txt"));  // as an earlier version has left the folder
+  EXPECT_TRUE(is_strict_after({}));
 }
 
 TEST_F(ClusterSetup, FinishesWhatWasInterrupted) {
@@ -329,8 +351,6 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
            {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},
            {"wsrep_sst_method=mysqldump\nwsrep_sst_receive_address=127.0.0.1", "wsrep_sst_receive_address"},
            {"innodb_flush_log_at_trx_commit='2'\r", "innodb_flush_log_at_trx_commit"},
-           {"loose-skip-innodb-snapshot-isolation", "innodb_snapshot_isolation"},
-           {"wsrep_sync_wait=6", "wsrep_sync_wait"},
            {"log-bin", "sync_binlog"}})
     EXPECT_EQ(doctor_says(lines), "warning:" + check + " ") << lines;
   EXPECT_EQ(doctor_says("binlog-format=mixed", 3), "bad:binlog_format ");

@@ -180,6 +180,9 @@ server_findings examine_server_file(const config::values& values, const std::str
   if (std::ranges::find(lines, "wsrep_provider", &base::options::assignment::key) == lines.end()) return {};
   server_findings server = examine_server(lines, values.bootstrap, is_durable);
   for (const finding& one : server.all) into.add(report::here, one);
+  for (const my_cnf::flaw& one : flaws_of(path))
+    into.add(report::here, {one.may_be_meant ? grade::warning : grade::bad, "my.cnf",
+                            "files that the server reads whole", one.what, one.change});
   if (server.bootstraps)
     into.doubt("as it is, this node tries to bootstrap a cluster instead of joining one");
   if (!server.missing.empty())

@@ -5,9 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <optional>
-#include <set>
 #include <sstream>
 #include <string>
 
@@ -60,6 +58,13 @@ class server_variables {
     const std::string got = !value ? "the default, " + if_unset : value->empty() ? "an empty value" : *value;
     if (is_good) return {grade::good, name, {}, got};
     return {how, name, expected, got, otherwise + ": set " + name + "=" + expected};
+  }
+  /// For a setting of which no value is wrong.
+  [[nodiscard]] finding explain(const std::string& name, const std::string& if_unset,
+                                const char* meaning) const {
+    finding made = judge(name, true, "", if_unset, "");
+    made.change = meaning;
+    return made;
   }
 
  private:
@@ -145,25 +150,6 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
   found.push_back({grade::good, name, {}, method});
 }
 
-/// Files that this tool reads, and a server does not.
-void examine_files(const std::vector<base::options::assignment>& lines, std::vector<finding>& found) {
-  namespace fs = std::filesystem;
-  std::set<std::string> files;
-  for (const auto& line : lines) files.insert(line.file);
-  for (const std::string& file : files) {
-    std::error_code unknown;
-    const fs::file_status about = fs::status(file, unknown);
-    if (!fs::is_regular_file(about)) continue;
-    if ((about.permissions() & fs::perms::others_write) != fs::perms::none)
-      found.push_back({grade::bad, "my.cnf", "a file that only its owner can write", file + ", which all can",
-                       "the server ignores it: run chmod o-w on it"});
-    std::string beginning(3, '\0');
-    if (std::ifstream(file).read(beginning.data(), 3) && beginning == "\xef\xbb\xbf")
-      found.push_back({grade::bad, "my.cnf", "a file without a byte-order mark", file + ", which has one",
-                       "the server cannot read it: save it as UTF-8 without BOM"});
-  }
-}
-
 }  // namespace
 
 server_findings examine_server(const std::vector<base::options::assignment>& lines, bool has_bootstrap_option,
@@ -177,7 +163,8 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                                 : has_bootstrap_option           ? "pc.bootstrap"
                                                                  : "";
   const std::optional<std::string> format = set.find("binlog_format");  // else its command line may have it
-  constexpr std::uint64_t waits_before_reads = 1;
+  const bool waits_before_reads =
+      set.number("wsrep_sync_wait", 0) % 2 == 1 || set.is_on("wsrep_causal_reads");
   const bool has_log_bin = set.find("log_bin").value_or("off") != "off";
   constexpr const char* short_log = "after a power cut the binary log can lack commits that the tables have";
   std::vector<finding> found{
@@ -197,13 +184,13 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                 is_durable ? short_log
                            : "without pc.durable=yes, acknowledged commits are lost if all servers lose "
                              "power, and with 0 also if all crash"),
-      set.judge("innodb_snapshot_isolation", set.is_on("innodb_snapshot_isolation"), "ON",
-                "OFF before MariaDB 11.6.2",
-                "OFF allows lost updates: a transaction can overwrite a change that it has not seen"),
-      set.judge(
-          "wsrep_sync_wait",
-          (set.number("wsrep_sync_wait", 0) & waits_before_reads) != 0 || set.is_on("wsrep_causal_reads"),
-          "1", "0", "that allows stale reads: a client can miss what was committed at another server")};
+      set.explain(
+          "innodb_snapshot_isolation", "OFF before MariaDB 11.6.2",
+          "with ON a transaction gets error 1020 instead of overwriting a change that it has not seen"),
+      set.explain("wsrep_sync_wait", "0",
+                  waits_before_reads
+                      ? "reads see all that was committed at any server; dumps need 0 in their session"
+                      : "a read can miss what was just committed at another server; 1 prevents that")};
   if (has_log_bin) {
     found.push_back(
         set.judge("sync_binlog", set.number("sync_binlog", 0) == 1, "1", "0",
@@ -211,7 +198,6 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                              : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
   examine_sst_method(set, found);
-  examine_files(lines, found);
 
   server_findings server{
       std::move(found), {}, !bootstrap.empty(), set.as_written("user").value_or(""), {provider}};

@@ -154,12 +154,21 @@ result<std::vector<server>> read_servers(const std::vector<std::string>& servers
 
 const char* config_name_for(const server& one) { return destination_of(one).config; }
 
-std::string config_for(const server& one, const std::vector<server>& all, bool is_durable) {
+std::string config_for(const server& one, const std::vector<server>& all, cluster_choices chosen) {
+  const bool is_durable = chosen.is_durable;
   if (one.is_arbitrator) return config_for_arbitrator(one, all, is_durable);
   constexpr const char* flush_lines = R"(
 # With pc.durable=yes a commit is on the disks of a majority before its client gets OK, so InnoDB need not sync it.
 # Set this to 1 before you switch that option off, or if you need a complete binary log after a power cut.
 innodb_flush_log_at_trx_commit=2
+)";
+  constexpr const char* strict_lines = R"(
+# A read sees all that was committed before it, at any server. With 0 reads are faster, and may be stale.
+# Dumps need 0 in their session: see "Strict isolation" in the manual.
+wsrep_sync_wait=1
+# A transaction fails with error 1020 if it changes a row that another one has changed since its snapshot.
+# With OFF it overwrites that change unseen.
+loose-innodb_snapshot_isolation=ON
 )";
   return fmt::format(
       R"(# The server {name} of a cluster that replicates with Hauberk. Check it with:
@@ -172,13 +181,7 @@ wsrep_cluster_address=gcomm://{hosts}
 wsrep_node_name={name}
 {address}binlog_format=ROW
 innodb_autoinc_lock_mode=2
-{flush}
-# A read sees all that was committed before it, at any server. With 0 reads are faster, and may be stale.
-wsrep_sync_wait=1
-# A transaction fails with error 1020 if it changes a row that another one has changed since its snapshot.
-# With OFF it overwrites that change unseen.
-loose-innodb_snapshot_isolation=ON
-
+{flush}{strict}
 # Full copies travel over the provider's encrypted port, so their scripts listen on this machine only.
 # At each start MariaDB warns that this address is not reachable from other servers. That is harmless.
 wsrep_sst_receive_address=127.0.0.1:4444
@@ -187,6 +190,7 @@ sockopt=bind=127.0.0.1
 )",
       fmt::arg("name", one.name), fmt::arg("provider", provider_file),
       fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
+      fmt::arg("strict", chosen.is_strict ? strict_lines : ""),
       fmt::arg("flush", is_durable ? flush_lines : ""), fmt::arg("folder", of_server.certificates),
       fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));

@@ -15,13 +15,20 @@ struct server {
   bool is_arbitrator = false;
 };
 
+/// What all members of a cluster get alike.
+struct cluster_choices {
+  bool is_durable = false;
+  bool is_strict = false;  ///< no stale reads, no lost updates
+};
+
 /// Each text is NAME or NAME,ADDRESS. The arbitrators come last. Errors: bad_option.
 [[nodiscard]] result<std::vector<server>> read_servers(const std::vector<std::string>& servers,
                                                        const std::vector<std::string>& arbitrators);
 
 [[nodiscard]] const char* config_name_for(const server& one);
 /// The lines for MariaDB's configuration, or the arbitrator's.
-[[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all, bool is_durable);
+[[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all,
+                                     cluster_choices chosen);
 /// A script that puts the files beside it in their places.
 [[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable);
 

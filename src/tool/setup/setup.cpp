@@ -19,8 +19,9 @@
 namespace hauberk::tool {
 namespace {
 
-constexpr const char* members_file = "members.txt";  ///< in the authority's folder
-constexpr const char* durable_file = "durable.txt";  ///< likewise
+constexpr const char* members_file = "members.txt";     ///< in the authority's folder
+constexpr const char* durable_file = "durable.txt";     ///< likewise
+constexpr const char* relaxed_file = "not-strict.txt";  ///< likewise
 
 /// Only its owner can enter a new one.
 result<void> make_private_folder(const std::filesystem::path& path) {
@@ -67,14 +68,22 @@ result<void> note_members(const ca_folder& authority, const std::vector<server>&
   return tls::replace_by_text(base::join(names, "\n") + "\n", authority.file(members_file), 0644);
 }
 
-/// A new member must have the setting of its cluster. The folders of earlier versions have no such file.
-result<void> note_durable(const ca_folder& authority, bool is_durable) {
-  const std::string file = authority.file(durable_file);
-  if (is_durable) return tls::replace_by_text("The members have pc.durable=yes.\n", file, 0644);
+result<void> keep_note(const std::string& file, bool is_so, const std::string& text) {
+  if (is_so) return tls::replace_by_text(text, file, 0644);
   std::error_code failure;
   std::filesystem::remove(file, failure);
   if (!failure) return {};
   return error(errc::bad_file, "cannot remove '" + file + "': " + failure.message());
+}
+
+/// A new member must have the settings of its cluster. The folders of earlier versions have no such files:
+/// they were strict, and not durable.
+result<void> note_choices(const ca_folder& authority, cluster_choices chosen) {
+  auto good =
+      keep_note(authority.file(durable_file), chosen.is_durable, "The members have pc.durable=yes.\n");
+  if (!good) return good;
+  return keep_note(authority.file(relaxed_file), !chosen.is_strict,
+                   "The servers have MariaDB's default isolation.\n");
 }
 
 /// The configuration of a server that lacks the others would make it a cluster of its own.
@@ -128,14 +137,15 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
 }
 
 result<void> write_folder(const std::filesystem::path& into, const ca_folder& authority, const server& one,
-                          const std::vector<server>& all, bool is_durable) {
+                          const std::vector<server>& all, cluster_choices chosen) {
   const tls::pair_files files = authority.pair(one.name);
   result<void> good = make_private_folder(into);
   if (good) good = tls::replace_by_copy(authority.anchors(), into / "ca.pem", 0644);
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
-  if (good) good = tls::replace_by_text(config_for(one, all, is_durable), into / config_name_for(one), 0644);
-  if (good) good = tls::replace_by_text(installer_for(one, all, is_durable), into / "install.sh", 0755);
+  if (good) good = tls::replace_by_text(config_for(one, all, chosen), into / config_name_for(one), 0644);
+  if (good)
+    good = tls::replace_by_text(installer_for(one, all, chosen.is_durable), into / "install.sh", 0755);
   return good;
 }
 
@@ -188,9 +198,10 @@ result<void> set_up(const setup_request& what) {
   if (auto good = authority.lock(); !good) return good;
   const bool is_new = !exists(ca.cert);
   const std::int64_t now = std::time(nullptr);
-  const bool is_durable = what.is_durable.value_or(is_new || exists(authority.file(durable_file)));
+  const cluster_choices chosen{what.is_durable.value_or(is_new || exists(authority.file(durable_file))),
+                               what.is_strict.value_or(!is_new && !exists(authority.file(relaxed_file)))};
   if (is_new) {
-    if (auto good = note_durable(authority, is_durable); !good) return good;  // it may end behind the CA
+    if (auto good = note_choices(authority, chosen); !good) return good;  // it may end behind the CA
     drop_lone_key(ca);
     if (const auto made = tls::make_ca({.name = "hauberk-ca"}, ca, now); !made) return made.error();
   }
@@ -198,14 +209,18 @@ result<void> set_up(const setup_request& what) {
   for (const server& one : *all)
     if (auto good = provide_certificate(authority, one, now); !good) return good;
   if (auto good = note_members(authority, *all); !good) return good;
-  if (auto good = note_durable(authority, is_durable); !good) return good;
+  if (auto good = note_choices(authority, chosen); !good) return good;
   for (const server& one : *all)
-    if (auto good = write_folder(folder / one.name, authority, one, *all, is_durable); !good) return good;
+    if (auto good = write_folder(folder / one.name, authority, one, *all, chosen); !good) return good;
   say_what_follows(folder, *all, is_new);
-  if (!is_durable && !what.is_durable)
+  if (!chosen.is_durable && !what.is_durable)
     std::cout
         << "\nThese folders are for a cluster without pc.durable. If you have switched it on, repeat the "
            "command with --durable yes.\n";
+  if (chosen.is_strict && !what.is_strict)
+    std::cout << "\nThese folders set wsrep_sync_wait=1 and innodb_snapshot_isolation=ON, as the last ones "
+                 "did. For "
+                 "MariaDB's defaults, repeat the command with --strict=no.\n";
   if (exists(authority.crl()))
     std::cout << "\nThese folders do not revoke anything. For that, give " << authority.crl()
               << " to one server as socket.ssl_crl.\n";

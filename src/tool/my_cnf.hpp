@@ -1,0 +1,48 @@
+// MariaDB's option files, read by the server's own rules. These differ from Hauberk's grammar: a value ends
+// with its line or at any `#` outside quotes, and a `;` means nothing.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hauberk::tool {
+
+struct my_cnf {
+  struct line {
+    std::string file;
+    std::size_t number = 0;
+    std::string text;
+  };
+  /// What the server gets as `--NAME` or `--NAME=VALUE`.
+  struct setting {
+    line at;
+    std::string name;  ///< as it is written
+    std::optional<std::string> value;
+  };
+  struct flaw {
+    std::string what, change;
+    bool stops_server = false;  ///< else the server passes over a file
+    bool may_be_meant = false;  ///< as an include of a file that only some machines have
+  };
+
+  std::vector<setting> settings;
+  std::vector<line> own_lines;  ///< of the groups `[hauberk…]`, which no server reads
+  std::vector<flaw> flaws;
+};
+
+/// Whether the server reads the group of this name, which is in lower case.
+using group_filter = std::function<bool(std::string_view name)>;
+
+/// Nothing if `path` is no regular file that can be read, or has more than 1 MiB or 1000 files with those
+/// that it includes.
+[[nodiscard]] std::optional<my_cnf> read_my_cnf(const std::string& path, const group_filter& is_read);
+
+/// The variable that a setting means: in lower case, with `_` for `-`, and without `loose-`. A shortened name
+/// is completed if the provider gets that variable.
+[[nodiscard]] std::string variable_of(std::string_view name);
+
+}  // namespace hauberk::tool
