@@ -47,8 +47,9 @@ void seal(transaction& one, const uuid& server, counters& counted) {
   ++counted.replicated;
   counted.replicated_bytes += one.content.size();
   counted.data_bytes += one.content.data().size;
-  counted.keys += static_cast<std::uint64_t>(about.shared_size() + about.reference_size() +
-                                             about.update_size() + about.exclusive_size());
+  const int keys =
+      about.shared_size() + about.reference_size() + about.update_size() + about.exclusive_size();
+  counted.keys += static_cast<std::uint64_t>(keys);
 }
 
 }  // namespace
