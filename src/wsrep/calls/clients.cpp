@@ -105,10 +105,6 @@ bool clients::await_closing() {
   of_.host.log(log_level::error,
                "a client's change may be committed at the other servers, and this server cannot find out. It "
                "ends, since it could only tell that client to run the change again. Start it again");
-  if (!of_.has_failed()) {  // an end within a change of the schema would cost it a copy
-    of_.schema.end_changes();
-    static_cast<void>(of_.folder.await_aftermath());
-  }
   if (!of_.has_failed() || of_.life().must_restart()) os::end_for_restart();  // nothing is wrong with it
   return false;
 }

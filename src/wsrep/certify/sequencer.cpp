@@ -98,12 +98,6 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     skips_[said.from()] = one.at;
   } else if (!std::exchange(is_apart_, true)) {
     skips_.clear();
-    // The sender may die before its tables have the skip. Then this server is as good as one that was cut
-    // there.
-    if (said.alone() && kept_.empty() && to_.keeps_history()) {
-      cut_at_ = one.at;
-      others_.expect({}, one.at);
-    }
     to_.set_apart(true);
     to_.take_view({});
   }

@@ -105,8 +105,6 @@ class sequencer {
   }
 
   /// It certifies by itself, and holds nothing back.
-  /// See `cut_change`.
-  [[nodiscard]] std::optional<position_t> cut_at() const { return cut_at_; }
   [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
 
   [[nodiscard]] const certifier& index() const noexcept { return certifier_; }

@@ -55,9 +55,6 @@ class views {
   void set_apart(bool is_so) {
     common_.add(effect::keep{[is_so](folder_state& data) { return data.set_apart(is_so); }, !is_so});
   }
-  void cut_off(position_t at) {
-    common_.add(effect::keep{[at](folder_state& data) { return data.cut_off(at); }});
-  }
 
   /// What the next note of this server has to say.
   struct news {

@@ -189,15 +189,6 @@ bool folder_state::spoil() {
   return save();
 }
 
-bool folder_state::cut_off(position_t at) {
-  if (!is_changing_ && aftermaths_ == 0) {  // else it may still be cut in an earlier one
-    now_.change = at;
-    now_.is_change_of_source = false;
-  }
-  is_apart_ = true;
-  return save();
-}
-
 bool folder_state::split(const weights& whole) {
   if (!is_half()) now_.whole = whole;
   return save();

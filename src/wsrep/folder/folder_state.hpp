@@ -117,8 +117,6 @@ class folder_state {
   [[nodiscard]] bool end_aftermath();
   [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
   [[nodiscard]] bool set_apart(bool is_so);
-  /// They are apart from this position on, as if a change had been cut there.
-  [[nodiscard]] bool cut_off(position_t at);
   /// Most servers have other data at the same position.
   [[nodiscard]] bool spoil();
 

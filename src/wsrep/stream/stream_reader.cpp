@@ -248,14 +248,11 @@ void stream_reader::learn_servers(const view& now) {
   for (const member& one : now.members) servers_[one.name] = to_abi(server_card::of(one).server);
 }
 
-void stream_reader::set_apart(bool is_so) {
-  const std::optional<position_t> cut = is_so ? order_.cut_at() : std::nullopt;
-  cut ? of_.decide(&views::cut_off, *cut) : of_.decide(&views::set_apart, is_so);
-}
+void stream_reader::set_apart(bool is_so) { of_.decide(&views::set_apart, is_so); }
 
 // Tables that are open go on from their position, so they have to be marked.
 void stream_reader::need_copy(const std::string& why) {
-  if (!of_.life().is_holding()) of_.decide(&views::set_apart, true);
+  if (!of_.life().is_holding()) set_apart(true);
   of_.decide(&stays::need_copy, why, of_.look_at_data());
 }
 

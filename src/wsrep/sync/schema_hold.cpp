@@ -14,13 +14,6 @@ void schema_hold::begin_copy() {
   changed_.wait(hold, [this] { return changes_ == 0; });
 }
 
-void schema_hold::end_changes() {
-  std::unique_lock hold(mutex_);
-  ++copies_;
-  changed_.wait(
-      hold, [this] { return changes_ == 0; }, os::now() + std::chrono::seconds(3));
-}
-
 void schema_hold::await_copies() {
   std::unique_lock hold(mutex_);
   changed_.wait(hold, [this] { return copies_ == 0; });

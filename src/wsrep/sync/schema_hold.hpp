@@ -15,8 +15,6 @@ class schema_hold {
   /// Returns once no change runs. None begins until `end_copy`.
   void begin_copy();
   void end_copy();
-  /// For a process that is about to end: the same, but it waits for three seconds at most.
-  void end_changes();
 
   /// For a client here, before its change is sent: so it alone waits, and not all that is ordered behind it.
   void await_copies();

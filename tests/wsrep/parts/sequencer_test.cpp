@@ -34,9 +34,7 @@ class Sequencer : public testing::Test, protected sequence_taker {
   void need_copy(const std::string& /*why*/) override { taken.emplace_back("copy"); }
   void warn(const std::string& /*what*/) override {}
   [[nodiscard]] bool may_skip() const override { return !is_durable_; }
-  [[nodiscard]] bool keeps_history() const override { return is_durable_; }
 
-  void make_durable() { is_durable_ = true; }
   void start_cut_in_change(position_t change) {
     is_durable_ = true;
     order.start(at_, true);
@@ -110,21 +108,6 @@ TEST_F(Sequencer, judges_nothing_by_itself_that_lies_before_the_view_that_it_has
   tell_passed(13);
   transaction();
   EXPECT_THAT(taken, ElementsAre("passed 11", "view 12", "passed 13", "view 14", "passed 17"));
-}
-
-TEST_F(Sequencer, goes_on_from_its_own_data_if_the_sender_of_a_skip_has_not_got_that_far) {
-  make_durable();
-  skip(5, 0, true);
-  order.take(admit("me", {"a", "me"}));
-  pay();
-  wire::Message said;
-  said.set_answers(12);
-  said.set_stand(wire::APART);
-  said.set_seen(4);
-  send("a", said);
-  pay();
-  EXPECT_EQ(paid.skip().from(), 11U);
-  EXPECT_EQ(taken.back(), "not apart");
 }
 
 TEST_F(Sequencer, cut_in_a_change_it_tells_the_verdicts_on_what_it_holds_back) {
