@@ -128,17 +128,17 @@ class trial {
     time().say("", "-- the faults are over --");
     group_.heal();
     for (server& one : servers_) one.resume();
-    settle(site_.loses_nothing());
+    settle();
     if (site_.has_keepers && chance_.percent(15)) force_at_older();
   }
 
  private:
-  void settle(bool loses_nothing) {
+  void settle(bool is_forced = false) {
     demand([this] { return is_whole(); });
     for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
     demand([this] { return say_synced(); });
-    site_.book.close(servers_.front().disk.now.data, loses_nothing);
+    site_.book.close(servers_.front().disk.now.data, !is_forced && site_.loses_nothing());
     for_all([](mariadb& one) {
       if (!one.store().is_clean())
         fail("parts", one.store().home.home.name() + " keeps parts or locks for ever");
@@ -169,7 +169,7 @@ class trial {
       is_starting_[one.index] = false;
       demand([&] { return serves(one); });
     }
-    settle(false);
+    settle(true);
     site_.book.read(older.home.name(), older.disk.now.data, common.content);
     if (!site_.book.lacks_acknowledged(older.disk.now.data)) return;
     if (group_.reached().of(state::lost_saved) == 0)
