@@ -422,11 +422,11 @@ void core::choose_forwarders() {
 
 // No relayed frame is certain to arrive. So what the other must know is repeated with every beat.
 void core::repeat_to(const peer& p) {
+  claims_.repeat_to(p);  // also if its seat has ended meanwhile
+  reforming_.repeat_to(p);
   if (p.history != my_.history.id || !my_.in_history()) return;
   spread_.send_resume(p, asks::nothing);
   if (my_.matched() != 0) out_.send_to(p.process, commits_.holding_now());
-  claims_.repeat_to(p);
-  reforming_.repeat_to(p);
   if (!my_.is_leader()) return;
   const auto h = my_.history.holdings.find({p.process, p.seat});
   if (h == my_.history.holdings.end() || h->second.epoch != my_.epoch()) followers_.send_epoch_start(p);
