@@ -71,9 +71,21 @@ void clients::describe(const transaction& one, abi::meta& about) const {
   about.depends_on = static_cast<abi::seqno>(one.after);
 }
 
-bool clients::is_new(transaction& one) const {
+// While appliers lag, the server has not heard that its quorum was lost, and lets its replica try again at
+// once.
+bool clients::is_new(transaction& one) {
   if (of_.is_durable) one.source = of_.source.of_this_session();
-  return !one.source || !of_.source.is_repeated(*one.source);
+  if (!one.source) return true;
+  if (is_source_open_ && of_.life().state() != local_state::synced) {
+    of_.host.log(
+        log_level::warning,
+        "transaction " + one.source->text() +
+            " of the source is refused until this server is synced: the cluster may have it already");
+    os::sleep(1s);
+    return false;
+  }
+  is_source_open_ = false;
+  return !of_.source.is_repeated(*one.source);
 }
 
 // Too old: a server has joined meanwhile, or this one is far behind. Once it has committed all that it had
@@ -137,6 +149,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
       describe(*one, about);
       return one->is_aborted && is_whole ? abi::aborted : abi::ok;
     case fate::lost:
+      if (one->source) is_source_open_ = true;
       if (one->is_aborted && is_whole) return abi::aborted;  // any error would become a deadlock
       if (is_whole && one->has_parts) of_.voided.note_unknown_end(one->id);
       of_.out.note_lapse();

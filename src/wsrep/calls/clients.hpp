@@ -3,6 +3,7 @@
 // answer.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -39,8 +40,8 @@ class clients {
   abi::status wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at);
 
  private:
-  /// False: it comes from a source, and the cluster has it already.
-  [[nodiscard]] bool is_new(transaction& one) const;
+  /// False: it comes from a source, and the cluster has it already, or may have.
+  [[nodiscard]] bool is_new(transaction& one);
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
@@ -51,6 +52,7 @@ class clients {
   [[nodiscard]] bool await_closing();
 
   node& of_;
+  std::atomic<bool> is_source_open_{false};  // a transaction of a source has ended with an unknown fate
   os::mutex mutex_;
   std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> alone_;  // by client
 };
