@@ -7,7 +7,7 @@
 #include <fstream>
 
 #include "base/random.hpp"
-#include "support/certificates.hpp"
+#include "tool/files_test.hpp"
 #include "tool/options.hpp"
 #include "unit/tls/shell.hpp"
 
@@ -16,14 +16,8 @@ namespace {
 
 using testing::HasSubstr;
 
-class MyCnf : public testing::Test {
+class MyCnf : public test::files_test {
  protected:
-  std::string write(const std::string& name, const std::string& text) {
-    std::string path = folder_ / name;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path());
-    std::ofstream(path) << text;
-    return path;
-  }
   static my_cnf read(const std::string& path) {
     return read_my_cnf(path, [](std::string_view group) { return group == "mysqld"; }).value_or(my_cnf());
   }
@@ -67,7 +61,6 @@ class MyCnf : public testing::Test {
     return text;
   }
 
-  test::temp_dir folder_;
   base::random dice_{1};
 };
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "support/certificates.hpp"
+#include "tool/files_test.hpp"
 #include "tool/options.hpp"
 
 namespace hauberk::tool {
@@ -16,14 +16,8 @@ using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-class OptionFile : public testing::Test {
+class OptionFile : public test::files_test {
  protected:
-  std::string write(const std::string& name, const std::string& text) {
-    const std::string path = folder_ / name;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path());
-    std::ofstream(path) << text;
-    return path;
-  }
   static std::vector<std::string> pairs_of(const std::string& path) {
     const auto read = options::read_option_file(path);
     if (!read) return {read.error().text};
@@ -31,8 +25,6 @@ class OptionFile : public testing::Test {
     for (const auto& one : *read) pairs.push_back(one.key + "=" + one.value);
     return pairs;
   }
-
-  test::temp_dir folder_;
 };
 
 TEST_F(OptionFile, IncludesOthersAsAServerDoes) {

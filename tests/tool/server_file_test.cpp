@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "api/options/values.hpp"
-#include "support/certificates.hpp"
+#include "tool/files_test.hpp"
 #include "tool/options.hpp"
 
 namespace hauberk::tool {
@@ -16,14 +16,8 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-class ServerFile : public testing::Test {
+class ServerFile : public test::files_test {
  protected:
-  std::string write(const std::string& name, const std::string& text) {
-    std::string path = folder_ / name;
-    std::filesystem::create_directories(std::filesystem::path(path).parent_path());
-    std::ofstream(path) << text;
-    return path;
-  }
   result<config> read(const std::string& lines, const std::string& more = {}, purpose use = purpose::look) {
     return read_options(
         write("my.cnf", "[galera]\nwsrep_provider=/usr/lib/hauberk/libhauberk_wsrep.so\n" + lines), {more},
@@ -34,8 +28,6 @@ class ServerFile : public testing::Test {
     return options ? *options->get(key) : options.error().text;
   }
   result<config> with(const std::string& line) { return read("wsrep_provider_options=\"" + line + "\"\n"); }
-
-  test::temp_dir folder_;
 };
 
 TEST_F(ServerFile, HasTheDefaultsOfTheProvider) {
