@@ -13,10 +13,12 @@ void refusals_to_tell::start(const recovered_position& here) {
   if (here.history.is_nil() || !known_.return_to(here)) return begin(here);
   page_.begin(known_);
   told_ = known_.after;
+  forks_.assign(known_.older.begin(), known_.older.end());
 }
 
 void refusals_to_tell::begin(const recovered_position& at) {
   known_ = {};
+  forks_.clear();
   known_.history = at.history;
   known_.after = known_.upto = told_ = at.position;
   if (!at.history.is_nil()) page_.begin(known_);
@@ -43,12 +45,15 @@ void refusals_to_tell::forget(const recovered_position& here) {
 void refusals_to_tell::follow(const view& now) {
   const std::lock_guard hold(mutex_);
   if (known_.history.is_nil()) return begin({now.history, now.start - 1});
-  if (now.history != known_.history)
+  if (now.history != known_.history) {
+    for (recovered_position& one : forks_) one.position = std::min(one.position, now.start - 1);
+    forks_.push_back({known_.history, now.start - 1});
     known_.fork(now.history, now.start - 1);
-  else if (now.joined.size() == now.members.size())
+  } else if (now.joined.size() == now.members.size()) {
     known_.cut(now.start - 1);
-  else
+  } else {
     return;
+  }
   told_ = std::min(told_, known_.upto);
   page_.begin(known_);
 }
@@ -69,7 +74,7 @@ std::optional<bool> refusals_to_tell::is_refused(position_t at) const {
 position_t refusals_to_tell::shares(const recovered_position& point) const {
   const std::lock_guard hold(mutex_);
   if (point.history == known_.history) return point.position;
-  for (const recovered_position& fork : known_.older)
+  for (const recovered_position& fork : forks_)
     if (fork.history == point.history) return std::min(fork.position, point.position);
   return 0;
 }

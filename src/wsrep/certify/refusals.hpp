@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <vector>
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
@@ -47,6 +48,7 @@ class refusals_to_tell {
 
   mutable os::mutex mutex_;
   judgements known_;
+  std::vector<recovered_position> forks_;  // like `known_.older`, but all since `start`
   judged_page page_;
   position_t told_ = 0;
   std::uint64_t asked_ = 0;

@@ -85,6 +85,15 @@ TEST_F(JudgedPage, says_nothing_that_is_not_of_the_servers_data) {
   EXPECT_EQ(first_word({fresh, 10}).told_upto(), 0U);
 }
 
+TEST_F(JudgedPage, knows_the_history_of_its_data_behind_any_number_of_forks) {
+  refusals_to_tell one;
+  one.start({history, 10});
+  for (std::uint8_t i = 0; i < 20; ++i) one.follow(founding(uuid{{9, i}}, 30 + i));
+  EXPECT_EQ(one.shares({history, 25}), 25U);
+  EXPECT_EQ(one.shares({history, 35}), 29U);
+  EXPECT_EQ(one.shares({uuid{{9, 1}}, 35}), 31U);
+}
+
 TEST_F(JudgedPage, shares_what_was_before_a_fork) {
   refusals_to_tell one;
   one.keep_in(map(file()));
