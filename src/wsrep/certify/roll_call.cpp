@@ -52,14 +52,21 @@ void roll_call::begin(const view& now, bool is_own) {
 
 void roll_call::hear(position_t at, std::string_view sender, bool is_mine, const wire::Message& said) {
   if (is_mine) me_ = sender;
+  const bool can_go_on = said.reaches() != 0;
+  const position_t has = can_go_on ? std::max(said.seen(), said.reaches()) : not_voided(said.seen());
   if (const auto one = servers_.find(sender); one != servers_.end())
-    one->second.said = {at,           said.answers(), std::max(said.seen(), said.reaches()),
-                        said.stand(), false,          said.reaches() != 0};
+    one->second.said = {at, said.answers(), has, said.stand(), false, can_go_on};
 }
 
 void roll_call::hear_request(position_t at, const std::string& name, position_t has) {
   if (const auto one = servers_.find(name); one != servers_.end() && !one->second.is_member)
-    one->second.said = {at, 0, has, wire::BEHIND, true};
+    one->second.said = {at, 0, not_voided(has), wire::BEHIND, true};
+}
+
+position_t roll_call::not_voided(position_t has) const {
+  for (const auto& [at, from] : voided_)
+    if (from <= has && has < at) return from - 1;
+  return has;
 }
 
 bool roll_call::has_more(const answer& other, position_t next) {

@@ -36,7 +36,13 @@ class roll_call {
   void expect(const std::vector<std::string>& servers, position_t next);
   /// Until then it waits for no server that is away, by an operator's word.
   void give_up_absent() noexcept { is_forced_ = true; }
-  void expect_no_more() noexcept { expects_ = is_forced_ = false; }
+  void expect_no_more() noexcept {
+    expects_ = is_forced_ = false;
+    voided_.clear();
+  }
+  /// The skip `at` has voided all from there on, and none of it was acknowledged. Data that end in between
+  /// are not newer than its sender's.
+  void hear_skip(position_t from, position_t at) { voided_[at] = from; }
   /// `asked`: see below; of a view before the first event.
   void resume(std::uint64_t asked) noexcept { asked_ = asked; }
   /// Each view, as it is received. `is_own`: this server is in it, and has a quorum.
@@ -66,12 +72,14 @@ class roll_call {
     bool had_data = false;  // for certain: a view does not say that of those who are gone
     answer said{};
   };
+  [[nodiscard]] position_t not_voided(position_t has) const;
   [[nodiscard]] static bool has_more(const answer& other, position_t next);
   [[nodiscard]] bool is_before_me(const std::string& name, const answer& other) const;
   [[nodiscard]] std::string away(position_t next, position_t lacked) const;
 
   std::map<std::string, known_server, std::less<>> servers_;
   std::set<std::string, std::less<>> arbitrators_;
+  std::map<position_t, position_t> voided_;  // up to the first, from the second
   std::string me_;
   std::uint64_t asked_ = 0;
   bool is_in_view_ = false;

@@ -93,6 +93,8 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     const position_t from = std::max<position_t>(said.from(), last_ + 1);
     cut_at_ = *cut_at_ <= last_ ? from : std::min(*cut_at_, from);
   }
+  if (said.alone() && !one.is_mine && others_.asked() != 0 && to_.keeps_history())
+    others_.hear_skip(std::max<position_t>(said.from(), 1), one.at);
   if (!said.alone()) cut_at_.reset();  // it would apply what the others have given up
   if (said.alone() ? one.is_mine : !is_apart_ && last_ < said.from()) {
     skips_[said.from()] = one.at;

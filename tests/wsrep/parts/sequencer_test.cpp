@@ -210,6 +210,7 @@ TEST_F(Checkpoints, need_little_of_the_history_unless_a_server_lags) {
 class CutSequencer : public Sequencer {
  protected:
   [[nodiscard]] bool may_skip() const override { return false; }
+  [[nodiscard]] bool keeps_history() const override { return true; }
   [[nodiscard]] bool tries_again() override { return may_try_again; }
 
   void begin(position_t change, bool is_forced = false, bool has_index = true) {
@@ -274,6 +275,20 @@ TEST_F(CutSequencer, voids_what_follows_the_skip_of_another_server_that_was_cut)
   send("a", said);
   ASSERT_TRUE(is_enough(9));
   EXPECT_EQ(order.note()->skip().from(), 12U);
+}
+
+TEST_F(CutSequencer, takes_no_copy_of_tables_that_end_within_what_a_skip_has_voided) {
+  begin(13);
+  skip(12, 14, true);
+  ASSERT_TRUE(is_enough(15));
+  EXPECT_EQ(order.note()->skip().from(), 12U);
+}
+
+TEST_F(CutSequencer, gives_way_to_tables_that_have_a_skip) {
+  begin(13);
+  skip(12, 14, true);
+  EXPECT_FALSE(is_enough(16));
+  EXPECT_THAT(taken, ElementsAre("copy"));
 }
 
 TEST_F(CutSequencer, goes_before_newer_data_that_cannot_go_on_if_it_would_keep_all_of_them) {
