@@ -241,6 +241,12 @@ class HAUBERK_API group {
   /// with false the others may be slowed down until this application has caught up. Errors: closed.
   result<void> set_desynced(bool is_desynced);
 
+  /// For a program that applies events some time after `receive`. The library calls `ask` from its own
+  /// thread, very often, until the group is destroyed; it must not block or use the group. By the answers it
+  /// measures how long this member is behind (`gcs.max_lag`). Without this call, what was received counts as
+  /// applied. Errors: closed.
+  result<void> watch_progress(std::function<application_progress()> ask);
+
   /// With `pc.durable=yes`: says that the application's state up to `position` is on its disk. The history
   /// file keeps all that follows, and grows beyond `gcache.size` for that. Call it after `join` with the
   /// recovered position, and then after each save. Until the first call, what was delivered counts as saved.

@@ -52,6 +52,15 @@ struct recovered_position {
   auto operator<=>(const recovered_position&) const = default;
 };
 
+/// How far a program has come with the events that it has received: see `group::watch_progress`.
+struct application_progress {
+  position_t applied = 0;     ///< all events up to here
+  bool takes_clients = true;  ///< a member that lags may leave its clients to this one
+  /// With `gcs.fc_policy=throttle` and a number as `gcs.fc_limit`, senders wait for `applied`. Say false
+  /// while applying itself waits for a broadcast.
+  bool paces_senders = false;
+};
+
 }  // namespace hauberk
 
 template <>

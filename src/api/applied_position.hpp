@@ -26,6 +26,7 @@ class applied_position {
     if (const auto* step = std::get_if<replica::policy_event>(&one)) raise(step->position, step->what.get());
   }
 
+  [[nodiscard]] position_t position() const noexcept { return at_.load(std::memory_order_relaxed); }
   /// `newest`: in the node's log now.
   [[nodiscard]] recovered_position get(const replica::view_ptr& newest) const {
     recovered_position made{{},

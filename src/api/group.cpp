@@ -300,6 +300,11 @@ result<void> group::saved(position_t position) {
   return {};
 }
 
+result<void> group::watch_progress(std::function<application_progress()> ask) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->inside().watch_progress(std::move(ask)); });
+}
+
 result<void> group::set_desynced(bool is_desynced) {
   if (!is_usable(impl_)) return closed_handle(impl_);
   return guarded([&] { return impl_->inside().set_desynced(is_desynced); });

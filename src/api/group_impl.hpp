@@ -21,7 +21,9 @@ class group::impl {
  public:
   impl(std::unique_ptr<engine::engine> inside, const config& at_start, const base::logger& words,
        const recovered_position& begins)
-      : settled(at_start, words), engine_(std::move(inside)), applied_(begins) {}
+      : settled(at_start, words), applied_(begins), engine_(std::move(inside)) {
+    static_cast<void>(engine_->watch_progress([this] { return application_progress{applied_.position()}; }));
+  }
 
   options::live_options settled;
   timed_turn one_source;  // held by the thread that broadcasts from one
@@ -122,6 +124,7 @@ class group::impl {
     }
   }
 
+  applied_position applied_;  // the engine reads it
   held_engine engine_;
 
   // Of the receiving thread.
@@ -130,7 +133,6 @@ class group::impl {
   std::size_t next_ = 0;  // item to hand out next; the one before it is with the application
 
   std::atomic<bool> closed_{false};
-  applied_position applied_;
   struct seen {
     std::optional<replica::view_event> newest;
     replica::view_ptr changed;  // has the newest step of the policy, if there was one

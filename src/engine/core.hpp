@@ -90,6 +90,7 @@ class core final : private net::handler {
   void ask(changes::maker_t make, changes::answer_t then);
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
+  void watch_progress(std::function<application_progress()> ask);
   /// Not on the strand: it waits for the disk.
   result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
   void note_saved(position_t position) { past_.own.note_saved(position); }
@@ -235,6 +236,7 @@ class core final : private net::handler {
   visitors visitors_;
 
   replica::view_ptr named_;  // whose members the mesh knows by name
+  std::function<application_progress()> ask_progress_;
   bool is_leaving_ = false;  // the application wants it, and the replica has not heard yet
   bool is_ended_ = false;    // the farewell was delivered
   bool lacks_room_ = false;  // there may be more events, and no room for them when last looked

@@ -210,6 +210,12 @@ void engine::isolate() noexcept { strand_.transport->isolate(); }
 
 void engine::set_isolated(bool wanted) { core_.set_isolated(wanted); }
 
+result<void> engine::watch_progress(std::function<application_progress()> ask) {
+  if (submissions_.is_closed()) return left_group();
+  core_.watch_progress(std::move(ask));
+  return {};
+}
+
 result<void> engine::set_desynced(bool is_desynced) {
   if (submissions_.is_closed()) return left_group();
   core_.set_desynced(is_desynced);

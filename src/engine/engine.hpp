@@ -118,6 +118,8 @@ class engine {
   void set_isolated(bool wanted);
   /// See `group::saved`.
   void note_saved(position_t position) { core_.note_saved(position); }
+  /// See `group::watch_progress`.
+  result<void> watch_progress(std::function<application_progress()> ask);
   /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }

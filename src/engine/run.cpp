@@ -60,6 +60,10 @@ void core::set_desynced(bool is_desynced) {
   strand_.post([this, is_desynced] { spool_.set_desynced(is_desynced); });
 }
 
+void core::watch_progress(std::function<application_progress()> ask) {
+  strand_.post([this, ask = std::move(ask)] { ask_progress_ = ask; });
+}
+
 void core::ask(changes::maker_t make, changes::answer_t then) {
   strand_.post([this, make = std::move(make), then = std::move(then)] { changes_.ask(make, then); });
 }
@@ -93,6 +97,12 @@ void core::run() {
   for (input& one : inputs_) std::visit([this](auto& what) { this->handle(what); }, one);
   inputs_.clear();
   if (!strand_.is_out) {
+    if (ask_progress_) {
+      application_progress now = ask_progress_();
+      now.takes_clients = now.takes_clients && !spool_.is_desynced();
+      now.paces_senders = now.paces_senders && now.takes_clients;
+      strand_.replica->handle_progress(now);
+    }
     name_members();
     broadcasts_.submit();
     if (std::exchange(is_leaving_, false)) {
@@ -333,6 +343,7 @@ void core::publish_state() {
   submissions_.set_primary(is_primary);  // before anybody hears of it
   if (is_lost) fences_.fail(error(errc::not_primary, "the quorum was lost while waiting for the fence"));
   submissions_.set_throttled(now.is_throttled && !strand_.is_out, !now.waits_for.is_nil());
+  submissions_.set_tightest(strand_.replica->tightest_limit());
   broadcasts_.claim_share(numbers_.count.members);
   broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
   numbers_.publish(matrix_.known());

@@ -96,8 +96,10 @@ struct member_state {
   bool is_arbitrator = false;
   bool is_catching_up = false;
   bool is_silent = false;
-  bool is_behind = false;           ///< its application is, by gcs.fc_limit
-  std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by its application
+  bool is_behind = false;                  ///< its application is, by gcs.fc_limit
+  std::uint64_t backlog_bytes = 0;         ///< committed and not yet taken by its application
+  std::uint32_t lag_ms = 0, stall_ms = 0;  ///< as in its heartbeats
+  bool is_lagging = false;
 
   bool operator==(const member_state&) const = default;
 };

@@ -32,9 +32,10 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       deaths_(my_, my_.dead),
       primacy_(my_, out_, my_.primary, storing_),
       pledges_(my_),
+      lag_(my_),
       flow_(my_),
       forwarding_(my_, out_),
-      heartbeats_(my_, out_, my_.peers, flow_, pledges_, forwarding_),
+      heartbeats_(my_, out_, my_.peers, flow_, lag_, pledges_, forwarding_),
       roll_call_(my_, heartbeats_),
       relaying_(my_, out_, my_.peers, outbox_),
       fences_(my_, out_, heartbeats_, pledges_),
@@ -244,7 +245,8 @@ void core::flush() {
   serving_.pump();
   commits_.announce_held(batching_);
   announce_stored();
-  if (flow_.measure()) heartbeats_.beat_soon();
+  lag_.measure(outbox_.in_flight() != 0 || is_throttled(), outbox_.first_uncommitted());
+  if (flow_.measure(lag_.paced_by())) heartbeats_.beat_soon();
   fences_.ask_leader();
   heartbeats_.beat_what_is_due();
   fences_.answer_rounds();
@@ -299,6 +301,10 @@ void core::announce_stored() {
   }
 }
 
+bool core::is_throttled() const {
+  return flow_.awaited_application() != nullptr || my_.pinned_bytes() > trimming_.unstable_max() / 8 * 7;
+}
+
 time_point core::next_deadline() const {
   if (my_.is_gone() || my_.is_idle()) return base::never;
   time_point next = std::min({heartbeats_.next_turn(), joining_.next_deadline(), election_.next_deadline(),
@@ -311,6 +317,8 @@ time_point core::next_deadline() const {
   if (my_.is_leader() &&
       my_.pinned_bytes() > my_.settings.window_bytes / 2)  // who is in the way may fall silent
     next = std::min(next, my_.now + my_.settings.keepalive_period / 8);
+  if (flow_.is_behind() && lag_.paced_by() < my_.progress.delivered())  // no input says that it has caught up
+    next = std::min(next, my_.now + std::chrono::milliseconds(10));
   return next;
 }
 
@@ -343,7 +351,9 @@ status core::current() const {
   s.in_flight_bytes = outbox_.in_flight_bytes();
   const member* awaited = flow_.awaited_application();
   s.waits_for = awaited == nullptr ? uuid{} : awaited->seat.process;
-  s.is_throttled = awaited != nullptr || my_.pinned_bytes() > trimming_.unstable_max() / 8 * 7;
+  s.is_throttled = is_throttled();
+  s.delays = lag_.own();
+  s.steps_back = lag_.steps_back();
   s.backlog_bytes = my_.progress.backlog_bytes();
   s.is_batching = batching_.next_deadline() != base::never;
   s.elections = elections_won_;
@@ -364,7 +374,8 @@ std::vector<member_status> core::member_statuses() const {
   if (!my_.views.committed) return made;
   for (const member& m : my_.views.committed->members) {
     if (m.seat == my_.self) {
-      made.push_back({m.seat, my_.progress.held(), false, flow_.is_behind(), flow_.backlog()});
+      made.push_back(
+          {m.seat, my_.progress.held(), false, flow_.is_behind(), flow_.backlog(), {}, lag_.own()});
       continue;
     }
     const auto said = my_.history.holdings.find(m.seat);
@@ -372,7 +383,8 @@ std::vector<member_status> core::member_statuses() const {
     made.push_back({m.seat, said == my_.history.holdings.end() ? 0 : my_.surely_held(said->second),
                     my_.is_suspected(m.seat), flow_.is_behind(m.seat),
                     peer == my_.peers.end() ? 0 : flow_.backlog(peer->second),
-                    peer == my_.peers.end() ? uuid{} : forwarding_.forwarder_of(peer->second)});
+                    peer == my_.peers.end() ? uuid{} : forwarding_.forwarder_of(peer->second),
+                    peer == my_.peers.end() ? member_delays() : lag_.of(peer->second)});
   }
   return made;
 }

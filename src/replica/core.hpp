@@ -14,6 +14,7 @@
 #include "replica/delivery/delivery.hpp"
 #include "replica/delivery/flow.hpp"
 #include "replica/delivery/history_feed.hpp"
+#include "replica/delivery/lag.hpp"
 #include "replica/delivery/tickets.hpp"
 #include "replica/durable/keeper_changes.hpp"
 #include "replica/durable/refounding.hpp"
@@ -100,6 +101,8 @@ class core {
     if (!my_.is_gone() && !my_.is_idle()) judge_primacy();
   }
   void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
+  void handle_progress(const application_progress& now) { lag_.note(now); }
+  [[nodiscard]] std::optional<payload_limit> tightest_limit() const { return flow_.tightest_limit(); }
   void advance(time_point now);  ///< every input begins with it
 
   void flush();
@@ -131,6 +134,7 @@ class core {
   void repeat_to(const peer& p);
   void consider_changes();
   void order_broadcasts();
+  [[nodiscard]] bool is_throttled() const;
   void commit();
   void apply_committed();
   void announce_stored();
@@ -194,6 +198,7 @@ class core {
   deaths deaths_;
   primacy primacy_;
   pledges pledges_;
+  lag lag_;
   flow flow_;
   forwarding forwarding_;
   heartbeats heartbeats_;

@@ -96,6 +96,7 @@ void core::take(peer& from, const beat& m, bool is_relayed) {
   if (heard.have_links_changed) relaying_.note_links_changed();
   if (!heard.is_newest) return;
   flow_.handle(from, m);
+  lag_.handle(from, m);
   forwarding_.handle(from, m.subscribes);
   seats_.notice_force(from);
   if (pledges_.handle(from, m)) heartbeats_.echo_soon();

@@ -84,6 +84,16 @@ struct subscription {
   bool operator==(const subscription&) const = default;
 };
 
+/// How far a member is behind in time.
+struct member_delays {
+  std::uint32_t lag_ms = 0;    ///< the age of the oldest commit that its application has not applied
+  std::uint32_t stall_ms = 0;  ///< none of its broadcasts was committed for so long; 0 below two seconds
+  bool is_lagging = false;     ///< by its gcs.max_lag
+  bool takes_no_clients = false;
+
+  bool operator==(const member_delays&) const = default;
+};
+
 /// Heartbeat, numbered and echoed: a link is up while my beats come back.
 struct beat {
   std::uint64_t number = 0;  ///< of this beat, per sender and receiver
@@ -99,6 +109,8 @@ struct beat {
   std::uint64_t pledged = 0;      ///< to the receiver: the newest of these that the sender has granted
   bool is_disk_slow = false;      ///< of the sender: nothing that moves weight may rest on its word now
   subscription subscribes{};
+  member_delays delays{};
+  std::uint64_t takes_bytes = 0;  ///< the sender refuses larger payloads; 0 = it takes all
 
   bool operator==(const beat&) const = default;
 };

@@ -103,6 +103,8 @@ void replica::handle_file(time_point now, file_state state, std::uint64_t answer
 view_ptr replica::view_for_file() const { return core_->view_for_file(); }
 std::vector<keeper_status> replica::keeper_statuses() const { return core_->keeper_statuses(); }
 void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }
+void replica::handle_progress(const application_progress& now) { core_->handle_progress(now); }
+std::optional<payload_limit> replica::tightest_limit() const { return core_->tightest_limit(); }
 std::optional<past> replica::next_past(position_t after) { return core_->next_past(after); }
 void replica::handle_time(time_point now) { core_->advance(now); }
 void replica::flush(time_point now) {

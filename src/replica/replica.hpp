@@ -58,9 +58,10 @@ struct settings {
   std::uint64_t credit_bytes = 8U << 20U;  ///< bulk given to one link and not yet written
   base::duration batch_delay{};  ///< how long messages that nobody waits for may gather; 0 = not at all
   flow_policy policy = flow_policy::throttle;
-  std::uint64_t backlog_bytes_max = 64U << 20U;  ///< committed and not yet taken by the application
-  std::uint64_t backlog_entries_max = 0;         ///< the same in entries; 0 = any
-  bool recovers = true;                          ///< takes part in re-forming a group that died (pc.recovery)
+  std::uint64_t backlog_bytes_max = 64U << 20U;      ///< committed and not yet taken by the application
+  std::uint64_t backlog_entries_max = 0;             ///< the same in entries; 0 = any
+  base::duration lag_max = std::chrono::seconds(3);  ///< of the application, before it lags; 0 = any
+  bool recovers = true;  ///< takes part in re-forming a group that died (pc.recovery)
   base::duration policy_timeout = std::chrono::seconds(10);  ///< for all to prove one that is prepared
   std::uint8_t segment = 0;                                  ///< payloads cross to each other segment once
 
@@ -257,7 +258,9 @@ struct status {
   bool is_throttled = false;  ///< broadcast nothing more for now: unstable entries nearly fill the window …
   uuid waits_for;             ///< … or, when not nil, this member's application is too far behind
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application
-  bool is_batching = false;         ///< messages gather for a follower, or for the own application
+  member_delays delays{};
+  bool steps_back = false;   ///< it lags, and another member that takes clients does not
+  bool is_batching = false;  ///< messages gather for a follower, or for the own application
   std::uint64_t elections = 0, refused_messages = 0, fetches = 0;
   std::uint64_t forwarded_bytes = 0;  ///< of payloads, counted for each receiver
   std::uint64_t pool_bytes = 0;       ///< of `window_bytes`, what is not in the log
@@ -273,6 +276,15 @@ struct member_status {
   bool is_behind = false;           ///< its application is, by the group's limit
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by its application
   uuid forwarder{};                 ///< passes its payloads on to this member; nil = they come directly
+  member_delays delays{};
+};
+
+/// The other member that takes the smallest payloads.
+struct payload_limit {
+  std::uint64_t bytes = 0;
+  std::string member;
+
+  bool operator==(const payload_limit&) const = default;
 };
 
 /// The same for a keeper.
@@ -366,6 +378,10 @@ class replica {
   /// So many bytes of the events that were taken wait in the owner's spool. They are part of the backlog that
   /// others are told, and a member without weight is behind until none is left. Nobody waits for them.
   void handle_spooled(std::uint64_t bytes);
+  /// For an application that applies events some time after they were taken.
+  void handle_progress(const application_progress& now);
+  /// Nothing if all others take payloads of any size. One that is larger would stop that member.
+  [[nodiscard]] std::optional<payload_limit> tightest_limit() const;
   /// Time has passed: call at `next_deadline` at the latest.
   void handle_time(time_point now);
 

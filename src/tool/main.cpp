@@ -217,7 +217,8 @@ void describe(CLI::App& command, status_request& status) {
       "state. Without --peer the command asks the node that the options belong to.\n"
       "Ends with 0 if all is well, and with 5 if the asked member does not answer. Ends with 8 if the\n"
       "group is not primary or has fewer than --members, or if a member does not answer the others, is\n"
-      "catching up, has an application further behind than gcs.fc_limit, or has an expired certificate.\n"
+      "catching up, is further behind than gcs.max_lag or gcs.fc_limit, has had no commit of its own come\n"
+      "through for two seconds, or has an expired certificate.\n"
       "Example: hauberk status --config db1.cnf --members 3\n");
   command.add_option("--options", status.options, "the node's options, as 'key=value; key=value'")
       ->type_name("TEXT")

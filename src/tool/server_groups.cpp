@@ -62,6 +62,10 @@ group_filter server_groups(bool has_all_versions) {
       if (!installed) installed = has_all_versions ? "" : installed_version();
       return installed->empty() || version == *installed;
     }
+    if (name == "mariadb-11" || name == "mariadbd-11") {  // 10.11 has no group for its major version
+      if (!installed) installed = has_all_versions ? "" : installed_version();
+      return installed->empty() || installed->starts_with("11.");
+    }
     constexpr std::array names{"mysqld", "mariadb", "mariadbd", "server", "client-server", "galera"};
     return std::ranges::find(names, name) != names.end();
   };

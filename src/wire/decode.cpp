@@ -158,7 +158,9 @@ replica::beat take(taker& with, const Beat& from) {
           {with.id(from.forwarder()),
            with.list("the number of senders to forward", from.wants(), limits::members_max,
                      [&](const std::string& one) { return with.id(one); }),
-           from.is_resting()}};
+           from.is_resting()},
+          take(with, from.delays()),
+          from.takes_bytes()};
 }
 
 replica::fetch take(taker&, const Fetch& from) {

@@ -143,12 +143,16 @@ void put(MemberState* into, const mesh::member_state& what) {
   into->set_is_silent(what.is_silent);
   into->set_is_behind(what.is_behind);
   into->set_backlog_bytes(what.backlog_bytes);
+  into->mutable_delays()->set_lag_ms(what.lag_ms);
+  into->mutable_delays()->set_stall_ms(what.stall_ms);
+  into->mutable_delays()->set_is_lagging(what.is_lagging);
 }
 
 mesh::member_state take(taker& with, const MemberState& from) {
-  return {from.position(),  with.weight(from.weight()), with.weight(from.weight_wanted()),
-          from.is_leader(), from.is_arbitrator(),       from.is_catching_up(),
-          from.is_silent(), from.is_behind(),           from.backlog_bytes()};
+  return {from.position(),        with.weight(from.weight()), with.weight(from.weight_wanted()),
+          from.is_leader(),       from.is_arbitrator(),       from.is_catching_up(),
+          from.is_silent(),       from.is_behind(),           from.backlog_bytes(),
+          from.delays().lag_ms(), from.delays().stall_ms(),   from.delays().is_lagging()};
 }
 
 /// Fills a greeting up, with the two or three bytes in mind that go ahead of the frame.

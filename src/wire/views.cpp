@@ -138,6 +138,17 @@ replica::file_state take(taker& with, const FileState& from) {
           {from.former_era(), from.former_position()}};
 }
 
+void put(Delays* into, const replica::member_delays& what) {
+  into->set_lag_ms(what.lag_ms);
+  into->set_stall_ms(what.stall_ms);
+  into->set_is_lagging(what.is_lagging);
+  into->set_takes_no_clients(what.takes_no_clients);
+}
+
+replica::member_delays take(taker& /*with*/, const Delays& from) {
+  return {from.lag_ms(), from.stall_ms(), from.is_lagging(), from.takes_no_clients()};
+}
+
 void put(Lineage* into, const replica::lineage& what) {
   put_launches(into, what.launches);
   put(into->mutable_history(), what.seen.history);

@@ -13,6 +13,9 @@ void put(View* into, const replica::view& what);
 [[nodiscard]] replica::view_ptr take(taker& with, const View& from);
 void put(FileState* into, const replica::file_state& what);
 [[nodiscard]] replica::file_state take(taker& with, const FileState& from);
+void put(Delays* into, const replica::member_delays& what);
+[[nodiscard]] replica::member_delays take(taker& with, const Delays& from);
+
 void put(Lineage* into, const replica::lineage& what);
 [[nodiscard]] replica::lineage take(taker& with, const Lineage& from);
 

@@ -161,6 +161,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
   advise_on_security(node_.host, *in);
   node_.out.use(in);
   node_.tell_holders();
+  static_cast<void>(in->watch_progress([this] { return node_.progress(); }));  // it may have left
   node_.counted.waited.begin({});
   stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
   events.start(here, std::move(index));

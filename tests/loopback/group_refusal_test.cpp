@@ -113,6 +113,17 @@ TEST_F(GroupRefusal, APayloadAboveTheLimit) {
   EXPECT_EQ(ticket.error().code, errc::payload_too_large);
 }
 
+TEST_F(GroupRefusal, APayloadAboveTheLimitOfAnotherMember) {
+  auto first = start("db1");
+  auto second = start("db2", "repl.max_ws_size=1000");
+  ASSERT_TRUE((*first)->broadcast(std::string(1000, 'x')));
+  ASSERT_TRUE(second->log().wait_messages(1));
+  const auto ticket = (*first)->broadcast(std::string(1001, 'x'));
+  ASSERT_FALSE(ticket);
+  EXPECT_EQ(ticket.error().code, errc::payload_too_large);
+  EXPECT_EQ(ticket.error().text, "a payload of 1001 bytes is above repl.max_ws_size=1000 of member db2");
+}
+
 TEST_F(GroupRefusal, ASlowApplicationKeepsItsPlace) {
   auto nodes = start_three();
   nodes[2]->pause();

@@ -22,7 +22,7 @@ FORMS = {  # of values, at a synced server: the variables that have each
     "/".join([REAL] * 5): "evs_repl_latency",
     ".+": "incoming_addresses provider_name provider_vendor provider_version provider_capabilities",
 }
-OWN_FORMS = {".+": "hauberk_links", "": "hauberk_slowest",
+OWN_FORMS = {".+": "hauberk_links", REAL: "hauberk_lag_seconds", "": "hauberk_slowest",
              r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d": "hauberk_certificate_ends hauberk_quorum_ends"}
 
 

@@ -145,6 +145,10 @@ tests:
     input_series:
       - {series: 'up{job="hauberk"}', values: 1x80}
       - {series: 'hauberk_member_slow{member="a"}', values: 1x80}
+      - {series: 'hauberk_member_lagging{member="a"}', values: 1x80}
+      - {series: 'hauberk_member_desynced{member="a"}', values: 0x80}
+      - {series: 'hauberk_member_lagging{member="b"}', values: 1x80}
+      - {series: 'hauberk_member_desynced{member="b"}', values: 1x80}
       - {series: 'hauberk_member_catching_up{member="b"}', values: 1x80}
       - {series: 'hauberk_member_throttled_seconds_total{member="c"}', values: 0+15x80}
     promql_expr_test:
@@ -155,6 +159,7 @@ tests:
         eval_time: 31m
         exp_samples:
           - {labels: '{alertname="HauberkMemberSlow", member="a"}', value: 1}
+          - {labels: '{alertname="HauberkMemberLagging", member="a"}', value: 1}
           - {labels: '{alertname="HauberkMemberCatchingUp", member="b"}', value: 1}
           - {labels: '{alertname="HauberkFlowControl", member="c"}', value: 1}
 

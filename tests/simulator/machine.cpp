@@ -53,6 +53,7 @@ void machine::start(const start_mode& how) {
   effects_to_live_ = 0;
   appetite_ = spooled_ = spool_room_ = 0;
   application_ = how.application;
+  progress_ = how.progress;
   chance_ = around_.time.stream(part::process, generation_ * machines_max + index_);
   const uuid id = chance_.id();
   if (how.copy_of != nullptr) {
@@ -342,6 +343,7 @@ void machine::finish_step(time_point now) {
     around_.seen.reach(state::retimed);
   }
   prove(now);
+  if (progress_) process_->core.handle_progress(progress_());
   process_->core.flush(now);
   if (!drain_effects()) return;
   take_events(now);

@@ -63,6 +63,7 @@ struct start_mode {
   std::string card{};             ///< empty: one that the oracles know
   /// Gets each event, too. It must not call the machine back at once.
   std::function<void(const replica::event&)> application{};
+  std::function<application_progress()> progress{};  ///< empty: it applies what it takes at once
 };
 
 class machine {
@@ -266,6 +267,7 @@ class machine {
   std::size_t effects_to_live_ = 0;  // 0 = no such end
   std::function<bool()> may_die_;
   std::function<void(const replica::event&)> application_;
+  std::function<application_progress()> progress_;
   replica::fetch asked_;  // what this machine asked for last, and whom
   uuid donor_;
   std::size_t appetite_ = 0, eaten_ = 0;

@@ -158,6 +158,16 @@ constexpr auto flow_metrics = std::to_array<metric_row>({
      .manual = "Committed data that is waiting for this node's application, and is not yet in the queue of "
                "`receive`.",
      .member = {"backlog_bytes", &metrics::backlog_bytes, &hauberk_metrics::backlog_bytes}},
+    {.name = "hauberk_lag_seconds",
+     .type = metric_type::time_gauge,
+     .source = [](const snapshot& from) { return std::uint64_t{from.group.delays.lag_ms} * 1'000'000; },
+     .help = "The age of the oldest commit that this node's application has not applied."},
+    {.name = "hauberk_stepping_back",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t { return from.group.steps_back; },
+     .help = "1 while this node lags (gcs.max_lag) and another member that takes clients does not.",
+     .manual =
+         "1 while this node [lags](../membership.md#lag) and another member that takes clients does not."},
     {.name = "hauberk_throttled",
      .type = metric_type::gauge,
      .source = [](const snapshot& from) -> std::uint64_t { return from.group.is_throttled; },

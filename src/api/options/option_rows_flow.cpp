@@ -205,6 +205,15 @@ section flow_options() {
        .apply = set_flow_policy,
        .meaning = "what happens when an application is too far behind",
        .manual = "What the group does when an application is too far behind."},
+      {.key = "gcs.max_lag",
+       .type = option_type::duration,
+       .fallback = "PT3S",
+       .allowed = "a duration of 0 to 24 hours, such as 3s",
+       .change = change_kind::node,
+       .apply = duration_at(0ms, 24h, [](draft& v) { return &v.replication.lag_max; }),
+       .meaning = "how long this node's application may be behind before it is said to lag; 0: never",
+       .manual = "How long this node's application may be behind before it [lags](../membership.md#lag). A "
+                 "MariaDB server then says Joined. 0 turns that off."},
       {.key = "gcs.batch_delay",
        .type = option_type::duration,
        .fallback = "PT0S",
@@ -231,8 +240,9 @@ section flow_options() {
        .apply = size_at(1, base::limits::payload_bytes_max,
                         [](draft& v) { return &v.replication.payload_bytes_max; }),
        .meaning = "largest payload. A MariaDB server: largest that it sends",
-       .manual = "The largest payload that this node sends or receives. At a MariaDB server, it limits only "
-                 "what the server sends."},
+       .manual = "The largest payload that this node sends or receives. Other members refuse to send more, "
+                 "and name "
+                 "this node. At a MariaDB server, it limits only what the server sends."},
       {.key = "cert.optimistic_pa",
        .type = option_type::boolean,
        .fallback = "yes",

@@ -110,10 +110,7 @@ result<std::uint64_t> submissions::add_gathered(std::span<const payload_t> parts
 result<void> submissions::admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest) {
   if (is_closed()) return left_group();
   if (!is_primary()) return not_primary();
-  if (largest > payload_bytes_max_)
-    return error(errc::payload_too_large,
-                 "a payload of " + std::to_string(largest) +
-                     " bytes is above repl.max_ws_size=" + std::to_string(payload_bytes_max_));
+  if (largest > payload_bytes_max()) return too_large(largest);
   if (count > 1 && bytes > window_bytes_)
     return error(errc::payload_too_large,
                  "a batch of " + std::to_string(bytes) +
@@ -239,6 +236,7 @@ result<void> submissions::wait_quorum(std::chrono::milliseconds timeout) {
 }
 
 result<void> submissions::wait_writable(std::uint64_t bytes, std::chrono::milliseconds timeout) {
+  if (bytes > others_take_bytes_.load()) return too_large(bytes);
   if (bytes > bytes_max())
     return error(errc::payload_too_large,
                  std::to_string(bytes) + " bytes never fit: at most " + std::to_string(bytes_max()) + " do");
@@ -259,6 +257,22 @@ void submissions::set_limits(std::uint64_t window_bytes, std::uint64_t payload_b
   window_bytes_.store(window_bytes);
   payload_bytes_max_.store(payload_bytes_max);
   wake_waiters();
+}
+
+void submissions::set_tightest(const std::optional<replica::payload_limit>& limit) {
+  if (limit == tightest_.last_set()) return;
+  tightest_.set(limit);
+  others_take_bytes_.store(limit ? limit->bytes : ~std::uint64_t{0});
+}
+
+error submissions::too_large(std::uint64_t bytes) const {
+  const std::uint64_t own = payload_bytes_max_.load();
+  const auto other = tightest_.get();
+  const bool is_others = other && other->bytes < own;
+  return {
+      errc::payload_too_large,
+      "a payload of " + std::to_string(bytes) + " bytes is above repl.max_ws_size=" +
+          (is_others ? std::to_string(other->bytes) + " of member " + other->member : std::to_string(own))};
 }
 
 void submissions::interrupt() {

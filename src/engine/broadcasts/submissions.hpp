@@ -16,7 +16,9 @@
 #include <vector>
 
 #include "base/bytes.hpp"
+#include "engine/status/latest.hpp"
 #include "hauberk/result.hpp"
+#include "replica/replica.hpp"
 
 namespace hauberk::engine {
 
@@ -57,7 +59,14 @@ class submissions {
   /// From now on nobody waits: the host has said so.
   void interrupt();
   [[nodiscard]] bool is_interrupted() const { return interrupted_.load(); }
-  [[nodiscard]] std::uint64_t payload_bytes_max() const { return payload_bytes_max_.load(); }
+  /// By this node's limit and those of the other members.
+  [[nodiscard]] std::uint64_t payload_bytes_max() const {
+    return std::min(payload_bytes_max_.load(), others_take_bytes_.load());
+  }
+  /// Why a payload above that is refused.
+  [[nodiscard]] error too_large(std::uint64_t bytes) const;
+  /// For the strand.
+  void set_tightest(const std::optional<replica::payload_limit>& limit);
   [[nodiscard]] bool is_closed() const { return closed_.load(std::memory_order_acquire); }
   [[nodiscard]] bool is_primary() const { return primary_.load(std::memory_order_acquire); }
 
@@ -116,11 +125,13 @@ class submissions {
     return closed_.load() || primary_.load() || interrupted_.load();
   }
   [[nodiscard]] std::uint64_t bytes_max() const {
-    return std::max(window_bytes_.load(), payload_bytes_max_.load());
+    return std::max(window_bytes_.load(), payload_bytes_max());
   }
   [[nodiscard]] std::string what_is_full() const;
 
   std::atomic<std::uint64_t> window_bytes_, payload_bytes_max_;
+  std::atomic<std::uint64_t> others_take_bytes_{~std::uint64_t{0}};
+  latest<std::optional<replica::payload_limit>> tightest_;
   std::atomic<std::uint64_t> in_flight_{0}, share_{~std::uint64_t{0}};
   std::atomic<bool> primary_{false}, closed_{false}, throttled_{false}, awaits_application_{false},
       interrupted_{false};

@@ -14,9 +14,9 @@ constexpr int tries_max = 8;  ///< for one visitor, while others change the poli
 
 mesh::member_state state_of(const replica::member& one, const replica::member_status& is,
                             const uuid& leader) {
-  return {is.held,         one.weight,      one.weight_wanted, one.seat.process == leader,
-          one.arbitrator,  one.catching_up, is.is_suspected,   is.is_behind,
-          is.backlog_bytes};
+  return {is.held,          one.weight,       one.weight_wanted,  one.seat.process == leader,
+          one.arbitrator,   one.catching_up,  is.is_suspected,    is.is_behind,
+          is.backlog_bytes, is.delays.lag_ms, is.delays.stall_ms, is.delays.is_lagging};
 }
 
 }  // namespace

@@ -11,14 +11,13 @@ namespace hauberk::replica {
 // A member is behind from above the limit until it is below half of it, for a quarter of a beat at least. So
 // it is reported now and then, not with every message. The window bounds how far an application can be
 // behind, so a larger limit would never be reached.
-bool flow::measure() {
+bool flow::measure(position_t done) {
   const position_t offered = std::exchange(offered_, my_.progress.released());
   const std::uint64_t part = is_behind_ ? 2 : 1;
   const std::uint64_t bytes = std::min(my_.settings.backlog_bytes_max, my_.settings.window_bytes / 2) / part;
   const std::uint64_t entries = my_.settings.backlog_entries_max / part;
-  const bool is_over =
-      backlog_in_log() > bytes || spools_without_weight() ||
-      (my_.settings.backlog_entries_max != 0 && offered > my_.progress.delivered() + entries);
+  const bool is_over = backlog_in_log() > bytes || spools_without_weight() ||
+                       (my_.settings.backlog_entries_max != 0 && offered > done + entries);
   const bool is_behind = is_over && my_.primary.is_primary() && !my_.identity.arbitrator;
   if (is_behind == is_behind_ || my_.now < changed_at_ + my_.settings.keepalive_period / 4) return false;
   is_behind_ = is_behind;
@@ -41,6 +40,7 @@ bool flow::spools_without_weight() const {
 void flow::handle(const peer& from, const beat& m) {
   application& its = others_[from];
   its.backlog = m.backlog;
+  takes_bytes_[from] = m.takes_bytes;
   if (std::exchange(its.is_behind, m.is_behind) != m.is_behind) its.changed_at = my_.now;
 }
 
@@ -121,6 +121,16 @@ const member* flow::awaited_application() const {
     return &m;
   }
   return nullptr;
+}
+
+std::optional<payload_limit> flow::tightest_limit() const {
+  std::optional<payload_limit> least;
+  for (const auto& [process, p] : my_.peers) {
+    const std::uint64_t bytes = takes_bytes_[p];
+    if (bytes == 0 || (least && least->bytes <= bytes) || !my_.views.newest) continue;
+    if (const member* m = my_.views.newest->find_process(process)) least = {bytes, m->name};
+  }
+  return least;
 }
 
 }  // namespace hauberk::replica

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
@@ -16,8 +17,8 @@ class flow {
   void note_spooled(std::uint64_t bytes) { spooled_bytes_ = bytes; }
   /// The clock has moved: what was committed before counts from now on.
   void begin_moment() { counted_bytes_ = my_.progress.released_bytes(); }
-  /// True if `is_behind` has changed, which the others have to hear.
-  [[nodiscard]] bool measure();
+  /// True if `is_behind` has changed, which the others have to hear. `done`: see `lag::paced_by`.
+  [[nodiscard]] bool measure(position_t done);
   /// Committed here and not yet taken, without what it could not take yet, and with what waits in a spool.
   [[nodiscard]] std::uint64_t backlog() const { return backlog_in_log() + spooled_bytes_; }
   [[nodiscard]] bool is_behind() const { return is_behind_; }
@@ -36,6 +37,7 @@ class flow {
   [[nodiscard]] bool applies_first(const member& m, const peer& p);
   /// The member for whose application all wait; null if there is none.
   [[nodiscard]] const member* awaited_application() const;
+  [[nodiscard]] std::optional<payload_limit> tightest_limit() const;
 
  private:
   struct application {
@@ -53,6 +55,7 @@ class flow {
   const member_state& my_;
 
   per_link<application> others_;
+  per_process<std::uint64_t> takes_bytes_;
   std::uint64_t counted_bytes_ = 0;  ///< `progress::released_bytes` before this very moment
   std::uint64_t spooled_bytes_ = 0;
   position_t offered_ = 0;  ///< committed when it was measured last

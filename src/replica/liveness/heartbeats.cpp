@@ -99,6 +99,9 @@ void heartbeats::beat_to(peer& p) {
   m.direct = processes_[p].direct_received;
   m.backlog = flow_.backlog();
   m.is_behind = flow_.is_behind();
+  m.delays = lag_.own();
+  if (my_.settings.payload_bytes_max < base::limits::payload_bytes_max)
+    m.takes_bytes = my_.settings.payload_bytes_max;
   m.is_disk_slow =
       my_.disk.busy_since != time_point{} && my_.now >= my_.disk.busy_since + my_.settings.keepalive_period;
   m.asks_pledge = pledges_.to_ask_for();

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "replica/delivery/flow.hpp"
+#include "replica/delivery/lag.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/ordering/forwarding.hpp"
 #include "replica/output.hpp"
@@ -20,9 +21,15 @@ namespace hauberk::replica {
 
 class heartbeats {
  public:
-  heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const pledges& pledges,
-             const forwarding& forwarding)
-      : my_(my), out_(out), peers_(peers), flow_(flow), pledges_(pledges), forwarding_(forwarding) {}
+  heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const lag& lag,
+             const pledges& pledges, const forwarding& forwarding)
+      : my_(my),
+        out_(out),
+        peers_(peers),
+        flow_(flow),
+        lag_(lag),
+        pledges_(pledges),
+        forwarding_(forwarding) {}
 
   /// What a beat has shown.
   struct news {
@@ -80,6 +87,7 @@ class heartbeats {
   output& out_;
   peer_table& peers_;
   const flow& flow_;
+  const lag& lag_;
   const pledges& pledges_;
   const forwarding& forwarding_;
 

@@ -347,7 +347,12 @@ void admission::name_missing_link(candidate& c, const member& m) {
 
 void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
                             std::optional<position_t> shared) {
-  out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
+  if (reason == errc::state_transfer_needed && !shared)
+    out_.say(base::level::info,
+             my_.name_of(seat) +
+                 " lacks more than is in memory here: it catches up from a history file, or takes a copy");
+  else
+    out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
   if (is_final) founding_.await_no_more(my_.name_of(seat));
   out_.send_to(seat.process,
                join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text), shared});

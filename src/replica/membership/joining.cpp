@@ -13,10 +13,13 @@ next_step joining::handle(const peer& from, const join_refused& m) {
     return {};
   }
   if (!my_.is_joiner()) return {};
+  if (m.final && !m.shared && static_cast<errc>(m.reason) == errc::state_transfer_needed) {
+    out_.say(base::level::info, "what this node lacks is not in the memory of " + from.name +
+                                    ": it looks for a history file that has it");
+    return step::catch_up{from.name + " refused: " + m.text, from.process};
+  }
   out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
   if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
-  if (m.final && static_cast<errc>(m.reason) == errc::state_transfer_needed)
-    return step::catch_up{from.name + " refused: " + m.text, from.process};
   if (m.final) return step::say_farewell{static_cast<errc>(m.reason), from.name + " refused: " + m.text};
   return {};
 }

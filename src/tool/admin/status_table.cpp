@@ -196,6 +196,8 @@ class group_report {
     put("silent", [](const state& is) { return is.is_silent; });
     put("application_behind", [](const state& is) { return is.is_behind; });
     put("backlog_bytes", [](const state& is) { return is.backlog_bytes; });
+    put("lag_seconds", [](const state& is) { return is.lag_ms / 1e3; });
+    put("lagging", [](const state& is) { return is.is_lagging; });
     made["segment"] = one.links.segment ? json(*one.links.segment) : json();
     made["not_after"] = one.fingerprint.empty() ? json() : json(one.not_after);
     return made;

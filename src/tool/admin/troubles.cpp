@@ -25,6 +25,15 @@ std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::
   if (member.state->is_behind)
     troubles.push_back({kind::application_behind,
                         "its application is " + mebibytes(member.state->backlog_bytes) + " behind"});
+  if (member.state->is_silent) return troubles;  // the rest is what it said before
+  if (member.state->is_lagging)
+    troubles.push_back(
+        {kind::lagging, member.state->lag_ms < 1000
+                            ? "has lagged until a moment ago"
+                            : "lags by " + std::to_string(member.state->lag_ms / 1000) + " s"});
+  if (member.state->stall_ms != 0)
+    troubles.push_back({kind::stalled, "its commits have waited for " +
+                                           std::to_string(member.state->stall_ms / 1000) + " s"});
   return troubles;
 }
 

@@ -15,7 +15,9 @@ struct member_trouble {
     silent,
     catching_up,
     arbitrator_without_vote,
-    application_behind
+    application_behind,
+    lagging,
+    stalled
   };
   kind what;
   std::string words;  ///< they follow the member's name

@@ -18,6 +18,8 @@
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
+#include "link/greeting.hpp"
+#include "tool/admin/troubles.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
@@ -272,6 +274,11 @@ void examine_group(visitor who, const engine::group_timing& timing, report& into
   for (const std::string& peer : into.greeted()) {
     const auto said = ask({who, peer}, wish, who.patience);
     if (!said || std::ranges::none_of(said->members, has_segment)) continue;
+    for (const mesh::member_report& member : said->members)
+      for (const member_trouble& one : troubles_of(member, std::time(nullptr)))
+        if (one.what == member_trouble::kind::lagging || one.what == member_trouble::kind::application_behind)
+          into.add("group", {grade::warning, "lag", "", link::printable(member.name) + ": " + one.words,
+                             "look there for a long statement, a lock or a backup"});
     for (const finding& found : examine_distances(said->members, timing)) into.add("group", found);
     return;
   }

@@ -91,6 +91,14 @@ groups:
           summary: "The history file of {{ $labels.subject }} in {{ $labels.group }} does not count."
           description: "Read its log. If its disk is full or has failed, repair that and restart it."
 
+      - alert: HauberkMemberLagging
+        expr: hauberk_member_lagging == 1 and hauberk_member_desynced == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.member }} lags behind the commits of {{ $labels.group }}."
+          description: "Reads there are out of date. Find out what holds up its application."
+
       - alert: HauberkMemberSlow
         expr: hauberk_member_slow == 1
         for: 5m

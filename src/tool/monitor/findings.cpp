@@ -156,6 +156,15 @@ class examination {
             now_.expected.is_mariadb
                 ? "Look for a long statement, a lock or a backup there, and check `wsrep_slave_threads`."
                 : "Find out what keeps its application from receiving.");
+      if (trouble.what == kind::lagging)
+        add(severity::warning, "member_lagging", name, name + " " + trouble.words,
+            "Reads there are out of date by more than `gcs.max_lag`.",
+            now_.expected.is_mariadb
+                ? "Look for a long statement, a lock, a backup or a table without a primary key there."
+                : "Find out what holds up its application.");
+      if (trouble.what == kind::stalled)
+        add(severity::warning, "commits_stalled", name, "Nothing commits at " + name,
+            "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
     }
     if (member.is_desynced())
       add(severity::notice, "member_desynced", name, name + " is desynced",
@@ -166,7 +175,7 @@ class examination {
                 "`FLUSH TABLES WITH READ LOCK` there."
               : "This is normal during a backup. Its program ends it with `group::set_desynced(false)`.");
     else if (const auto& state = member.report.state;
-             state && state->backlog_bytes > 0 && !state->is_behind && !is_silent)
+             state && state->backlog_bytes > 0 && !state->is_behind && !state->is_lagging && !is_silent)
       add(severity::notice, "member_backlog", name, name + " has not applied all commits yet",
           "Its queue is full and more data is waiting, so reads there may be out of date.",
           "This is normal under a burst of load.");

@@ -71,20 +71,38 @@ void clients::describe(const transaction& one, abi::meta& about) const {
   about.depends_on = static_cast<abi::seqno>(one.after);
 }
 
-// While appliers lag, the server has not heard that its quorum was lost, and lets its replica try again at
-// once.
+// This server's messages are ordered as they were sent, so nothing earlier comes behind the echo. An applier
+// may need the locks of `waiting` before the echo is read.
+bool clients::await_own_past(const transaction& waiting) {
+  const auto echo = std::make_shared<transaction>(0);
+  wire::Message nothing;
+  echo->content.seal(nothing);
+  if (of_.out.send(echo) != abi::ok) return false;
+  for (; !waiting.is_aborted && !of_.has_failed(); os::sleep(2ms)) {
+    const std::lock_guard hold(echo->mutex);
+    if (echo->end == fate::open) continue;
+    if (echo->end != fate::passed) return false;
+    if (of_.applied.passed() >= echo->at) return true;
+    if (of_.life().is_leaving() || !of_.life().counts_on_quorum()) return false;
+  }
+  return false;
+}
+
+// After an unknown outcome the replica tries again at once, and the first try may still be on its way.
 bool clients::is_new(transaction& one) {
   if (of_.is_durable) one.source = of_.source.of_this_session();
   if (!one.source) return true;
-  if (is_source_open_ && of_.life().state() != local_state::synced) {
-    of_.host.log(
-        log_level::warning,
-        "transaction " + one.source->text() +
-            " of the source is refused until this server is synced: the cluster may have it already");
-    os::sleep(1s);
-    return false;
+  if (const std::uint64_t lost = lost_of_source_; lost != settled_of_source_) {
+    if (!await_own_past(one)) {
+      if (one.is_aborted) return false;
+      of_.host.log(log_level::warning,
+                   "transaction " + one.source->text() +
+                       " of the source is refused for now: the cluster may have it already");
+      os::sleep(1s);
+      return false;
+    }
+    settled_of_source_ = lost;
   }
-  is_source_open_ = false;
   return !of_.source.is_repeated(*one.source);
 }
 
@@ -126,7 +144,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   about.at = nowhere;
   const std::shared_ptr<transaction> one = of_.running.find(handle.transaction);
   if (!one) return abi::ok;
-  if (!is_new(*one)) return abi::connection_failed;
+  if (!is_new(*one)) return one->is_aborted ? abi::transaction_failed : abi::connection_failed;
   one->client = client;
   one->creates_table = one->has_whole_table && !is_part(flags) && has_statement(one->content.data());
   one->flags = flags | (one->creates_table ? abi::runs_alone : abi::flag{});
@@ -149,7 +167,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
       describe(*one, about);
       return one->is_aborted && is_whole ? abi::aborted : abi::ok;
     case fate::lost:
-      if (one->source) is_source_open_ = true;
+      if (one->source) ++lost_of_source_;
       if (one->is_aborted && is_whole) return abi::aborted;  // any error would become a deadlock
       if (is_whole && one->has_parts) of_.voided.note_unknown_end(one->id);
       of_.out.note_lapse();

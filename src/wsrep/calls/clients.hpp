@@ -40,6 +40,9 @@ class clients {
   abi::status wait_for(const abi::gtid* upto, std::chrono::milliseconds timeout, abi::gtid* at);
 
  private:
+  /// Until all that this server has sent is applied here, or will never be. False: that cannot be found out
+  /// now.
+  [[nodiscard]] bool await_own_past(const transaction& waiting);
   /// False: it comes from a source, and the cluster has it already, or may have.
   [[nodiscard]] bool is_new(transaction& one);
   void describe(const transaction& one, abi::meta& about) const;
@@ -52,7 +55,9 @@ class clients {
   [[nodiscard]] bool await_closing();
 
   node& of_;
-  std::atomic<bool> is_source_open_{false};  // a transaction of a source has ended with an unknown fate
+  // Transactions of a source that have ended with an unknown fate, and how many of them are applied or void
+  // by now.
+  std::atomic<std::uint64_t> lost_of_source_{0}, settled_of_source_{0};
   os::mutex mutex_;
   std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> alone_;  // by client
 };

@@ -48,6 +48,11 @@ std::string date_of(std::int64_t second) {
   return second == 0 ? "" : base::utc_text(second, "%Y-%m-%d %H:%M:%S");
 }
 
+double metric_of(const group* in, std::string_view name) {
+  const auto value = in == nullptr ? result<double>(0.0) : in->metric(name);
+  return value ? *value : 0;
+}
+
 double share(std::uint64_t part, std::uint64_t of) {
   return of == 0 ? 0 : static_cast<double>(part) / static_cast<double>(of);
 }
@@ -57,7 +62,7 @@ double share(std::uint64_t part, std::uint64_t of) {
 status_list::status_list(const node& of) {
   const auto group = of.out.to();
   const metrics measured = group ? group->metrics() : metrics();
-  add_state(of, measured);
+  add_state(of, group.get(), measured);
   add_traffic(of);
   add_queues(of, measured);
   add_parallelism(of.counted);
@@ -65,13 +70,15 @@ status_list::status_list(const node& of) {
   all_.push_back({nullptr, abi::text, {nullptr}});
 }
 
-void status_list::add_state(const node& of, const metrics& measured) {
-  const local_state shown = shown_state(of.life(), measured.spooled_bytes != 0, of.waiting(measured));
+void status_list::add_state(const node& of, const group* in, const metrics& measured) {
+  const local_state shown =
+      shown_state(of.life(), metric_of(in, "hauberk_stepping_back") != 0, of.waiting(measured));
   std::uint32_t protocol = protocol_max;
   for (const server_card& one : of.ask(&views::shown).members)
     if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
   add("local_state", static_cast<std::uint64_t>(shown));
   add("local_state_comment", of.life().is_inconsistent() ? "Inconsistent" : words_of(shown));
+  add("hauberk_lag_seconds", metric_of(in, "hauberk_lag_seconds"));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});
   add("protocol_application", std::uint64_t{protocol});
@@ -154,10 +161,7 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("protocol_gcs", std::uint64_t{seen ? seen->protocol : 0});
   const auto segment = in == nullptr ? result<std::string>("0") : in->get_option("gmcast.segment");
   add("gmcast_segment", segment ? *segment : "0");
-  const auto count = [&](std::string_view name) {
-    const auto value = in == nullptr ? result<double>(0.0) : in->metric(name);
-    return value ? static_cast<std::uint64_t>(*value) : 0;
-  };
+  const auto count = [&](std::string_view name) { return static_cast<std::uint64_t>(metric_of(in, name)); };
   add("hauberk_durable", std::string(count("hauberk_durable_changing") != 0 ? "CHANGING"
                                      : count("hauberk_durable") != 0        ? "ON"
                                                                             : "OFF"));

@@ -19,7 +19,7 @@ class status_list {
   static void take_back(abi::stat* all) noexcept;
 
  private:
-  void add_state(const node& of, const metrics& measured);
+  void add_state(const node& of, const group* in, const metrics& measured);
   void add_traffic(const node& of);
   void add_queues(const node& of, const metrics& measured);
   void add_parallelism(const counters& counted);

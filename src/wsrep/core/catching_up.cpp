@@ -41,9 +41,9 @@ void catching_up::look_if_due() {
 }
 
 // A server that the others have removed learns so only behind all that it missed until then.
-local_state shown_state(const server_life& life, bool is_spooling, std::uint64_t waiting) {
+local_state shown_state(const server_life& life, bool steps_back, std::uint64_t waiting) {
   constexpr std::uint64_t few = 100;
-  const bool is_behind = is_spooling || (life.is(quorum::hiccup) && waiting > few);
+  const bool is_behind = steps_back || (life.is(quorum::hiccup) && waiting > few);
   return life.state() == local_state::synced && is_behind ? local_state::joined : life.state();
 }
 

@@ -34,7 +34,8 @@ class catching_up {
   bool is_sound_ = false;
 };
 
-/// `wsrep_local_state`. `waiting`: positions that the group has committed, and that no applier has begun.
-[[nodiscard]] local_state shown_state(const server_life& life, bool is_spooling, std::uint64_t waiting);
+/// `wsrep_local_state`. `steps_back`: it lags, and another server does not. `waiting`: positions that the
+/// group has committed, and that no applier has begun.
+[[nodiscard]] local_state shown_state(const server_life& life, bool steps_back, std::uint64_t waiting);
 
 }  // namespace hauberk::wsrep

@@ -47,6 +47,14 @@ bool script_address::is_loopback() const {
   return host == "localhost" || host == "::1" || host.starts_with("127.");
 }
 
+// The script demands the name `localhost` of an address of its own machine. A name with a colon it cannot be
+// told.
+void script_address::name_certificate(const std::string& donor_address) {
+  const bool is_donors = donor_address == host || donor_address.starts_with(host + ":");
+  if (before.empty() && !is_loopback() && !is_donors && host.find(':') == std::string::npos)
+    before = host + ":@";
+}
+
 std::string with_port(const std::string& request, const script_address& old, std::uint16_t port,
                       bool is_for_ip6) {
   const char* const host = is_for_ip6 ? "[::ffff:127.0.0.1]:" : "127.0.0.1:";

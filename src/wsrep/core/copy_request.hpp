@@ -32,6 +32,9 @@ struct script_address {
   /// Nothing where the address has another shape, which only the script understands.
   static std::optional<script_address> find(const std::string& request);
   [[nodiscard]] bool is_loopback() const;
+  /// For mariabackup with TLS of its own: the donor's script goes on expecting `host` in the joiner's
+  /// certificate, wherever it connects to.
+  void name_certificate(const std::string& donor_address);
 };
 
 /// The request with this port on loopback in the place of its address. `is_for_ip6`: written so that a socket

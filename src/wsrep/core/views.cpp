@@ -51,7 +51,8 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
                  cast.by_code());
   }
   if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;
-  show({{history_, one.at}, std::exchange(stay_.returned, 0), abi::primary, cluster_.members}, true);
+  stay_.returned = 0;
+  show({{history_, one.at}, configuration_, abi::primary, cluster_.members}, true);
   catching_up_.begin();
   return true;
 }
@@ -152,7 +153,7 @@ void views::enter(const view& now, bool is_owed, const surroundings& around) {
   begin_view(now, true, around);
   cluster_.members = sorted_cards(now);
   if (is_shown)
-    show({{now.history, now.start}, now.number, abi::primary, cluster_.members}, true);
+    show({{now.history, now.start}, configuration_, abi::primary, cluster_.members}, true);
   else
     common_.add(effect::pass{now.start, now.start});
   if (stay_.fragments.take_view(now, own_.text())) queue_change(&folder_state::forget_earlier_parts);
@@ -179,7 +180,7 @@ void views::take_past_view(const view& then, const surroundings& around) {
   // What was sent before it was removed is here by now, or was never ordered.
   if (find_own(then, own_) == nullptr) common_.add(effect::order::end_parts);
   if (is_shown)
-    show({{then.history, then.start}, then.number, abi::primary, sorted_cards(then)}, false);
+    show({{then.history, then.start}, configuration_, abi::primary, sorted_cards(then)}, false);
   else
     common_.add(effect::pass{then.start, then.start});
 }
@@ -188,6 +189,7 @@ void views::begin_view(const view& now, bool is_own, const surroundings& around)
   stay_.before_view = std::exchange(stay_.last, now.start);
   // What was skipped, and the views that a founder left with.
   common_.add(effect::pass{stay_.before_view + 1, now.start - 1});
+  if (is_told(now) || configuration_ == 0) configuration_ = now.number;
   history_ = now.history;
   votes_.begin(now, is_own);
   const auto names = around.rules.is_durable ? servers_of(now) : std::vector<std::string>();

@@ -119,6 +119,8 @@ class views {
   const server_card own_;
   stay stay_;
   uuid history_;
+  std::uint64_t configuration_ =
+      0;  // `wsrep_cluster_conf_id`: the number of the last view with other members
   cluster cluster_;
   position_t last_message_ = 0;  // before this stay
   bool has_had_parts_ = false;   // since this process began

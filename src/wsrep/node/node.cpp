@@ -160,6 +160,11 @@ std::uint64_t node::waiting(const metrics& now) const {
   return queue.size() + now.committed - std::min<position_t>(now.committed, ask(&views::last));
 }
 
+// An applier that waits for ballots must not keep the others from sending them.
+application_progress node::progress() const noexcept {
+  return {applied.passed(), life().state() == local_state::synced, !has_votes_};
+}
+
 bool node::is_shared(position_t at, const abi::buffer* words) {
   const std::uint32_t ignored = take_machine_error();
   const bool is_told = words != nullptr && words->size != 0;

@@ -85,6 +85,8 @@ class node {
   [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
   /// Positions that the group has committed, and that no applier has begun.
   [[nodiscard]] std::uint64_t waiting(const metrics& now) const;
+  /// Waits for no other thread.
+  [[nodiscard]] application_progress progress() const noexcept;
   void tell_holders();
 
   /// It will not be applied here, and nothing after it.

@@ -289,8 +289,10 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
     os::sleep(5ms);
   }
   const bool is_backup = is_of_mariabackup(request);
-  if (const auto script = script_address::find(request))
+  if (auto script = script_address::find(request)) {
+    if (is_backup) script->name_certificate(of_.host.address);
     request = with_port(request, *script, *port, is_backup && may_need_ip6(*script));
+  }
   {
     const std::lock_guard hold(mutex_);
     given_.reset();  // of an older one

@@ -147,6 +147,8 @@ void stream_reader::take_nothing(position_t at) {
 }
 
 void stream_reader::take_note(const ordered& one, const received_set& got) {
+  if (const auto echo = one.is_mine && got.number != 0 ? of_.out.take(got.number) : nullptr)
+    echo->settle(fate::passed, one.at, 0);
   if (has_parted() || of_.decide(&views::take_note, one, got.said, of_.applied.passed())) return;
   auto checkpoint = order_.take_checkpoint();
   static_cast<void>(from_.saved(of_.folder.replays_after()));

@@ -25,7 +25,7 @@ namespace hauberk::simulator::provider {
   M(table_created) M(vote_begun) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
-  M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved) \
+  M(stepped_back) M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved) \
   M(started_in_change) M(stood_in) M(followed) M(source_recorded) M(source_repeated) M(history_damaged) \
   M(forced) M(commits_set_aside)
 // clang-format on

@@ -4,6 +4,7 @@
 #include <initializer_list>
 #include <vector>
 
+#include "simulator/provider/lag_watch.hpp"
 #include "simulator/provider/server.hpp"
 
 namespace hauberk::simulator::provider {
@@ -51,6 +52,7 @@ layout draw_layout(base::random& chance, trial_kind kind) {
   made.settings.suspect_timeout = 500ms;
   made.settings.keepalive_period = 150ms;
   made.settings.inactive_timeout = made.settings.peer_timeout = 1500ms;
+  made.settings.lag_max = lag_watch::lag_max;
   made.settings.policy = replica::flow_policy::demote;
   made.settings.window_bytes = pick<std::uint64_t>(chance, {16 << 10, 1 << 20, 1 << 20});
   made.settings.send_window_bytes = made.settings.window_bytes / 4;
@@ -291,6 +293,7 @@ class trial {
         servers_[i].start(false);
       });
     }
+    lags_.look(cuts_ != 0);
     if (bad_disk_ && site_.is_stormy) note_keepers(servers_[*bad_disk_].home);
     if (calm_until_ && time().now() > *calm_until_ && (site_.has_mishap ? is_level() : is_whole())) {
       calm_until_.reset();
@@ -463,6 +466,7 @@ class trial {
   simulation group_;
   std::deque<server> servers_;
   site site_{group_, servers_};
+  lag_watch lags_{site_};
   moment_counts& reached_;
   std::vector<bool> is_starting_;
   std::vector<backup> backups_;           // from before the faults

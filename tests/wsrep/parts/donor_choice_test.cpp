@@ -87,6 +87,19 @@ std::string relayed(const std::string& address) {
   return script ? script->host + " as " + (with_port(request, *script, 9).c_str() + 4) : "as it is";
 }
 
+TEST(CopyRequest, the_script_is_told_the_name_that_it_would_have_expected_without_the_relay) {
+  const auto named = [](const std::string& address) {
+    auto script =
+        script_address::find(std::string("mariabackup") + '\0' + address).value_or(script_address());
+    script.name_certificate("10.0.0.1:4567");
+    return script.before;
+  };
+  EXPECT_EQ(named("10.0.0.2:4444/xtrabackup_sst//1"), "10.0.0.2:@");
+  EXPECT_EQ(named("db2:secret@10.0.0.2:4444"), "db2:secret@");
+  for (const char* local : {"127.0.0.1:4444", "10.0.0.1:4444", "[fd00::2]:4444"})
+    EXPECT_EQ(named(local), "") << local;
+}
+
 TEST(CopyRequest, only_an_address_with_one_port_is_relayed) {
   EXPECT_EQ(relayed("db3:4444"), "db3 as 127.0.0.1:9");
   EXPECT_EQ(relayed("[::1]:4444/module//1"), "::1 as 127.0.0.1:9/module//1");

@@ -13,6 +13,7 @@ export function stateOf(member) {
   if (member.catching_up) return ["warning", "catching up"];
   if (member.application_behind) return ["warning", "slow"];
   if (member.desynced) return ["warning", "desynced"];
+  if (member.lagging) return ["warning", "lags"];
   if (member.backlog_bytes > 0) return ["warning", "behind"];
   return ["well", "ok"];
 }

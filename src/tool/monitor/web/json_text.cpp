@@ -83,6 +83,8 @@ object member_object(const member_status& member, const snapshot& from) {
       .set("silent", state.is_silent, is_known)
       .set("catching_up", state.is_catching_up, is_known)
       .set("application_behind", state.is_behind, is_known)
+      .set("lagging", state.is_lagging, is_known)
+      .set("lag_ms", state.lag_ms, is_known)
       .set("desynced", member.is_desynced(), member.numbers() != nullptr)
       .set("position", state.position, state.position != 0)
       .set("behind", member.behind)

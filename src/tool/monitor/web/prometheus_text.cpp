@@ -116,6 +116,13 @@ class exposition {
     of_states("hauberk_member_catching_up", "1 while the member catches up.", &state::is_catching_up);
     of_states("hauberk_member_slow", "1 while the member's backlog is above gcs.fc_limit.",
               &state::is_behind);
+    of_states("hauberk_member_lagging", "1 while the member is further behind than its gcs.max_lag.",
+              &state::is_lagging);
+    of_members("hauberk_member_lag_seconds", "The age of the oldest commit that the member has not applied.",
+               [](const member_status& member) {
+                 const auto& current = member.report.state;
+                 return known_if(current.has_value(), current ? current->lag_ms / 1e3 : 0);
+               });
     of_states("hauberk_member_backlog_bytes", "Committed data that is waiting for the member's application.",
               &state::backlog_bytes);
     of_members("hauberk_member_desynced", "1 while the member is desynced, as a donor or for a backup.",

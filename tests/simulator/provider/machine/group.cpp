@@ -229,9 +229,17 @@ hauberk::metrics group::metrics() const {
   return now;
 }
 
-// The machines have no spool, no metrics and no bans.
+result<void> group::watch_progress(std::function<application_progress()> ask) {
+  impl_->progress = std::move(ask);
+  return {};
+}
+
+result<double> group::metric(std::string_view name) const {
+  return name == "hauberk_stepping_back" && impl_->steps_back() ? 1.0 : 0.0;
+}
+
+// The machines have no spool and no bans.
 result<void> group::set_desynced(bool /*is_desynced*/) { return {}; }
-result<double> group::metric(std::string_view /*name*/) const { return 0.0; }
 result<void> group::evict(std::string_view /*name*/, std::string_view /*why*/, milliseconds /*timeout*/) {
   return error(errc::refused, "it is not simulated");
 }

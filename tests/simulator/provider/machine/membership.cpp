@@ -26,6 +26,7 @@ membership::membership(config its_options, std::stop_token stop, start_mode how)
     : options(std::move(its_options)), home_(this_server().home), stop_(std::move(stop)) {
   this_server().member = this;
   how.application = [this](const replica::event& one) { take(one); };
+  how.progress = [this] { return progress(); };
   on_machine([&] { home_.start(how); });
 }
 

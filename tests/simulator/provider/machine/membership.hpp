@@ -25,6 +25,8 @@ class membership {
   ~membership();
 
   const config options;
+  /// See `group::watch_progress`.
+  std::function<application_progress()> progress = [] { return application_progress{0, false}; };
 
   /// Until `group::join` would return.
   result<void> wait_for_entry();
@@ -48,6 +50,7 @@ class membership {
   [[nodiscard]] std::optional<view> current_view() const;
   [[nodiscard]] std::vector<link_row> links() const;
   [[nodiscard]] position_t committed() const;
+  [[nodiscard]] bool steps_back() const { return !end_ && home_.core()->current().steps_back; }
 
  private:
   struct request {

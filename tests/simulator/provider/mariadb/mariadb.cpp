@@ -346,6 +346,11 @@ position_t mariadb::applied() const {
   return static_cast<const wsrep::provider*>(provider_.ours)->inside().applied.passed();
 }
 
+bool mariadb::is_synced() const {
+  return static_cast<const wsrep::provider*>(provider_.ours)->inside().life().state() ==
+         wsrep::local_state::synced;
+}
+
 void mariadb::ask_status() {
   serve_client([this] {
     std::map<std::string_view, std::int64_t> numbers;

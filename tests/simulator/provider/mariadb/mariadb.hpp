@@ -42,6 +42,8 @@ class mariadb {
   [[nodiscard]] std::optional<position_t> synced_at() const { return synced_at_; }
   /// As its provider knows it, at once.
   [[nodiscard]] position_t applied() const;
+  /// Likewise: whatever it lags.
+  [[nodiscard]] bool is_synced() const;
   [[nodiscard]] const std::string& last_error() const { return last_error_; }
   [[nodiscard]] storage& store() { return store_; }
   [[nodiscard]] source_link& source() { return source_; }

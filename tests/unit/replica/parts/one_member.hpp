@@ -139,8 +139,9 @@ class one_member : public testing::Test {
   primacy primacy_{my_, out_, my_.primary, storing_};
   pledges pledges_{my_};
   flow flow_{my_};
+  lag lag_{my_};
   forwarding forwarding_{my_, out_};
-  heartbeats heartbeats_{my_, out_, my_.peers, flow_, pledges_, forwarding_};
+  heartbeats heartbeats_{my_, out_, my_.peers, flow_, lag_, pledges_, forwarding_};
   roll_call roll_call_{my_, heartbeats_};
   commits commits_{my_, out_, my_.history, log_, recorder_, outbox_};
   fetching fetching_{my_, out_, log_, my_.senders, forwarding_};

@@ -1,0 +1,81 @@
+#include "replica/delivery/lag.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::replica {
+namespace {
+
+using std::chrono::milliseconds;
+
+/// Broadcasts that wait for less are not worth a word.
+constexpr duration stall_min = std::chrono::seconds(2);
+
+std::uint32_t in_ms(duration span) {
+  return static_cast<std::uint32_t>(std::min<std::int64_t>(span / milliseconds(1), UINT32_MAX));
+}
+
+}  // namespace
+
+// Marks lie further apart the older the first one is, so there are some hundreds at most.
+duration lag::age_of_backlog() {
+  const position_t committed = my_.progress.commit_known();
+  const position_t applied = application_ ? application_->applied : my_.progress.delivered();
+  if (!marks_.empty() && marks_.back().upto > committed) marks_.clear();  // of another history
+  while (!marks_.empty() && marks_.front().upto <= applied) marks_.pop_front();
+  if (committed <= applied || my_.identity.arbitrator) return {};
+  const duration age = marks_.empty() ? duration() : my_.now - marks_.front().at;
+  if (!marks_.empty() && my_.now < marks_.back().at + std::max<duration>(milliseconds(10), age / 64))
+    marks_.back().upto = committed;
+  else if (marks_.empty() || marks_.back().upto < committed)
+    marks_.push_back({committed, my_.now});
+  return age;
+}
+
+// A member lags from above the limit until it has been below a quarter of it for as long as the limit. One
+// that takes no clients says by itself when it has caught up.
+void lag::measure(bool is_waiting, sequence_t first_open) {
+  behind_ = age_of_backlog();
+  const duration limit = my_.settings.lag_max;
+  const bool serves = my_.primary.is_primary() && (!application_ || application_->takes_clients);
+  const bool is_over = limit != duration() && behind_ > limit;
+  if (!serves || limit == duration())
+    lags_until_ = {};
+  else if (is_over || (my_.now < lags_until_ && behind_ > limit / 4))
+    lags_until_ = my_.now + limit;
+
+  if (std::exchange(first_open_, first_open) != first_open || !is_waiting || !my_.primary.is_primary() ||
+      waits_since_ == time_point{})
+    waits_since_ = my_.now;
+  const duration waited = my_.now - waits_since_;
+  own_ = {.lag_ms = in_ms(behind_),
+          .stall_ms = waited < stall_min ? 0 : in_ms(waited),
+          .is_lagging = is_over || my_.now < lags_until_,
+          .takes_no_clients = !serves};
+}
+
+// By half of the limit: members that fall behind together, as in a long change of a schema, do not each count
+// on the other.
+bool lag::is_near(const member& m) const {
+  const auto at = my_.peers.find(m.seat.process);
+  if (m.arbitrator || m.seat == my_.self || at == my_.peers.end() || my_.is_suspected(m.seat)) return false;
+  const member_delays& its = of(at->second);
+  const duration since = its.lag_ms == 0 ? duration() : my_.now - at->second.last_beat_at;
+  return !its.is_lagging && !its.takes_no_clients &&
+         milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
+}
+
+bool lag::steps_back() const {
+  return my_.now < lags_until_ && my_.views.committed &&
+         std::ranges::any_of(my_.views.committed->members, [this](const member& m) { return is_near(m); });
+}
+
+// A burst that is applied at once delays nobody.
+position_t lag::paced_by() const {
+  constexpr duration burst_max = milliseconds(50);
+  const bool counts = application_ && application_->paces_senders &&
+                      my_.settings.policy == flow_policy::throttle && behind_ > burst_max;
+  return counts ? std::min(application_->applied, my_.progress.delivered()) : my_.progress.delivered();
+}
+
+}  // namespace hauberk::replica
