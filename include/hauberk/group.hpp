@@ -94,6 +94,9 @@ class HAUBERK_API group {
   }
   /// The same for one payload that consists of `parts`, one behind the other. Each byte is copied once.
   result<ticket_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts, cookie_t cookie = 0);
+  /// Like `broadcast`, but it does not wait for slow applications. For the few messages that
+  /// an application itself may be waiting for, such as votes.
+  result<ticket_t> broadcast_urgent(std::span<const std::byte> payload, cookie_t cookie = 0);
   /// Broadcasts a payload of any size. No member has to hold all of it in memory: the group reads `source`
   /// piece by piece, and members receive fragments (see `fragment`), with other messages between them.
   ///

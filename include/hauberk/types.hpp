@@ -56,8 +56,8 @@ struct recovered_position {
 struct application_progress {
   position_t applied = 0;     ///< all events up to here
   bool takes_clients = true;  ///< a member that lags may leave its clients to this one
-  /// With `gcs.fc_policy=throttle` and a number as `gcs.fc_limit`, senders wait for `applied`. Say false
-  /// while applying itself waits for a broadcast.
+  /// With `gcs.fc_policy=throttle` and a number as `gcs.fc_limit`, senders wait for `applied`. Whatever
+  /// applying itself waits for then needs `group::broadcast_urgent`.
   bool paces_senders = false;
 };
 

@@ -65,7 +65,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.common = from.common();
   made.set_common = options::set_common;
   made.entry = {from.sockets.door, from.handshake_timeout};
-  made.follows_timing = from.is_server;
+  made.follows_timing = made.waits_for_donors = from.is_server;
   if (from.is_server)
     made.broadcast_bytes_max =
         std::exchange(made.replication.payload_bytes_max, base::limits::payload_bytes_max);

@@ -17,6 +17,7 @@
 #include "api/host_hooks.hpp"
 #include "api/metrics/metrics.hpp"
 #include "api/options/live_options.hpp"
+#include "api/options/server_profile.hpp"
 #include "api/options/values.hpp"
 #include "api/stream.hpp"
 #include "api/waiting_node.hpp"
@@ -75,7 +76,14 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       if (!values.wait_prim) return made;
       const auto timeout = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
       const waiting_node waits(hooks, made.impl_->inside());
-      if (auto ready = made.impl_->inside().wait_primary(timeout); !ready) return ready.error();
+      engine::engine& inside = made.impl_->inside();
+      auto ready = inside.wait_primary(timeout);
+      // Galera's timeout does not count in these cases, and people bring its value.
+      const auto rest = options::server_patience - timeout;
+      if (!ready && ready.error().code == errc::timed_out && values.is_server && rest > rest.zero() &&
+          (values.bootstrap || inside.has_crashed() || inside.counted().links_up != 0))
+        ready = inside.wait_primary(rest);
+      if (!ready) return ready.error();
       return made;
     };
     constexpr int copies_max = 3;  // each may need less than the one before
@@ -146,17 +154,12 @@ result<ticket_t> group::broadcast(std::span<const std::span<const std::byte>> pa
 result<ticket_t> group::broadcast_gathered(std::span<const std::span<const std::byte>> parts,
                                            cookie_t cookie) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
-    std::function<void(ticket_t)> note;
-    if (cookie != 0) note = [this, cookie](ticket_t ticket) { impl_->cookies.add(ticket, cookie); };
-    const std::uint64_t most = impl_->inside().payload_bytes_max();
-    const bool may_fit = std::ranges::all_of(parts, [&](auto one) { return one.size() <= most; });
-    if (!may_fit || !needs_head(parts)) return impl_->inside().broadcast_gathered(parts, note);
-    const std::vector<std::byte> head = with_head({});
-    std::vector<std::span<const std::byte>> all{head};
-    all.insert(all.end(), parts.begin(), parts.end());
-    return impl_->inside().broadcast_gathered(all, note);
-  });
+  return guarded([&] { return impl_->broadcast_gathered(parts, cookie, false); });
+}
+
+result<ticket_t> group::broadcast_urgent(std::span<const std::byte> payload, cookie_t cookie) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->broadcast_gathered({&payload, 1}, cookie, true); });
 }
 
 result<position_t> group::broadcast_from(const payload_source& source, std::chrono::milliseconds timeout) {

@@ -8,6 +8,7 @@
 #include "api/applied_position.hpp"
 #include "api/cookies.hpp"
 #include "api/events.hpp"
+#include "api/fragments.hpp"
 #include "api/held_engine.hpp"
 #include "api/options/live_options.hpp"
 #include "api/timed_turn.hpp"
@@ -32,6 +33,19 @@ class group::impl {
   [[nodiscard]] bool is_here() const noexcept { return engine_.is_here(); }
   engine::engine& inside() { return *engine_; }
   [[nodiscard]] const engine::engine& inside() const { return *engine_; }
+
+  result<ticket_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts, cookie_t cookie,
+                                      bool is_urgent) {
+    std::function<void(ticket_t)> note;
+    if (cookie != 0) note = [this, cookie](ticket_t ticket) { cookies.add(ticket, cookie); };
+    const std::uint64_t most = engine_->payload_bytes_max();
+    const bool may_fit = std::ranges::all_of(parts, [&](auto one) { return one.size() <= most; });
+    if (!may_fit || !needs_head(parts)) return engine_->broadcast_gathered(parts, note, is_urgent);
+    const std::vector<std::byte> head = with_head({});
+    std::vector<std::span<const std::byte>> all{head};
+    all.insert(all.end(), parts.begin(), parts.end());
+    return engine_->broadcast_gathered(all, note, is_urgent);
+  }
 
   std::optional<event> receive(std::chrono::milliseconds timeout) {
     if (closed_.load(std::memory_order_relaxed)) return std::nullopt;

@@ -69,6 +69,7 @@ class core final : private net::handler {
 
   // Any thread.
 
+  [[nodiscard]] bool has_crashed() const { return kept_.has_crashed(); }
   [[nodiscard]] bool was_keeper() const {
     const replica::record& past = kept_.begun_with();
     return !past.is_empty() && !past.given_up && past.newest()->keepers.is_on() && settings_.weight > 0;

@@ -67,9 +67,10 @@ result<std::uint64_t> engine::broadcast(std::span<const std::span<const std::byt
 }
 
 result<std::uint64_t> engine::broadcast_gathered(std::span<const std::span<const std::byte>> parts,
-                                                 const std::function<void(std::uint64_t ticket)>& note) {
+                                                 const std::function<void(std::uint64_t ticket)>& note,
+                                                 bool is_urgent) {
   if (settings_.arbitrator) return only_votes();
-  auto ticket = submissions_.add_gathered(parts, note);
+  auto ticket = submissions_.add_gathered(parts, note, is_urgent);
   if (ticket) core_.wake();
   return ticket;
 }

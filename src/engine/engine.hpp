@@ -39,7 +39,8 @@ class engine {
                                   const std::function<void(std::uint64_t ticket)>& note = {});
   /// See `submissions::add_gathered`.
   result<std::uint64_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts,
-                                           const std::function<void(std::uint64_t ticket)>& note = {});
+                                           const std::function<void(std::uint64_t ticket)>& note = {},
+                                           bool is_urgent = false);
   result<void> wait_writable(std::uint64_t bytes, std::chrono::milliseconds timeout);
   /// Until this node has a quorum, again and again: broadcasts are taken then. Errors: closed, timed_out.
   result<void> wait_quorum(std::chrono::milliseconds timeout) { return submissions_.wait_quorum(timeout); }
@@ -82,6 +83,8 @@ class engine {
                                                      std::chrono::milliseconds patience);
   /// By its state file at the start, a durable group counts on this node's history file.
   [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
+  /// By its state file it was a member, and has not left.
+  [[nodiscard]] bool has_crashed() const { return core_.has_crashed(); }
   [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
     return core_.refusal_of_copy(donor);
   }

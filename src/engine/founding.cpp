@@ -16,7 +16,11 @@ constexpr base::duration hint_after = std::chrono::seconds(5);
 
 void founding::begin(const uuid& self, base::duration suspect_timeout) {
   const saved_state& saved = kept_.saved();
-  may_found_ = settings_.may_found && !obstacle().empty();
+  // An arbitrator has no newer data, but its file may be needed for a quorum of keepers.
+  const replica::view_ptr last = saved.known.newest();
+  const bool needs_arbitrator =
+      last && last->keepers.is_binding() && std::ranges::any_of(last->members, &replica::member::arbitrator);
+  may_found_ = settings_.may_found && (needs_arbitrator || !obstacle().empty());
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   if (!settings_.bootstrap) {
     if (saved.known.is_empty() && recovered.history.is_nil()) hint_at_ = strand_.now + hint_after;

@@ -81,6 +81,7 @@ struct settings : node_options {
   entry_rules entry;
   bool follows_timing =
       false;  ///< joins with the group's timeouts, whatever its own are: see timing_proposal
+  bool waits_for_donors = false;  ///< as long as they say that they are busy
   /// Of this node's broadcasts, if it takes larger ones from others (`replication.payload_bytes_max`).
   std::optional<std::uint64_t> broadcast_bytes_max;
 

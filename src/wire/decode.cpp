@@ -159,7 +159,7 @@ replica::beat take(taker& with, const Beat& from) {
            with.list("the number of senders to forward", from.wants(), limits::members_max,
                      [&](const std::string& one) { return with.id(one); }),
            from.is_resting()},
-          take(with, from.delays()),
+          from.has_delays() ? take(with, from.delays()) : replica::member_delays{.takes_no_clients = true},
           from.takes_bytes()};
 }
 

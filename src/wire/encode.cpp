@@ -118,7 +118,7 @@ void put(Frame& frame, const replica::beat& what) {
   put(into.mutable_forwarder(), what.subscribes.forwarder);
   for (const uuid& one : what.subscribes.wants) put(into.add_wants(), one);
   into.set_is_resting(what.subscribes.is_resting);
-  if (what.delays != replica::member_delays()) put(into.mutable_delays(), what.delays);
+  put(into.mutable_delays(), what.delays);
   into.set_takes_bytes(what.takes_bytes);
 }
 

@@ -24,9 +24,9 @@ simulator::weather still_air() {
 /// What a person wants to see: decisions and deliveries, not the frames between them.
 bool is_told(const std::string& line) {
   static constexpr std::array marks = {
-      " app: ",     "starts as",    "crashes",    "freezes",       "thaws",       " leaves",
-      " leads ",    "steps down",   "re-form",    "is in history", " says that ", "asks for",
-      "hands over", "cannot admit", "refuses to", "refused a",     "forced",      "pc.bootstrap"};
+      " app: ",     "starts as",  "crashes",       "freezes",     "thaws",       " leaves",    " leads ",
+      "steps down", "re-form",    "is in history", " says that ", "asks for",    "hands over", "cannot admit",
+      "in memory",  "refuses to", "refused a",     "forced",      "pc.bootstrap"};
   return std::any_of(marks.begin(), marks.end(),
                      [&](const char* mark) { return line.find(mark) != std::string::npos; });
 }

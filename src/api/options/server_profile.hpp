@@ -2,6 +2,7 @@
 // within our limits. The provider for MariaDB and the tool both get it from here.
 #pragma once
 
+#include <chrono>
 #include <optional>
 #include <span>
 #include <string>
@@ -17,6 +18,8 @@ inline constexpr std::string_view profile_key = "node.profile", server_profile =
 /// Scripts that copy a database leave a file with this name where it is, so `gcache.name` cannot change it.
 inline constexpr std::string_view server_history_name = "hauberk.galera.cache";
 
+/// The default of `pc.wait_prim_timeout`.
+inline constexpr std::chrono::seconds server_patience{900};
 /// With it a hiccup removes nobody. Where other timeouts are given, the default follows these instead.
 inline constexpr std::string_view server_inactive_timeout = "PT7.5S";
 /// Galera refuses a shorter `evs.suspect_timeout`, too.

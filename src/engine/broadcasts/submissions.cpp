@@ -90,7 +90,7 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
   const std::uint64_t bytes = bytes_in(payloads);
   std::uint64_t largest = 0;
   for (const payload_t& one : payloads) largest = std::max<std::uint64_t>(largest, one.size());
-  if (auto room = admit(payloads.size(), bytes, largest); !room) return room.error();
+  if (auto room = admit(payloads.size(), bytes, largest, false); !room) return room.error();
   reservation reserved{*this, bytes};
   std::vector<base::buffer> made;
   made.reserve(payloads.size());
@@ -99,15 +99,17 @@ result<std::uint64_t> submissions::add(std::span<const payload_t> payloads,
 }
 
 result<std::uint64_t> submissions::add_gathered(std::span<const payload_t> parts,
-                                                const std::function<void(std::uint64_t ticket)>& note) {
+                                                const std::function<void(std::uint64_t ticket)>& note,
+                                                bool is_urgent) {
   const std::uint64_t bytes = bytes_in(parts);
-  if (auto room = admit(1, bytes, bytes); !room) return room.error();
+  if (auto room = admit(1, bytes, bytes, is_urgent); !room) return room.error();
   reservation reserved{*this, bytes};
   base::buffer made = copy_of(parts, bytes);
   return queue({&made, 1}, reserved, note);
 }
 
-result<void> submissions::admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest) {
+result<void> submissions::admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest,
+                                bool is_urgent) {
   if (is_closed()) return left_group();
   if (!is_primary()) return not_primary();
   if (largest > payload_bytes_max()) return too_large(largest);
@@ -115,7 +117,8 @@ result<void> submissions::admit(std::size_t count, std::uint64_t bytes, std::uin
     return error(errc::payload_too_large,
                  "a batch of " + std::to_string(bytes) +
                      " bytes can never fit evs.send_window=" + std::to_string(window_bytes_) + ": split it");
-  if (throttled_.load(std::memory_order_relaxed) || has_used_share() || !reserve(bytes, count == 1))
+  const bool waits = throttled_.load(std::memory_order_relaxed) && !(is_urgent && awaits_application_.load());
+  if (waits || has_used_share() || !reserve(bytes, count == 1))
     return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
   return {};
 }

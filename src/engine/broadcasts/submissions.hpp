@@ -41,9 +41,10 @@ class submissions {
   /// window_full. `note` hears of the ticket before the strand can see the broadcast; it must not block.
   result<std::uint64_t> add(std::span<const payload_t> payloads,
                             const std::function<void(std::uint64_t ticket)>& note = {});
-  /// The same for one payload that consists of `parts`.
+  /// The same for one payload that consists of `parts`. `is_urgent`: see `group::broadcast_urgent`.
   result<std::uint64_t> add_gathered(std::span<const payload_t> parts,
-                                     const std::function<void(std::uint64_t ticket)>& note = {});
+                                     const std::function<void(std::uint64_t ticket)>& note = {},
+                                     bool is_urgent = false);
   result<void> wait_writable(std::uint64_t bytes, std::chrono::milliseconds timeout);
   /// Until a broadcast would not be refused for the lack of a quorum.
   result<void> wait_quorum(std::chrono::milliseconds timeout);
@@ -108,7 +109,8 @@ class submissions {
     ~reservation() { of.release(bytes); }
   };
   /// Reserves room for so many payloads of so many bytes in all.
-  [[nodiscard]] result<void> admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest);
+  [[nodiscard]] result<void> admit(std::size_t count, std::uint64_t bytes, std::uint64_t largest,
+                                   bool is_urgent);
   result<std::uint64_t> queue(std::span<base::buffer> made, reservation& reserved,
                               const std::function<void(std::uint64_t ticket)>& note);
   [[nodiscard]] bool reserve(std::uint64_t bytes, bool alone);

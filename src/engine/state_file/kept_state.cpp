@@ -21,6 +21,7 @@ result<void> kept_state::open() {
       if (auto written = file.save(saved_); !written) return written;
     }
     begun_with_ = saved_.known;
+    has_crashed_ = !saved_.known.is_empty() && saved_.left_at.history.is_nil();
     writer_.emplace(std::move(file), strand_.worker, [this](std::uint64_t number, const result<void>& how) {
       strand_.post([this, number, how] { handle_saved(number, how); });
     });

@@ -32,6 +32,8 @@ class kept_state {
   [[nodiscard]] const saved_state& saved() const { return saved_; }
   /// What the file said of the group when this node started.
   [[nodiscard]] const replica::record& begun_with() const { return begun_with_; }
+  /// By then this node was a member, and had not left.
+  [[nodiscard]] bool has_crashed() const { return has_crashed_; }
   [[nodiscard]] bool has_file() const { return writer_.has_value(); }
   [[nodiscard]] const std::string& path() const { return writer_->path(); }
 
@@ -83,6 +85,7 @@ class kept_state {
   std::uint64_t newest_ = 0;  // number of the last
   base::time_point again_at_{};
   saved_state saved_;  // what the file says
+  bool has_crashed_ = false;
   replica::record begun_with_;
   position_t last_message_ = 0;  // of those that were delivered
 };

@@ -27,6 +27,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
                                                    std::chrono::milliseconds patience) {
   const auto begun = std::chrono::steady_clock::now();
   auto end = begun + std::min<std::chrono::milliseconds>(timeout, 24h);
+  auto since = begun;  // `patience` counts from here
   const std::vector<std::string>& first = wishes.preferred;
   const auto named = std::ranges::find_if(first, [&](const std::string& name) {
     return name != settings_.name && !wishes.failed.contains(name);
@@ -54,9 +55,10 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
         made = streams_.open(name, purpose, answer_max, true);
       }
       if (made && !is_notice && !(*made)->brings().history.is_nil()) return made;
-      if ((made ? is_notice : made.error().code == errc::refused) ||
-          own_standing() != standing::outside)  // a live group
-        end = std::min(begun + std::min<std::chrono::milliseconds>(patience, 24h),
+      const bool is_busy = !made && made.error().code == errc::refused;
+      if (is_busy && !is_notice && settings_.waits_for_donors) since = std::chrono::steady_clock::now();
+      if (is_busy || (made && is_notice) || own_standing() != standing::outside)  // a live group
+        end = std::min(since + std::min<std::chrono::milliseconds>(patience, 24h),
                        std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
       else
         silent.insert(name);

@@ -49,7 +49,8 @@ void sender::leave() const {
 }
 
 // What it has seen is read first, and then whether it was aborted. So the change that aborts it is either
-// later than that, and certification finds it, or it is noticed here.
+// later than that, and certification finds it, or it is noticed here. What has no `stop` is no transaction,
+// and appliers may be waiting for it.
 result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t number,
                                    const std::atomic<bool>* stop) {
   wire::Message last;
@@ -57,7 +58,8 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
   if (stop != nullptr && *stop) return error(errc::interrupted, "it was aborted");
   last.set_lapses(lapses_);
   refusals.tell(last);
-  auto ticket = to.broadcast(content.payload(last), number);
+  const auto payload = content.payload(last);
+  auto ticket = stop != nullptr ? to.broadcast(payload, number) : to.broadcast_urgent(payload, number);
   if (ticket) refusals.told(last);
   return ticket;
 }
@@ -87,7 +89,8 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
         const std::lock_guard hold(mutex_);
         waiting_[number] = {one, os::now()};
       }
-      const auto ticket = broadcast(*group, one->content, number, &one->is_aborted);
+      const auto ticket =
+          broadcast(*group, one->content, number, one->flags == 0 ? nullptr : &one->is_aborted);
       if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile
@@ -96,7 +99,7 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
       size = one->content.size();
     }
     ++blocked_;
-    const auto room = group->wait_writable(size, 1s);
+    const auto room = group->wait_writable(size, 10ms);  // an applier may abort it, and need its locks
     --blocked_;
     if (room || room.error().code == errc::timed_out) continue;
     if (room.error().code != errc::not_primary) return status_of(room.error());

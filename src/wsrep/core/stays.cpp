@@ -185,10 +185,11 @@ bool stays::end(const farewell& last, position_t last_message, const found_data&
   const bool needs_copy = has_failed && last.reason == errc::state_transfer_needed;
   // A service manager would start it at once, and no person would have decided about its data.
   const bool keeps_data = needs_copy && (last.is_overruled || data.has_lone_commits);
-  const bool can_take = life.is_holding() || (can_refill(data) && !keeps_data);
+  const bool is_unseen = life.is_holding() || (views_.has_shown_none() && !can_refill(data));
+  const bool can_take = is_unseen || (can_refill(data) && !keeps_data);
   if ((stay_.leaves_for_copy || (needs_copy && can_take)) && !life.is_leaving() && !life.has_failed()) {
     way_ = way::by_copy;
-    if (life.is_holding()) {
+    if (is_unseen) {
       common_.add(effect::order::discard_tasks);
       common_.change(&server_life::end_holding);
       return true;

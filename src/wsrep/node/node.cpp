@@ -160,9 +160,8 @@ std::uint64_t node::waiting(const metrics& now) const {
   return queue.size() + now.committed - std::min<position_t>(now.committed, ask(&views::last));
 }
 
-// An applier that waits for ballots must not keep the others from sending them.
 application_progress node::progress() const noexcept {
-  return {applied.passed(), life().state() == local_state::synced, !has_votes_};
+  return {applied.passed(), life().state() == local_state::synced, true};
 }
 
 bool node::is_shared(position_t at, const abi::buffer* words) {

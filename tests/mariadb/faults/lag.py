@@ -1,11 +1,11 @@
 # Servers whose appliers fall behind, and what load balancers and operators are told of that.
+import contextlib
 import subprocess
-import threading
-import time
 
+from client import SqlError
 from faults import fault, load
 from steps import demand, step, wait
-from writer import TABLE
+from writer import TABLE, Writer
 
 
 def states(cluster):
@@ -26,11 +26,10 @@ def lock(client):
     client.query(f"LOCK TABLES {TABLE} READ")
 
 
-@fault("lag", "a server whose appliers wait for a lock says Joined, and the tool names its lag; a long change of the"
-       " schema leaves all Synced")
+@fault("lag", "a server whose appliers wait for a lock says Joined, and the tool names its lag")
 def lag(cluster, given):
     first, _, third = cluster.servers
-    with load(cluster, first), third.connect() as client:
+    with load(cluster, first) as rows, third.connect() as client:
         with step("n3 is locked, and says Joined"):
             lock(client)
             wait("n3 says Joined", lambda: states(cluster) == ["Synced", "Synced", "Joined"], 6)
@@ -41,22 +40,16 @@ def lag(cluster, given):
                 code, said = tool(cluster, command)
                 demand(f"{command} says that n3 lags:\n{said}", "n3: lags by" in said)
                 demand("status ends with 8", command != "status" or code == 8)
-            code, said = tool(cluster, "rotate", "socket.ssl_profile=strict")
-            demand(f"rotate does not need n3's appliers:\n{said}", code == 0)
+        with step("the group's settings change, although all queues of n3 are full"):
+            rows.wait_more(20_000, patience=120)
+            for asked, value in ((first, "lz4"), (third, "zstd")):
+                code, said = tool(cluster, "rotate", f"socket.ssl_compression={value}", "--peer",
+                                  f"{asked.host}:{asked.ports.group}")
+                demand(f"rotate at {asked.name} succeeds:\n{said}", code == 0)
         with step("n3 is unlocked, and says Synced once it has caught up"):
             client.query("UNLOCK TABLES")
             third.wait_synced()
             demand("it is near", float(third.status()["hauberk_lag_seconds"]) < 1)
-    with step("all are Synced throughout a change of the schema that takes 5 s"):
-        change = threading.Thread(target=first.query, args=(
-            "CREATE EVENT hauberk.late ON SCHEDULE AT NOW() + INTERVAL 100 + 0 * SLEEP(5) DAY DO DO 1",))
-        change.start()
-        longest = 0.0
-        while change.is_alive():
-            demand("all say Synced", states(cluster) == ["Synced"] * 3)
-            longest = max(longest, float(third.status()["hauberk_lag_seconds"]))
-            time.sleep(0.02)
-        demand(f"n3 has lagged meanwhile, not only by {longest} s", longest > 3)
 
 
 @fault("throttle", "with gcs.fc_policy=throttle and Galera's limit, writers wait for a server that is locked, unless it is"
@@ -76,3 +69,25 @@ def throttle(cluster, given):
             rows.wait_more(1000)
             client.query("UNLOCK TABLES")
             third.query("SET GLOBAL wsrep_desync=OFF")
+
+
+@fault("throttled-vote", "with gcs.fc_policy=throttle, DDL that fails at all servers while many clients write is voted on",
+       options="gcs.fc_policy=throttle;gcs.fc_limit=4")
+def throttled_vote(cluster, given):
+    first = cluster.servers[0]
+    first.query("CREATE TABLE hauberk.twice (id INT PRIMARY KEY, value INT)")
+    first.query("INSERT INTO hauberk.twice SELECT seq, LEAST(seq, 199999) FROM hauberk.seq_1_to_200000")
+    with contextlib.ExitStack() as writers:
+        everybody = [writers.enter_context(Writer(cluster.servers[i % 3])) for i in range(15)]
+        for _ in range(3):
+            with step("the change fails, and all write on"):
+                try:
+                    first.query("ALTER TABLE hauberk.twice ADD UNIQUE (value), ALGORITHM=COPY", timeout=60)
+                    demand("it fails", False)
+                except SqlError as error:
+                    demand(f"for its duplicate, not with {error}", "Duplicate" in str(error))
+                for rows in everybody:
+                    rows.wait_more()
+    cluster.wait_synced()
+    demand("writers were throttled", int(first.status()["flow_control_paused_ns"]) > 0)
+    cluster.check_equal()

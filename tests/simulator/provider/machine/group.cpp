@@ -190,6 +190,10 @@ result<ticket_t> group::broadcast_gathered(std::span<const std::span<const std::
   return impl_->broadcast(parts.front(), cookie);
 }
 
+result<ticket_t> group::broadcast_urgent(std::span<const std::byte> payload, cookie_t cookie) {
+  return impl_->broadcast(payload, cookie);
+}
+
 result<void> group::wait_writable(std::size_t /*bytes*/, milliseconds /*timeout*/) {
   if (!impl_->refusal()) simulator::provider::process::current().sleep(milliseconds(5));
   const auto why = impl_->refusal();

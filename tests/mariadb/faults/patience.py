@@ -1,0 +1,74 @@
+# Starts that have to wait: for a donor, for other servers, for an arbitrator that does not come.
+import subprocess
+import time
+
+from faults import fault
+from faults.security import lines_with
+from steps import demand, step, wait
+
+OUTLASTS = 8  # seconds: all that a start waits for with pc.wait_prim_timeout=PT1S
+
+
+@fault("short-timeout", "a short pc.wait_prim_timeout ends no start that succeeds with Galera")
+def short_timeout(cluster, _):
+    first, second, third = cluster.servers
+    third.stop()
+    third.options = "pc.wait_prim_timeout=PT1S"
+    with step("an empty server waits for donors that are busy"):
+        third.wipe()
+        for one in (first, second):
+            one.query("SET GLOBAL wsrep_desync=ON")
+        third.start()
+        time.sleep(OUTLASTS)
+        for one in (first, second):
+            one.query("SET GLOBAL wsrep_desync=OFF")
+        cluster.wait_synced(120)
+        demand("n3 runs", third.runs())
+    with step("after a crash of all, the first server waits for the others"):
+        for one in cluster.servers:
+            one.freeze()
+        for one in cluster.servers:
+            one.kill()
+        third.restart()
+        time.sleep(OUTLASTS)
+        demand("n3 runs", third.runs())
+        for one in (first, second):
+            one.restart()
+        cluster.wait_synced(120)
+    with step("with pc.wait_prim=no, an empty server takes its copy when the cluster comes"):
+        for one in (third, second, first):
+            one.stop()
+        third.wipe()
+        third.options += ";pc.wait_prim=no"
+        before = len(lines_with(third, "has no copy of the state yet"))
+        third.start()
+        wait("n3 has given up asking", lambda: len(lines_with(third, "has no copy of the state yet")) > before)
+        first.restart("--wsrep-new-cluster")
+        third.wait_synced(2, 120)
+        cluster.check_equal()
+
+
+@fault("lost-arbitrator", "the last server of a durable cluster is bootstrapped without its arbitrator",
+       options="pc.durable=yes")
+def lost_arbitrator(cluster, _):
+    first, second, third = cluster.servers
+    third.stop()
+    (cluster.folder / "arbitrator").mkdir()
+    command = [cluster.tool, "node", "--stay", "--config", third.folder / "my.cnf", "--options",
+               f"pc.arbitrator=yes;node.state_dir={cluster.folder}/arbitrator"]
+    nowhere = subprocess.DEVNULL
+    with subprocess.Popen(command, stdin=nowhere, stdout=nowhere, stderr=nowhere) as arbitrator:
+        try:
+            with step("two servers and an arbitrator are the keepers, and the servers stop"):
+                wait("three keep", lambda: first.status()["hauberk_keepers_present"] == "3")
+                first.query("INSERT INTO hauberk.hot VALUES (1000, 7)")
+                first.stop()
+                second.stop()
+        finally:
+            arbitrator.kill()
+    with step("the last one is chosen, and serves"):
+        path = second.folder / "data/grastate.dat"
+        path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))
+        second.restart("--wsrep-new-cluster")
+        second.wait_synced(1)
+        demand("it has the row", second.value("SELECT COUNT(*) FROM hauberk.hot WHERE id = 1000") == "1")
