@@ -96,7 +96,9 @@ TEST_F(ServerFile, GivesANodeNoFolderOfTheServer) {
   };
   for (const char* key : {"node.state_dir", "gcache.dir"})
     EXPECT_EQ(value_of(read(lines, "pc.arbitrator=yes", purpose::run), key), "");
-  EXPECT_EQ(refusal("pc.arbitrator=yes;node.state_dir=" + (folder_ / "own")), "");
+  const std::string own = "pc.arbitrator=yes;node.state_dir=" + (folder_ / "own");
+  EXPECT_EQ(refusal(own), "");
+  EXPECT_EQ(value_of(read(lines, own, purpose::run), "gcache.dir"), folder_ / "own") << "for a durable group";
   EXPECT_THAT(refusal("pc.arbitrator=yes;node.state_dir=" + data), HasSubstr("data folder of a database"));
   EXPECT_THAT(refusal("pc.arbitrator=yes;gcache.dir=" + data), HasSubstr("data folder of a database"));
   EXPECT_THAT(refusal(""), HasSubstr("pc.arbitrator=yes"));

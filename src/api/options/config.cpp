@@ -307,7 +307,9 @@ class parser {
   /// Beside the state file, unless the line names another folder, or none.
   void place_history() {
     auto& how = to_.replication;
-    if (!given_.contains("gcache.dir")) to_.history_dir = to_.state_dir;
+    // The tool blanks a server's folder for an arbitrator, which still needs a file in a durable group.
+    const bool is_blanked = to_.is_server && to_.arbitrator && to_.history_dir.empty();
+    if (!given_.contains("gcache.dir") || is_blanked) to_.history_dir = to_.state_dir;
     to_.in_force["gcache.dir"] = to_.history_dir;
     if (!given_.contains("gcache.name") && to_.state_file != engine::default_state_file)
       to_.history_name = "history." + to_.state_file;

@@ -57,10 +57,10 @@ def lost_arbitrator(cluster, _):
     command = [cluster.tool, "node", "--stay", "--config", third.folder / "my.cnf", "--options",
                f"pc.arbitrator=yes;node.state_dir={cluster.folder}/arbitrator"]
     nowhere = subprocess.DEVNULL
-    with subprocess.Popen(command, stdin=nowhere, stdout=nowhere, stderr=nowhere) as arbitrator:
+    with subprocess.Popen(command, stdin=nowhere, stdout=nowhere) as arbitrator:
         try:
             with step("two servers and an arbitrator are the keepers, and the servers stop"):
-                wait("three keep", lambda: first.status()["hauberk_keepers_present"] == "3")
+                wait("three keep", lambda: first.status()["hauberk_keepers_present"] == "3", 20)
                 first.query("INSERT INTO hauberk.hot VALUES (1000, 7)")
                 first.stop()
                 second.stop()

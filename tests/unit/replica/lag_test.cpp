@@ -72,7 +72,9 @@ TEST_F(Lag, NobodyStepsBackForAMemberThatTakesNoClients) {
 TEST_F(Lag, BroadcastsThatAreNotCommittedAreAStall) {
   write_for(3s, {});
   EXPECT_EQ(seen_by_a(a).stall_ms, 0U);
-  is_lost_ = [](std::size_t /*to*/, const envelope& one) { return std::holds_alternative<data>(one.what); };
+  is_lost_ = [](std::size_t /*to*/, const envelope& one) {
+    return std::holds_alternative<data>(one.what) || std::holds_alternative<fetched>(one.what);
+  };
   ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer::copy("x")}));
   run(3s);
   EXPECT_NEAR(seen_by_a(b).stall_ms, 3000, 200);

@@ -87,6 +87,7 @@ TEST(codec, we_read_what_plain_protobuf_writes) {
   replica::data expected_data{10, 0, 0, {base::buffer::copy("ab"), {}, base::buffer::copy("cde")}};
   replica::beat expected_beat;
   expected_beat.number = 9;
+  expected_beat.delays.takes_no_clients = true;  // it has not said otherwise
   expected_beat.links.resize(1);
   expected_beat.links[0].bytes.fill('x');
   for (const message& expected :
