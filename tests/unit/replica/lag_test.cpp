@@ -22,7 +22,8 @@ class Lag : public trio {
     }
   }
   [[nodiscard]] member_delays seen_by_a(std::size_t of) const {
-    return members_[a].member_statuses().at(of).delays;
+    const std::vector<member_status> all = members_[a].member_statuses();
+    return std::ranges::find(all, members_[of].current().self, &member_status::seat)->delays;
   }
   [[nodiscard]] bool steps_back(std::size_t who) const { return members_[who].current().steps_back; }
 
@@ -72,11 +73,12 @@ TEST_F(Lag, NobodyStepsBackForAMemberThatTakesNoClients) {
 TEST_F(Lag, BroadcastsThatAreNotCommittedAreAStall) {
   write_for(3s, {});
   EXPECT_EQ(seen_by_a(a).stall_ms, 0U);
-  is_lost_ = [](std::size_t /*to*/, const envelope& one) {
-    return std::holds_alternative<data>(one.what) || std::holds_alternative<fetched>(one.what);
+  is_lost_ = [this](std::size_t /*to*/, const envelope& one) {
+    return speaker_ == b && !std::holds_alternative<beat>(one.what);
   };
   ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer::copy("x")}));
   run(3s);
+  EXPECT_EQ(members_[b].current().in_flight, 1U);
   EXPECT_NEAR(seen_by_a(b).stall_ms, 3000, 200);
 }
 
