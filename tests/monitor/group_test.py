@@ -106,8 +106,8 @@ class Reports(GroupTest):
         self.start(1, output=output)
         monitor = self.monitor()
         status = monitor.wait(lambda now: kinds(now) == {
-            ("member_slow", "db2"), ("member_lagging", "db2"), ("commits_stalled", "db1"), ("commits_stalled", "db2"),
-            ("throttled", None)})
+            ("member_slow", "db2"), ("member_lagging", "db2"), ("throttled", None),
+            ("commits_stalled", "db1"), ("commits_stalled", "db2")})
         self.assertGreater(monitor.metrics()['hauberk_member_lag_seconds{group="ledger",member="db2"}'], 3)
         self.assertGreater(status["members"][1]["backlog_bytes"], 0)
         self.assertEqual(monitor.metrics()['hauberk_member_slow{group="ledger",member="db2"}'], 1)

@@ -18,7 +18,8 @@ def lacks(server, leader):
 
 def tool(cluster, *arguments):
     config = cluster.servers[0].folder / "my.cnf"
-    done = subprocess.run([cluster.tool, *arguments, "--config", config], capture_output=True, text=True, timeout=90)
+    command = [cluster.tool, *arguments, "--config", config]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=90)
     return done.returncode, done.stdout + done.stderr
 
 
@@ -52,8 +53,8 @@ def lag(cluster, given):
             demand("it is near", float(third.status()["hauberk_lag_seconds"]) < 1)
 
 
-@fault("throttle", "with gcs.fc_policy=throttle and Galera's limit, writers wait for a server that is locked, unless it is"
-       " desynced", options="gcs.fc_policy=throttle;gcs.fc_limit=16")
+@fault("throttle", "with gcs.fc_policy=throttle and Galera's limit, writers wait for a server that is"
+       " locked, unless it is desynced", options="gcs.fc_policy=throttle;gcs.fc_limit=16")
 def throttle(cluster, given):
     first, _, third = cluster.servers
     with load(cluster, first) as rows, third.connect() as client:
@@ -71,8 +72,8 @@ def throttle(cluster, given):
             third.query("SET GLOBAL wsrep_desync=OFF")
 
 
-@fault("throttled-vote", "with gcs.fc_policy=throttle, DDL that fails at all servers while many clients write is voted on",
-       options="gcs.fc_policy=throttle;gcs.fc_limit=4")
+@fault("throttled-vote", "with gcs.fc_policy=throttle, DDL that fails at all servers while many"
+       " clients write is voted on", options="gcs.fc_policy=throttle;gcs.fc_limit=4")
 def throttled_vote(cluster, given):
     first = cluster.servers[0]
     first.query("CREATE TABLE hauberk.twice (id INT PRIMARY KEY, value INT)")

@@ -40,9 +40,10 @@ def short_timeout(cluster, _):
             one.stop()
         third.wipe()
         third.options += ";pc.wait_prim=no"
-        before = len(lines_with(third, "has no copy of the state yet"))
+        words = "has no copy of the state yet"
+        before = len(lines_with(third, words))
         third.start()
-        wait("n3 has given up asking", lambda: len(lines_with(third, "has no copy of the state yet")) > before)
+        wait("n3 has given up asking", lambda: len(lines_with(third, words)) > before)
         first.restart("--wsrep-new-cluster")
         third.wait_synced(2, 120)
         cluster.check_equal()

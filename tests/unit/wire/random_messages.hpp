@@ -216,7 +216,9 @@ class message_maker {
                              number(),
                              number(),
                              flag(),
-                             {id(), list(base::limits::members_max, [&] { return id(); }), flag()}};
+                             {id(), list(base::limits::members_max, [&] { return id(); }), flag()},
+                             {small(), small(), flag(), flag()},
+                             number()};
       case 4:
         return replica::resume{id(), number(), seat(), number(), number(), number(), flag()};
       case 5:
@@ -289,7 +291,8 @@ class message_maker {
             segment(), number()};
   }
   mesh::member_state member_state() {
-    return {number(), weight(), weight(), flag(), flag(), flag(), flag(), flag(), number()};
+    return {number(), weight(), weight(), flag(),  flag(),  flag(),
+            flag(),   flag(),   number(), small(), small(), flag()};
   }
   node_report report() {
     const auto change = [&] {
