@@ -4,6 +4,7 @@ import argparse, pathlib, signal, sys
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
 import faults.lag
 import faults.patience
+import faults.aborted_streams
 import faults.conflicts
 import faults.donors
 import faults.exports

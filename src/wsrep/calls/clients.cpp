@@ -317,11 +317,15 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
     of_.voided.add(victim, false);
   // The others drop its parts within the change. Here its own thread does, once it knows the fate of a last
   // one.
-  if (one->has_parts && of_.schema.is_changing())
+  if (one->has_parts && of_.schema.is_changing()) {
     of_.folder.doubt_for_a_while([this, one] {
       const std::lock_guard hold(one->mutex);
       return !one->is_last_part || one->end != fate::open || one->is_given_up || of_.has_failed();
     });
+    of_.keep([&](folder_state& data) {
+      return data.note_abort({of_.host.card.server, victim}, one->is_last_part);
+    });
+  }
   one->look_again();
   of_.committed.look_again(&one->is_aborted);
   of_.applied.look_again(&one->is_aborted);

@@ -60,9 +60,11 @@ std::optional<cut_change> folder_state::cut_in() const {
 
 bool folder_state::save() {
   now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
+  if (!now_.is_in_doubt) now_.aborted.clear();
+  if (aftermaths_ == 0) has_open_stream_ = false;
   saved_position next = now_;
   next.servers = servers_with_parts();
-  if (!next.is_in_doubt || next.members.empty()) next.change.reset();
+  if (!next.is_in_doubt || next.members.empty() || has_open_stream_) next.change.reset();
   if (!next.change) next.is_change_of_source = false;
   if (is_copy_ || is_spoiled_) next = {};
   if (next == written_) return true;
@@ -173,6 +175,15 @@ bool folder_state::end_change() {
 bool folder_state::end_aftermath() {
   if (aftermaths_ == 1 && !disk_.sync()) return false;
   --aftermaths_;
+  return save();
+}
+
+bool folder_state::note_abort(const aborted_stream& one, bool may_commit) {
+  constexpr std::size_t aborted_max = 256;
+  if (may_commit || now_.aborted.size() >= aborted_max)
+    has_open_stream_ = true;
+  else
+    now_.aborted.push_back(one);
   return save();
 }
 

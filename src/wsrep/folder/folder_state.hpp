@@ -17,6 +17,14 @@ using weights = std::map<std::string, unsigned>;
 /// Those of `whole` that are `present` have more than half of its weight.
 [[nodiscard]] bool has_most(const weights& present, const weights& whole);
 
+/// A streamed transaction that a change of the schema has aborted at its own server.
+struct aborted_stream {
+  uuid server;
+  std::uint64_t transaction = 0;
+
+  bool operator==(const aborted_stream&) const = default;
+};
+
 /// What grastate.dat says.
 struct saved_position {
   uuid history;                        ///< nil: the data here are of no use
@@ -35,7 +43,8 @@ struct saved_position {
   std::vector<std::string> members{};
   /// The doubt has no other cause than changes of the schema, and the last one began at this position.
   std::optional<position_t> change{};
-  bool is_change_of_source = false;  ///< a replica has brought it from a server outside the cluster
+  bool is_change_of_source = false;       ///< a replica has brought it from a server outside the cluster
+  std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
 
   bool operator==(const saved_position&) const = default;
 };
@@ -115,6 +124,9 @@ class folder_state {
   /// Keeps the doubt of a change beyond its end, while others begin and end.
   void begin_aftermath() noexcept { ++aftermaths_; }
   [[nodiscard]] bool end_aftermath();
+  /// In an aftermath. `may_commit`: its last part is sent, so a restart can neither keep nor drop the others.
+  [[nodiscard]] bool note_abort(const aborted_stream& one, bool may_commit);
+  [[nodiscard]] const std::vector<aborted_stream>& aborted() const noexcept { return now_.aborted; }
   [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
   [[nodiscard]] bool set_apart(bool is_so);
   /// Most servers have other data at the same position.
@@ -147,6 +159,7 @@ class folder_state {
   std::vector<uuid> part_senders_;
   bool may_have_earlier_parts_ = false;
   unsigned aftermaths_ = 0;
+  bool has_open_stream_ = false;  // see `note_abort`
   bool is_apart_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;

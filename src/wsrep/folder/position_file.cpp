@@ -23,7 +23,7 @@ std::string_view trimmed(std::string_view text) {
 
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
-                           members_key = "# members:";
+                           members_key = "# members:", aborted_key = "# aborted:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view source_mark = "# the change came from a source";
 constexpr std::string_view doubt_mark =
@@ -67,6 +67,8 @@ std::string text_of(const saved_position& from) {
   std::string whole;
   for (const auto& [name, weight] : from.whole)
     whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
+  for (const aborted_stream& one : from.aborted)
+    whole += fmt::format("{} {} {}\n", aborted_key, one.transaction, to_string(one.server));
   std::string servers = base::join(from.servers, ",", [](const uuid& id) { return to_string(id); });
   if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
@@ -84,6 +86,13 @@ void add_weight(std::string_view text, weights& to) {
   if (blank == text.npos) return;
   to[std::string(text.substr(blank + 1))] =
       static_cast<unsigned>(position_of(text.substr(0, blank)).value_or(0));
+}
+
+void add_aborted(std::string_view text, std::vector<aborted_stream>& to) {
+  const std::size_t blank = std::min(text.find(' '), text.size());
+  const auto transaction = position_of(text.substr(0, blank));
+  const auto server = parse_uuid(trimmed(text.substr(blank)));
+  if (transaction && server) to.push_back({*server, *transaction});
 }
 
 std::vector<uuid> servers_of(std::string_view text) {
@@ -110,6 +119,8 @@ std::optional<saved_position> position_file::load() const {
     if (trimmed(line) == lone_mark) made.has_lone_commits = true;
     if (line.starts_with(whole_key))
       add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);
+    if (line.starts_with(aborted_key))
+      add_aborted(trimmed(std::string_view(line).substr(aborted_key.size())), made.aborted);
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(change_key))

@@ -200,6 +200,14 @@ bool node::end_change(bool is_applied) {
   return is_kept;
 }
 
+bool node::drop_parts(const aborted_stream& of, const recovered_position& at, void* applier,
+                      bool& is_last) const {
+  const abi::meta about{
+      to_abi(at), {to_abi(of.server), of.transaction, 0}, static_cast<abi::seqno>(at.position - 1)};
+  return host.apply(applier, {of.transaction, nullptr}, abi::rolls_back | abi::runs_alone, {nullptr, 0},
+                    about, is_last) == 0;
+}
+
 bool node::write_position(const recovered_position& at, void* applier, bool& is_last) const {
   if (at.history.is_nil() || at.position == 0) return true;
   const abi::meta about{

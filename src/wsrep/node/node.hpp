@@ -119,6 +119,9 @@ class node {
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
+  /// Likewise, and the server drops what it has of that transaction.
+  [[nodiscard]] bool drop_parts(const aborted_stream& of, const recovered_position& at, void* applier,
+                                bool& is_last) const;
 
   /// A task for an applier, beside which nothing runs. `at` and `after`: see `task`.
   void queue_alone(std::function<void(void* applier, bool& is_last)> run, position_t at = 0,

@@ -30,7 +30,12 @@ void node::introduce(const recovered_position& here, void* applier) {
     image.members.push_back(server_card::unknown());
   }
   if (!is_connected || !host.show(image, applier))
-    fail("the server did not accept the position that it was recovered to");
+    return fail("the server did not accept the position that it was recovered to");
+  bool is_last = false;
+  for (const aborted_stream& one : folder.with(&folder_state::aborted))
+    if (!drop_parts(one, here, applier, is_last))
+      return fail(
+          "the server could not roll back a streamed transaction that a change of the schema had aborted");
 }
 
 void node::carry_out(const effect::show& what) {

@@ -24,11 +24,7 @@ bool drop_void_parts(node& at, const recovered_position& where, void* applier, b
     return false;
   }
   return std::ranges::all_of(*voided, [&](std::uint64_t transaction) {
-    const abi::meta about{to_abi(where),
-                          {to_abi(at.host.card.server), transaction, 0},
-                          static_cast<abi::seqno>(where.position - 1)};
-    return at.host.apply(applier, {transaction, nullptr}, abi::rolls_back | abi::runs_alone, {nullptr, 0},
-                         about, is_last) == 0;
+    return at.drop_parts({at.host.card.server, transaction}, where, applier, is_last);
   });
 }
 
