@@ -322,9 +322,7 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
       const std::lock_guard hold(one->mutex);
       return !one->is_last_part || one->end != fate::open || one->is_given_up || of_.has_failed();
     });
-    of_.keep([&](folder_state& data) {
-      return data.note_abort({of_.host.card.server, victim}, one->is_last_part);
-    });
+    of_.keep([&](folder_state& data) { return data.note_abort({of_.host.card.server, victim}); });
   }
   one->look_again();
   of_.committed.look_again(&one->is_aborted);

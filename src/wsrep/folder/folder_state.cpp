@@ -61,10 +61,9 @@ std::optional<cut_change> folder_state::cut_in() const {
 bool folder_state::save() {
   now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
   if (!now_.is_in_doubt) now_.aborted.clear();
-  if (aftermaths_ == 0) has_open_stream_ = false;
   saved_position next = now_;
   next.servers = servers_with_parts();
-  if (!next.is_in_doubt || next.members.empty() || has_open_stream_) next.change.reset();
+  if (!next.is_in_doubt || next.members.empty()) next.change.reset();
   if (!next.change) next.is_change_of_source = false;
   if (is_copy_ || is_spoiled_) next = {};
   if (next == written_) return true;
@@ -79,6 +78,7 @@ bool folder_state::begin_copy() {
   is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = false;
   may_have_earlier_parts_ = true;
   now_ = {};
+  dropped_.clear();
   here_.reset();
   return save();
 }
@@ -178,13 +178,17 @@ bool folder_state::end_aftermath() {
   return save();
 }
 
-bool folder_state::note_abort(const aborted_stream& one, bool may_commit) {
-  constexpr std::size_t aborted_max = 256;
-  if (may_commit || now_.aborted.size() >= aborted_max)
-    has_open_stream_ = true;
-  else
-    now_.aborted.push_back(one);
+// Where changes follow each other closely the doubt never ends. The oldest were then rolled back long ago.
+bool folder_state::note_abort(const aborted_stream& one) {
+  constexpr std::size_t aborted_max = 4096;
+  if (now_.aborted.size() >= aborted_max) now_.aborted.erase(now_.aborted.begin());
+  now_.aborted.push_back(one);
   return save();
+}
+
+bool folder_state::spare(const aborted_stream& one) {
+  std::erase(now_.aborted, one);
+  return std::ranges::find(dropped_, one) == dropped_.end();
 }
 
 bool folder_state::set_apart(bool is_so) {

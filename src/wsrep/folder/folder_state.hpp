@@ -124,9 +124,12 @@ class folder_state {
   /// Keeps the doubt of a change beyond its end, while others begin and end.
   void begin_aftermath() noexcept { ++aftermaths_; }
   [[nodiscard]] bool end_aftermath();
-  /// In an aftermath. `may_commit`: its last part is sent, so a restart can neither keep nor drop the others.
-  [[nodiscard]] bool note_abort(const aborted_stream& one, bool may_commit);
-  [[nodiscard]] const std::vector<aborted_stream>& aborted() const noexcept { return now_.aborted; }
+  /// In an aftermath.
+  [[nodiscard]] bool note_abort(const aborted_stream& one);
+  /// Its last part has passed all the same, so it needs the others. False: they were dropped.
+  [[nodiscard]] bool spare(const aborted_stream& one);
+  /// At the start: those whose parts the server is to drop now.
+  [[nodiscard]] std::vector<aborted_stream> take_aborted() { return dropped_ = now_.aborted; }
   [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
   [[nodiscard]] bool set_apart(bool is_so);
   /// Most servers have other data at the same position.
@@ -157,9 +160,9 @@ class folder_state {
   std::optional<recovered_position> here_;
   std::string remark_;
   std::vector<uuid> part_senders_;
+  std::vector<aborted_stream> dropped_;
   bool may_have_earlier_parts_ = false;
   unsigned aftermaths_ = 0;
-  bool has_open_stream_ = false;  // see `note_abort`
   bool is_apart_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;

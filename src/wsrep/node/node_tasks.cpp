@@ -32,7 +32,7 @@ void node::introduce(const recovered_position& here, void* applier) {
   if (!is_connected || !host.show(image, applier))
     return fail("the server did not accept the position that it was recovered to");
   bool is_last = false;
-  for (const aborted_stream& one : folder.with(&folder_state::aborted))
+  for (const aborted_stream& one : folder.with(&folder_state::take_aborted))
     if (!drop_parts(one, here, applier, is_last))
       return fail(
           "the server could not roll back a streamed transaction that a change of the schema had aborted");

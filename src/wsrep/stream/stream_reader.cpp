@@ -166,6 +166,13 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     return take_nothing(at);
   of_.counted.index_size = order_.index().size();
   const bool has_passed = judged.what == verdict::passed;
+  if (has_passed && is_part(said.flags()) && (said.flags() & abi::ends) != 0 &&
+      !of_.folder.with([&](folder_state& data) {
+        return data.spare({from_abi(server_of(one, said)), said.transaction()});
+      })) {
+    of_.fail("a streamed transaction commits whose fragments this server has dropped after its crash");
+    return of_.lose(at);
+  }
   if (of_.decide(&views::take_set, at, has_passed, is_part(said.flags())) && of_.has_failed())
     return of_.lose(at);
   if (has_passed) {

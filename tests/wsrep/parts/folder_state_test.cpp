@@ -100,14 +100,13 @@ TEST_F(FolderState, an_aftermath_names_the_streams_that_the_change_has_aborted) 
   folder_state state = run();
   ASSERT_TRUE(state.set_members({"a"}) && state.begin_change(10));
   state.begin_aftermath();
-  ASSERT_TRUE(state.note_abort(victim, false) && state.end_change());
-  EXPECT_EQ(start(12).aborted(), std::vector{victim});
-  EXPECT_TRUE(start(12).cut_in());
-  ASSERT_TRUE(state.note_abort({line, 78}, true));
-  EXPECT_FALSE(start(12).cut_in()) << "that one may be committed at the others";
-  ASSERT_TRUE(state.end_aftermath() && state.begin_change(20));
-  EXPECT_TRUE(start(19).aborted().empty());
-  EXPECT_TRUE(start(19).cut_in());
+  ASSERT_TRUE(state.note_abort(victim) && state.note_abort({line, 78}) && state.end_change());
+  folder_state crashed = start(12);
+  EXPECT_TRUE(crashed.spare({line, 78}));
+  EXPECT_EQ(crashed.take_aborted(), std::vector{victim});
+  EXPECT_FALSE(crashed.spare(victim)) << "too late";
+  ASSERT_TRUE(state.end_aftermath());
+  EXPECT_TRUE(start(19).take_aborted().empty());
 }
 
 TEST_F(FolderState, a_doubt_with_another_cause_names_no_change) {
