@@ -1,6 +1,7 @@
 #include "simulator/provider/lag_watch.hpp"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "simulator/provider/server.hpp"
@@ -32,9 +33,10 @@ void lag_watch::look(bool is_cut) {
       synced.push_back(&one);
   }
   // One that has just gone may be the one that others count on.
-  const bool has_lost_one = std::ranges::any_of(synced_since_, [&](const auto& was) {
-    return std::ranges::find(synced, was.first, &server::index) == synced.end();
-  });
+  const bool has_lost_one = std::exchange(around_.has_lost_synced, false) ||
+                            std::ranges::any_of(synced_since_, [&](const auto& was) {
+                              return std::ranges::find(synced, was.first, &server::index) == synced.end();
+                            });
   if (!is_calm || has_lost_one) {
     committed_.clear();
     synced_since_.clear();

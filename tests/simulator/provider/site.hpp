@@ -43,6 +43,7 @@ struct site {
   std::deque<copy_line> lines{};
   std::function<void(moment, machine_index)> reach{};
   bool is_stormy = false;
+  bool has_lost_synced = false;  ///< a server has left that state, since `lag_watch` looked
   bool has_had_doubt =
       false;  ///< a server has started so, and then goes through its file only in a durable group
   /// Something is wrong with one server alone, and an operator watches: servers may fail.

@@ -241,6 +241,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
       {"and the checkpoint at", moment::replayed_from_checkpoint},
   });
   around_.group.time().say(home_.home.name(), "log: " + text);
+  if (text.starts_with("Shifting SYNCED")) around_.has_lost_synced = true;
   if (text.starts_with("a call of the server failed")) fail("calls", text);
   if (level <= abi::log_error) last_error_ = text;
   for (const auto& [words, what] : signs)
