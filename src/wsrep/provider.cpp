@@ -146,7 +146,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
   const history_replay replay = [&](const history_reader& read) {
     const found_data data = node_.look_at_data();
     index = node_.ask(&stays::replays, data) ? rebuild(read, here->position, data.is_apart) : std::nullopt;
-    return index && node_.ask(&stays::claims_file, data);
+    const bool is_durable = !node_.folder.with(&folder_state::members).empty();  // then nothing is skipped
+    return index && node_.ask(&stays::claims_file, data, index->may_fall_short && !is_durable);
   };
   const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
   auto joined =

@@ -73,6 +73,12 @@ judgement certifier::judge(position_t at, std::uint32_t sender, const wire::Mess
   return made;
 }
 
+bool certifier::falls_short_of(const wire::Message& said, std::size_t paths) const {
+  if (missing_paths_ != 0 && young_->paths.size() + missing_paths_ + paths >= limits_.paths) return true;
+  const bool is_tested = (said.flags() & (abi::isolated | abi::rolls_back)) == 0;
+  return is_tested && said.seen() >= known_after_ && said.seen() < complete_after_;
+}
+
 judgement certifier::decide(position_t at, std::uint32_t sender, const wire::Message& said,
                             std::optional<bool> is_refused) {
   const auto is = [&](abi::flag one) { return (said.flags() & one) != 0; };

@@ -62,6 +62,9 @@ class certifier {
   [[nodiscard]] position_t known_after() const noexcept { return known_after_; }
   /// It judges by itself. False between `start` and `forget`.
   [[nodiscard]] bool is_whole() const noexcept { return is_whole_; }
+  /// Whether a rebuilt index may cease to be whole at that later transaction. `paths`: at most so many come
+  /// until then.
+  [[nodiscard]] bool falls_short_of(const wire::Message& said, std::size_t paths) const;
   [[nodiscard]] std::size_t size() const noexcept { return young_->paths.size() + old_->paths.size(); }
 
  private:

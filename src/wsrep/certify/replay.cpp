@@ -25,6 +25,7 @@ class index_replay {
     if (at > tables_) {
       // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
+      if (is_read && !set_.is_note()) look_ahead(set_.said);
       return;
     }
     bool is_refused = false;
@@ -55,6 +56,12 @@ class index_replay {
     made_.index.resume(*checkpoint_, after);
     made_.senders.resume(*checkpoint_);
     made_.admitting_view = checkpoint_->admitting_view();
+  }
+
+  void look_ahead(const wire::Message& said) {
+    paths_ahead_ += static_cast<std::size_t>(said.shared_size() + said.reference_size() + said.update_size() +
+                                             said.exclusive_size());
+    if (made_.index.falls_short_of(said, paths_ahead_)) made_.may_fall_short = true;
   }
 
   /// True: it is a transaction that has not passed.
@@ -99,6 +106,7 @@ class index_replay {
   std::optional<wire::Checkpoint> checkpoint_;  // until its position is reached
   rebuilt_index made_;
   received_set set_;
+  std::size_t paths_ahead_ = 0;  // behind the tables
   bool has_begun_ = false, has_skip_ahead_ = false;
 };
 

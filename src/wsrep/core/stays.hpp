@@ -48,8 +48,11 @@ class stays {
   [[nodiscard]] std::optional<plan> begin(const found_data& data);
   /// Whether it rebuilds the certifier's index from its history file.
   [[nodiscard]] bool replays(const found_data& data) const;
-  /// With that index: whether the group may go on from the end of that file.
-  [[nodiscard]] bool claims_file(const found_data& data) const { return stay_.may_found || !data.is_apart; }
+  /// With that index: whether the group may go on from the end of that file. `may_skip`: the index may not do
+  /// for all of it, and the group would then give up what another server has in its tables.
+  [[nodiscard]] bool claims_file(const found_data& data, bool may_skip) const {
+    return stay_.may_found || (!data.is_apart && !may_skip);
+  }
 
   // A copy, while it joins.
   /// A donor offers one from that position. False: this server keeps its data.

@@ -91,6 +91,7 @@ TEST_F(Replay, a_short_file_serves_for_transactions_that_had_seen_all_before_it)
   longer.set_old_after(5);
   EXPECT_TRUE(rebuild(12, longer));
   EXPECT_FALSE(rebuild(13, longer)) << "position 10 may have had row 3";
+  EXPECT_TRUE(rebuild(12, longer)->may_fall_short);
 }
 
 TEST(ResumedIndex, ends_a_generation_where_the_others_do) {
@@ -114,6 +115,11 @@ TEST(ResumedIndex, counts_the_paths_that_its_short_file_lacks) {
   from.add_young_hashes(6);
   certifier index({1000, 3});
   index.resume(from, 10);
+  EXPECT_FALSE(index.falls_short_of(update_of(1, 10), 1));
+  from.clear_young_hashes();
+  certifier without_hashes({1000, 3});
+  without_hashes.resume(from, 10);
+  EXPECT_TRUE(without_hashes.falls_short_of(update_of(1, 10), 1));
   EXPECT_EQ(index.judge(11, 1, update_of(1, 10)).what, verdict::passed);
   EXPECT_EQ(index.known_after(), 8U);
 }
