@@ -43,6 +43,7 @@ void lag::measure(bool is_waiting, sequence_t first_open) {
     lags_until_ = {};
   else if (is_over || (my_.now < lags_until_ && behind_ > limit / 4))
     lags_until_ = my_.now + limit;
+  is_outrun_ = my_.now < lags_until_ && (is_outrun_ || (is_over && is_another_near()));
 
   if (std::exchange(first_open_, first_open) != first_open || !is_waiting || !my_.primary.is_primary() ||
       waits_since_ == time_point{})
@@ -65,8 +66,8 @@ bool lag::is_near(const member& m) const {
          milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
 }
 
-bool lag::steps_back() const {
-  return my_.now < lags_until_ && my_.views.committed &&
+bool lag::is_another_near() const {
+  return my_.views.committed &&
          std::ranges::any_of(my_.views.committed->members, [this](const member& m) { return is_near(m); });
 }
 

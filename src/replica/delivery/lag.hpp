@@ -22,7 +22,7 @@ class lag {
   [[nodiscard]] const member_delays& own() const { return own_; }
   [[nodiscard]] const member_delays& of(const peer& p) const { return others_[p]; }
   /// This member lags, and clients are better off at another one.
-  [[nodiscard]] bool steps_back() const;
+  [[nodiscard]] bool steps_back() const { return is_outrun_ && is_another_near(); }
   /// How far the application has come for flow control: see `application_progress::paces_senders`.
   [[nodiscard]] position_t paced_by() const;
 
@@ -34,6 +34,7 @@ class lag {
   };
   [[nodiscard]] duration age_of_backlog();
   [[nodiscard]] bool is_near(const member& m) const;
+  [[nodiscard]] bool is_another_near() const;
 
   const member_state& my_;
 
@@ -41,6 +42,7 @@ class lag {
   std::deque<mark> marks_;
   duration behind_{};
   time_point lags_until_{};
+  bool is_outrun_ = false;  ///< another member was near while this one was beyond the limit
   sequence_t first_open_ = 0;
   time_point waits_since_{};
   member_delays own_;

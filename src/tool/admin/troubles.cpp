@@ -24,7 +24,9 @@ std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::
     troubles.push_back({kind::catching_up, "is catching up"});
   if (member.state->is_behind)
     troubles.push_back({kind::application_behind,
-                        "its application is " + mebibytes(member.state->backlog_bytes) + " behind"});
+                        member.state->backlog_bytes == 0
+                            ? "its application is behind"
+                            : "its application is " + mebibytes(member.state->backlog_bytes) + " behind"});
   if (member.state->is_silent) return troubles;  // the rest is what it said before
   if (member.state->is_lagging)
     troubles.push_back(

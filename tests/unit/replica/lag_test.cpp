@@ -59,6 +59,12 @@ TEST_F(Lag, NobodyStepsBackWhenAllFallBehindTogether) {
     EXPECT_FALSE(steps_back(a) || steps_back(b) || steps_back(c));
   }
   EXPECT_TRUE(seen_by_a(b).is_lagging);
+  write_for(500ms, {b, c});
+  for (int i = 0; i < 50; ++i) {
+    write_for(100ms, {});
+    EXPECT_FALSE(steps_back(a) || steps_back(b) || steps_back(c))
+        << "nor when one has caught up a little earlier";
+  }
 }
 
 TEST_F(Lag, NobodyStepsBackForAMemberThatTakesNoClients) {
