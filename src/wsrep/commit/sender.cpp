@@ -89,8 +89,8 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
         const std::lock_guard hold(mutex_);
         waiting_[number] = {one, os::now()};
       }
-      const auto ticket =
-          broadcast(*group, one->content, number, one->flags == 0 ? nullptr : &one->is_aborted);
+      const bool is_echo = one->flags == 0 && !one->has_parts;  // a part in the middle has no flags either
+      const auto ticket = broadcast(*group, one->content, number, is_echo ? nullptr : &one->is_aborted);
       if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile
