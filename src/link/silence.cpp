@@ -18,7 +18,7 @@ std::string words_for(const silence& peer) {
   if (!peer.is_securing && peer.is_encrypted) return stage;
   const bool has_only_looked = peer.is_cut && peer.is_accepted && !peer.has_heard;
   return stage + (has_only_looked ? " (it said nothing: a port scan or a health check?)"
-                                  : " (is socket.ssl the same there?)");
+                                  : " (has it stopped, or is socket.ssl not the same there?)");
 }
 
 }  // namespace hauberk::link

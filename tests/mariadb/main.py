@@ -11,6 +11,7 @@ import faults.exports
 import faults.forcing
 import faults.gtids
 import faults.positions
+import faults.schema_changes
 import faults.settings
 import faults.sources
 from booted import command as booted

@@ -14,6 +14,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
+/// A change of the schema may wait for the LOCK TABLES of the very client that waits for it.
+constexpr auto refused_wait_max = 30s;
+
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
 
 /// The data are events of the binary log, each with its type at byte 4 and its length at byte 9. Rows alone
@@ -249,9 +252,12 @@ void clients::release(abi::handle& handle) {
   std::unique_lock hold(one->mutex);
   if (one->end == fate::open) one->is_given_up = true;
   const bool has_passed = one->end == fate::passed;
+  const bool is_refused = one->end == fate::refused && !one->has_parts;
   hold.unlock();
   // The server has dropped the table again, and has not synced that: a power cut would bring half of it back.
   if (!has_passed && one->creates_table) of_.folder.sync_or_fail();
+  // Until what it has met is committed here, another try would be refused, too.
+  if (is_refused) of_.committed.wait(one->at - 1, nullptr, os::now() + refused_wait_max);
   if (!has_passed) return;
   if (one->creates_table) {  // its client hears nothing before the tables have its position
     one->released.put(true);
