@@ -25,6 +25,16 @@ view view_at(const engine::byte_stream& source) {
   return made;
 }
 
+// The history file saves such commits later, but it may be damaged or gone.
+void tell_loss(const replica::view& by, const recovered_position& has, const base::logger& words) {
+  const position_t shared = by.shares(has);
+  if (!by.keepers.is_on() || shared == 0 || shared >= has.position) return;
+  words(base::level::error, "the state of this node goes up to position " + std::to_string(has.position) +
+                                " of history " + to_string(has.history) +
+                                ", and its group has that only up to " + std::to_string(shared) +
+                                ". The rest may have been acknowledged, and a copy now replaces it");
+}
+
 engine::donor_wishes wishes_of(const host& hooks) {
   engine::donor_wishes wishes{hooks.donors, {}, {}};
   if (!hooks.choose_donors) return wishes;
@@ -118,6 +128,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const auto told = wire::view_from((*source)->view());
     if (const std::string why = told ? (*guest)->refusal_of_copy(**told) : ""; !why.empty())
       return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
+    if (told && who.has && tries == 1) tell_loss(**told, *who.has, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;

@@ -1,6 +1,7 @@
 // A durable group with a bad disk, with a restored folder, and with an operator who forces it.
 #include <fstream>
 #include <iterator>
+#include <thread>
 
 #include "engine/history_file/history_disk.hpp"
 #include "history/ring.hpp"
@@ -107,6 +108,22 @@ TEST_F(GroupDamage, TheScrubFindsDamageAndTheOthersRepairIt) {
   expect_messages("db3", all);
 }
 
+TEST_F(GroupDamage, AFileWithADamagedFirstPageIsReplaced) {
+  form({"db1", "db2", "db3"});
+  for (const std::string& damage : {std::string(4096, '\0'), std::string(4096, 'x'),
+                                    std::string("hauberk history 2\n") + std::string(30, 'x')}) {
+    ASSERT_TRUE(has_keepers(3));
+    (void)write("db1", 1);
+    at("db2")->isolate();
+    nodes_.erase("db2");
+    std::fstream(file_of("db2"), std::ios::in | std::ios::out | std::ios::binary) << damage;
+    restart("db2");
+    ASSERT_TRUE(at("db2").log().wait_members({"db1", "db2", "db3"}));
+    EXPECT_TRUE(bytes_in(folder_ + "/db2/damaged.hauberk.history").starts_with(damage));
+  }
+  EXPECT_TRUE(has_keepers(3));
+}
+
 TEST_F(GroupDamage, AStateThatIsAheadOfAllFilesGoesOn) {
   form({"db1"});
   ASSERT_TRUE(has_keepers(1));
@@ -129,6 +146,49 @@ TEST_F(GroupDamage, WhatForceLeavesOutIsSaved) {
   ASSERT_TRUE(at("db3").log().wait_members({"db3"}));
   restart("db1");
   EXPECT_EQ(count_messages(lost_at("db1")), 10U);
+}
+
+TEST_F(GroupDamage, ALostFileNamesTheHistoryOfItsEntries) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  crash_all();
+  for (const char* name : {"db1", "db2", "db3"}) restart(name);
+  ASSERT_TRUE(at("db3").log().wait_members({"db1", "db2", "db3"}) && has_keepers(3));
+  (void)write("db3", 1);
+  ASSERT_TRUE(eventually([&] { return count_messages(file_of("db3")) == 1; }));
+  const uuid reformed = at("db3").log().views().back().history;
+  at("db3")->isolate();
+  nodes_.erase("db3");
+  (void)write("db1", 2);
+  crash_all();
+  restart("db3", "pc.bootstrap=force");
+  ASSERT_TRUE(at("db3").log().wait_members({"db3"}));
+  restart("db1");
+  const auto disk = engine::history_disk::open_to_read(lost_at("db1"));
+  ASSERT_TRUE(disk);
+  EXPECT_EQ(history::ring(**disk).history(), reformed);
+}
+
+TEST_F(GroupDamage, AStateThatForceLeavesOutIsNotReplacedInSilence) {
+  const position_t last = write_without_db3().back().position;
+  crash_all();
+  std::filesystem::resize_file(file_of("db1"), 20'000);
+  auto forced = join(options("db3", options_of("db3") + "; pc.bootstrap=force"), std::nullopt);
+  ASSERT_TRUE(forced) << forced.error().text;
+  peers_ = "127.0.0.1:" + std::to_string(forced->port());
+  const std::jthread giving([&] {
+    while (auto one = forced->receive(patience))
+      if (auto* request = std::get_if<state_request>(&*one)) return void(request->to.finish(patience));
+  });
+  host hooks = words_.hooks("db1");
+  hooks.take_state = [](stream& from, const recovered_position& at) -> result<recovered_position> {
+    std::array<std::byte, 1> none{};
+    EXPECT_TRUE(from.read(none, patience));
+    return at;
+  };
+  EXPECT_TRUE(group::join(config::parse(options("db1", options_of("db1"))).value(),
+                          recovered_position{line_, last}, std::move(hooks)));
+  EXPECT_TRUE(has_said("db1 0 the state of this node goes up to position " + std::to_string(last)));
 }
 
 TEST_F(GroupDamage, WhatARestoredKeeperHasOutvotedIsSavedUnderItsKey) {

@@ -130,6 +130,13 @@ TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {
                              "gcache.dir=" + std::string(dir_ / "n2")});
   EXPECT_EQ(missing.code, 3) << missing.out;
   EXPECT_THAT(missing.err, HasSubstr("n2/hauberk.history"));
+
+  // With era 0 it would rank below a node that has much less.
+  std::filesystem::resize_file(file, 20'000);
+  const said cut = tool({"position", "--config", config(0), "--recovered", further});
+  EXPECT_EQ(cut.code, 3);
+  EXPECT_THAT(cut.out, testing::AllOf(HasSubstr("era       not known"), HasSubstr(further)));
+  EXPECT_THAT(cut.err, HasSubstr("may have the newest data"));
 }
 
 }  // namespace

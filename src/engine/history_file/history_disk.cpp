@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <random>
 #include <string_view>
 #include <utility>
@@ -74,6 +75,24 @@ result<std::unique_ptr<history_disk>> history_disk::open_to_read(const std::stri
   const auto size = static_cast<std::uint64_t>(about.st_size);
   made->bytes_ = size - std::min(size, first_page_bytes);
   return made;
+}
+
+bool history_disk::has_damaged_first_page(const std::string& path) {
+  using history::two_copies;
+  std::error_code unknown;
+  if (!std::filesystem::is_regular_file(path, unknown)) return false;
+  std::string bytes(first_page_bytes + two_copies::of_proof.end(), '\0');
+  if (std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes)).gcount() == 0) return false;
+  if (bytes.starts_with(kind)) return bytes.starts_with(std::string(kind).append(format_2));
+  if (bytes.find_first_not_of('\0') >= first_page_bytes) return true;
+  const auto has_copy = [&](const two_copies::place& of) {
+    const auto is_at = [&](std::uint64_t at) {
+      return history::parse_block_head(std::as_bytes(std::span(bytes)).subspan(first_page_bytes + at), 0,
+                                       of.id);
+    };
+    return is_at(of.at) || is_at(of.at + of.copy_bytes);
+  };
+  return has_copy(two_copies::of_label) || has_copy(two_copies::of_proof);
 }
 
 history_disk::~history_disk() {

@@ -27,6 +27,8 @@ class history_disk final : public history::disk {
   /// To look at it: whatever is written is passed over, and a node may be using it (`is_in_use`). Errors: as
   /// above.
   static result<std::unique_ptr<history_disk>> open_to_read(const std::string& path);
+  /// Of a file that `open` has refused: it is a history file all the same, and of no newer format.
+  [[nodiscard]] static bool has_damaged_first_page(const std::string& path);
   ~history_disk() override;
 
   /// For the ring.

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <chrono>
+#include <cstdio>
 #include <filesystem>
 #include <utility>
 
@@ -76,13 +77,17 @@ result<void> copy_entries(const history::ring& from, position_t first, history::
                           const base::logger& log) {
   for (position_t next = first; next != 0 && next <= from.last();) {
     history::ring::cursor records = from.read(next);
-    to.clear(records.history());
-    while (next <= from.last()) {
+    for (bool is_first = true; next <= from.last(); is_first = false) {
       auto read = records.next();
       if (!read && read.error().code == errc::bad_file) return read.error();
       std::optional<replica::past> record = read ? std::move(*read) : std::nullopt;
       if (!record) break;
-      if (record->first() < next) record = record->from(next);
+      uuid before = records.history();
+      if (record->first() < next) {
+        before = record->until(next - 1).history_after(before);
+        record = record->from(next);
+      }
+      if (is_first) to.clear(before);
       next = record->last() + 1;
       if (auto done = to.append(std::move(*record)); !done) return done;
     }
@@ -154,6 +159,20 @@ result<void> check_clear_file(const std::string& path, const std::string& key) {
           "', or name a new copy of that key, and start this node again. Otherwise remove the history file");
 }
 
+// The first page has the size of the segments and the keys, so the rest cannot be read without it. The new
+// name ends as the old one does, which the scripts that copy a database leave alone.
+result<std::unique_ptr<history_disk>> open_or_replace(const settings& node) {
+  const std::filesystem::path path = node.history_file;
+  auto file = history_disk::open(path, node.history_bytes);
+  if (file || file.error().code != errc::refused || !history_disk::has_damaged_first_page(path)) return file;
+  const std::filesystem::path aside = path.parent_path() / ("damaged." + path.filename().string());
+  if (std::rename(path.c_str(), aside.c_str()) != 0) return file;
+  node.log(base::level::warning, "the first page of the history file " + path.string() +
+                                     " is damaged: check its disk. That file is now " + aside.string() +
+                                     ", and a new one gets the entries from the other nodes");
+  return history_disk::open(path, node.history_bytes);
+}
+
 }  // namespace
 
 result<std::vector<std::string>> check_history_keys(const std::string& path, const encryption_options& keys) {
@@ -174,7 +193,7 @@ result<void> prepare_history(const settings& node) {
   if (node.is_guest) return {};
   for (const std::string& line : *warnings) node.log(base::level::warning, line);
   if (!node.encryption.is_on && ::access(path.c_str(), F_OK) != 0) return {};
-  const auto opened = history_disk::open(path, node.history_bytes);
+  const auto opened = open_or_replace(node);
   if (!opened) return {};
   history_disk& file = **opened;
   ::unlink(new_path_of(path).c_str());  // of a start that was interrupted
@@ -203,7 +222,7 @@ result<void> prepare_history(const settings& node) {
 }
 
 result<std::unique_ptr<history_disk>> open_history(const settings& node, const encryption_options& keys) {
-  auto file = history_disk::open(node.history_file, node.history_bytes);
+  auto file = open_or_replace(node);
   if (!file) return file;
   if (const auto found = unlock(file->get(), node.history_file, keys); !found) return found.error();
   if (keys.is_on && !(*file)->is_encrypted())

@@ -21,6 +21,7 @@ struct reach {
   recovered_position at;
   std::uint64_t era = 0;  ///< 0: the group is not durable
   position_t lost_upto = 0;
+  bool is_damaged = false;
 };
 
 /// `mariadbd --wsrep-recover` adds a GTID behind a comma.
@@ -51,12 +52,12 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
       kept.can_claim() && state.history != all.history() && kept.newest().goes_on_from(state.history);
   const bool has_more =
       state.history == all.history() ? state.position > all.last() : !state.history.is_nil() && !is_older;
-  return reach{has_more ? state : recovered_position{all.history(), all.last()}, kept.era(),
-               kept.lost.second};
+  return reach{has_more ? state : recovered_position{all.history(), all.last()}, kept.era(), kept.lost.second,
+               all.is_end_damaged() || kept.is_damaged()};
 }
 
-void print(const reach& found, bool knows_state) {
-  std::cout << "era       " << found.era << "\n"
+void print(const reach& found, bool knows_state, bool knows_era) {
+  std::cout << "era       " << (knows_era ? std::to_string(found.era) : "not known") << "\n"
             << "position  " << to_string(found.at.history) << ":" << found.at.position << "\n";
   if (found.lost_upto != 0)
     std::cout << "damage    the history file had positions up to " << found.lost_upto
@@ -84,6 +85,7 @@ int run_position(const position_request& what) {
   const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state);
   if (!found) return words.said(bad_material, found.error().text);
+  const bool knows_era = found->era != 0 || (!found->is_damaged && *options->get("pc.durable") != "yes");
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},
                                         {"history", to_string(found->at.history)},
@@ -91,8 +93,13 @@ int run_position(const position_request& what) {
                                         {"lost_upto", found->lost_upto}}
               << "\n";
   else
-    print(*found, !what.recovered.empty());
-  return done;
+    print(*found, !what.recovered.empty(), knows_era);
+  if (knows_era) return done;
+  return words.said(
+      bad_material,
+      "the history file does not know its era: it is damaged, new, or not yet durable. This node "
+      "may have the newest data all the same: it has if its position is higher than that of the "
+      "best other node, with the same UUID");
 }
 
 }  // namespace hauberk::tool
