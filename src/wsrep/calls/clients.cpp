@@ -212,6 +212,8 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   const bool is_in_turn = one->creates_table
                               ? begin_creation(at, &one->is_aborted)
                               : of_.committed.wait(at - 1, &one->is_aborted) == gate::end::passed;
+  if (is_in_turn && one->source && (one->flags & abi::ends) != 0)
+    of_.keep(&folder_state::pass_change_of_source);
   const std::lock_guard hold(one->mutex);
   if (is_in_turn && !one->is_aborted) {
     one->is_committing = true;

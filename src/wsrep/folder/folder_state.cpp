@@ -172,6 +172,10 @@ bool folder_state::end_change() {
   return save();
 }
 
+bool folder_state::pass_change_of_source() {
+  return is_changing_ || !std::exchange(now_.is_change_of_source, false) || save();
+}
+
 bool folder_state::end_aftermath() {
   if (aftermaths_ == 1 && !disk_.sync()) return false;
   --aftermaths_;

@@ -121,6 +121,8 @@ class folder_state {
   [[nodiscard]] bool begin_change(position_t at, bool is_of_source = false);
   [[nodiscard]] bool begin_vote(position_t at);
   [[nodiscard]] bool end_change();
+  /// It is the turn of a source's transaction, whose GTID lies behind that of any change from there.
+  [[nodiscard]] bool pass_change_of_source();
   /// Keeps the doubt of a change beyond its end, while others begin and end.
   void begin_aftermath() noexcept { ++aftermaths_; }
   [[nodiscard]] bool end_aftermath();

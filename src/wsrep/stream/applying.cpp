@@ -55,6 +55,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   }
   if (at.has_failed() || (is_change && !at.begin_change(set.at, set.source.has_value())))
     return at.lose(set.at);
+  if (set.source && !at.keep(&folder_state::pass_change_of_source)) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;

@@ -166,6 +166,13 @@ def cut_in_ddl(cluster, given):
         cluster.wait_synced()
         add(source, 1)
         await_equal(cluster, source)
+    with step("and if all have, right after the source's next transaction"):
+        source.query("CREATE TABLE e.d (id INT PRIMARY KEY)")
+        add(source, 1)
+        await_equal(cluster, source)
+        crash_all(cluster)
+        add(source, 1)
+        await_equal(cluster, source)
     with step("it says why it stays stopped if all have"):
         before = source.value("SELECT @@gtid_binlog_pos")
         alter("y")
