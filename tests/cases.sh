@@ -10,7 +10,7 @@ cases=${HAUBERK_CASES:-../shared/cases}
 [ -d "$cases" ] || { echo "cases: there is no folder $cases"; exit 77; }
 cases=$(realpath "$cases")
 tests/mariadb/install.sh mariadb-server mariadb-backup galera-4 galera-arbitrator-4 rsync socat pv nftables iproute2 \
-  e2fsprogs faketime mydumper
+  e2fsprogs faketime mydumper python3-pymysql
 
 folder=$cases/$kind programs=("$build/bin/hauberk")
 [ "$kind" != tool ] || folder=$cases
