@@ -39,7 +39,7 @@ def alter_under_lock(cluster, given):
             client.query("SET SESSION wsrep_retry_autocommit=0")
             client.query(f"LOCK TABLES {TABLE} WRITE")
             first.query(f"ALTER TABLE {TABLE} ADD late INT")
-            wait("the change waits at n2", lambda: "metadata lock" in str(second.query("SHOW PROCESSLIST")), 10)
+            wait("it waits at n2", lambda: "metadata lock" in str(second.query("SHOW PROCESSLIST")), 10)
         with step("its insert is refused, so that it can unlock"):
             code = answer(client, f"INSERT INTO {TABLE} (writer, number) VALUES (0, 0)")
             demand(f"it is told of a deadlock, not {code or 'OK'}", code == DEADLOCK)
