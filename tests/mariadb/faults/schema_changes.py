@@ -26,7 +26,7 @@ def alter_under_inserts(cluster, given):
                         one.wait_more(5)
                 count = deadlocks(writers) - before
                 now.note(f"{count} deadlocks")
-                # Each change meets three inserts. With Galera's provider, too, a few are aborted twice.
+                # Each change meets three inserts. One that is aborted before it is sent may fail twice.
                 demand(f"hardly an insert fails, and {count} did", count <= CHANGES // 5)
 
 
