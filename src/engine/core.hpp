@@ -111,7 +111,8 @@ class core final : private net::handler {
   void on_dial_failed(std::uint64_t dial, net::dial_failure why, std::string text) override;
   void tell(input one);
 
-  [[nodiscard]] bool open_history_file();
+  /// Whether there is one.
+  [[nodiscard]] result<bool> open_history_file();
   [[nodiscard]] bool is_state_restored(const recovered_position& state) const;
   /// Before this node begins a new history. Returns the last position that was delivered.
   position_t deliver_own_file(position_t after, position_t upto);

@@ -52,8 +52,9 @@ void reminders::handle_time(bool is_catching_up) {
     return settings_.log(
         base::level::warning,
         waited + "the history files of " + failed +
-            ", which cannot be written: see their logs. The group goes on by itself once their disks "
-            "have room and work");
+            ", which do not count: see their logs. The group goes on by itself once their disks "
+            "have room and work. If those files are lost, force a primary at the member with the newest "
+            "data");
   // The loss itself has been a warning.
   settings_.log(base::level::info,
                 waited + (lacks_quorum ? "a quorum" : "links with all members") + ": " +

@@ -118,7 +118,9 @@ result<void> core::start() {
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstrap;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
-  identity.catches_up = open_history_file();
+  const result<bool> has_file = open_history_file();
+  if (!has_file) return has_file.error();
+  identity.catches_up = *has_file;
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
@@ -157,12 +159,21 @@ result<void> core::start() {
   return {};
 }
 
-bool core::open_history_file() {
+result<bool> core::open_history_file() {
   const replica::record& known = kept_.saved().known;
   const bool is_open = past_.own.open(known.decided, kept_.history_end());
   if (known.given_up) past_.own.forget(known.shared_upto);
   if (!settings_.recovered || known.given_up) return is_open;
-  if (is_state_restored(*settings_.recovered)) past_.own.forget_behind_backup(settings_.recovered->position);
+  if (is_state_restored(*settings_.recovered)) {
+    if (settings_.is_restored && settings_.bootstrap && kept_.saved().had_restored_option)
+      return error(errc::bad_option,
+                   "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it "
+                   "would discard all behind position " +
+                       std::to_string(settings_.recovered->position) +
+                       ", which may have been acknowledged. If the data are a backup, move " +
+                       settings_.history_file + " away");
+    past_.own.forget_behind_backup(settings_.recovered->position);
+  }
   settings_.recovered = by_newer_name(past_.own, known.decided, *settings_.recovered);
   return is_open;
 }

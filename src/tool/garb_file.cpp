@@ -152,9 +152,9 @@ result<std::vector<base::options::assignment>> read_garb(std::string_view text, 
       {std::string(options::profile_key), std::string(options::server_profile)},
       nodes,
       group,
+      {"node.state_dir", arbitrator_folder},
       more,
       {"pc.arbitrator", "yes"},
-      {"node.state_dir", arbitrator_folder},
       {"gcache.dir", ""}};
 }
 

@@ -238,6 +238,38 @@ TEST_F(GroupDamage, ABackupIsNotReplayedOverIfTheOperatorSaysThatItIsOne) {
   EXPECT_EQ(count_messages(lost_at("db1")), 10U);
 }
 
+TEST_F(GroupDamage, ALeftOverRestoredOptionDiscardsNothing) {
+  common_ += "; pc.restored=yes";
+  const std::vector<seen_message> all = write_without_db3();
+  crash_all();
+  const recovered_position saved{line_, all[4].position};
+  const auto refused = join(options("db1", options_of("db1") + "; pc.bootstrap=force"), saved);
+  ASSERT_FALSE(refused);
+  EXPECT_THAT(refused.error().text, testing::HasSubstr("If it is left over, remove it"));
+  restart("db1", "pc.bootstrap=force; pc.restored=no", saved);
+  expect_messages("db1", {all.begin() + 5, all.end()});
+}
+
+TEST_F(GroupDamage, TheOldKeepersDoNotUndoARestoreAfterACrash) {
+  const std::vector<seen_message> all = write_without_db3();
+  crash_all();
+  std::filesystem::remove_all(folder_ + "/db3");
+  const recovered_position backup{line_, all[4].position};
+  restart("db3", "pc.bootstrap=yes; pc.restored=yes", backup);
+  ASSERT_TRUE(at("db3").log().wait_members({"db3"}) && has_keepers(1));
+  const std::vector<seen_message> newer = write("db3", 3);
+  const recovered_position begun{at("db3").log().views().back().history, newer.front().position - 1};
+  crash_all();
+  const std::string slow = "evs.suspect_timeout=2s; evs.inactive_timeout=4s";  // all start within that
+  for (const char* name : {"db1", "db2"}) restart(name, slow);
+  restart("db3", slow, begun);
+  ASSERT_TRUE(has_said("another line of this history could go on, at db3"));
+  ASSERT_TRUE(has_said("db3: waits, since a folder was restored"));
+  for (const auto& [name, one] : nodes_) EXPECT_TRUE(one->log().views().empty()) << name;
+  nodes_.erase("db1");
+  expect_messages("db3", newer);
+}
+
 TEST_F(GroupDamage, AStateThatIsOlderThanAllHistoriesThatViewsNameGoesOn) {
   common_ += "; evs.suspect_timeout=PT0.2S; evs.keepalive_period=PT0.02S";
   form({"db1"});

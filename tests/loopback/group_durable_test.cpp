@@ -51,10 +51,22 @@ TEST_F(GroupDurable, AFileWhoseSyncFailsStopsCountingUntilItsDiskWorks) {
   expect_messages("db3", all);
 }
 
+TEST_F(GroupDurable, AFileThatWasDeletedIsMadeAgainWithAllThatItHad) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  (void)write("db1", 5);
+  for (const std::string name : {"db2", "db3"}) std::filesystem::remove(file_of(name));
+  const std::vector<seen_message> all = write("db1", 5);
+  for (const std::string name : {"db2", "db3"}) EXPECT_TRUE(has_said(file_of(name) + " was deleted while"));
+  crash_all();
+  for (const char* name : {"db2", "db3"}) restart(name);
+  expect_messages("db3", all);
+}
+
 TEST_F(GroupDurable, AFileThatWasDeletedStopsCounting) {
   form({"db1", "db2", "db3"});
   ASSERT_TRUE(has_keepers(3));
-  for (const std::string name : {"db2", "db3"}) std::filesystem::remove(file_of(name));
+  for (const std::string name : {"db2", "db3"}) std::filesystem::remove_all(folder_ + "/" + name);
   at("db1").send("on one disk only");
   EXPECT_TRUE(has_said(file_of("db2") + " was deleted"));
   EXPECT_TRUE(at("db1").log().wait_not_primary());

@@ -33,6 +33,11 @@ TEST(GarbFile, MeansTheSameHoweverItIsTyped) {
         << text;
 }
 
+TEST(GarbFile, MayNameTheStateFolder) {
+  EXPECT_EQ(garb_settings("GALERA_NODES=a\nGALERA_GROUP=g\nGALERA_OPTIONS='node.state_dir=/srv/own'"),
+            "g|a|1|/srv/own");
+}
+
 TEST(GarbFile, IsRefusedWithItsTrueCause) {
   std::string doubling = "GALERA_GROUP=g\nA=aaaaaaaa\n";
   for (int i = 0; i < 64; ++i) doubling += "A=$A$A\n";

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <sys/file.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/uio.h>
@@ -187,7 +188,7 @@ void history_disk::wipe() {
     const auto count = static_cast<std::size_t>(std::min<off_t>(std::ssize(zeros), about.st_size - at));
     if (!write_all(file_, std::span(zeros).first(count), at)) break;
   }
-  (void)sync();
+  (void)::fdatasync(file_);
 }
 
 result<void> history_disk::fit(std::uint64_t bytes) {
@@ -322,13 +323,34 @@ result<void> history_disk::sync() {
   if (sync_failure_) return *sync_failure_;
   if (is_to_read_) return {};
   const bool is_synced = ::fdatasync(file_) == 0;
-  if (is_synced && !is_deleted(file_)) return {};
+  if (is_synced && (!is_deleted(file_) || put_back())) return {};
   const error why =
       is_synced ? error(errc::bad_file, "the history file " + path_ + " was deleted") : trouble("sync");
   sync_failure_ = why;
   // The system may keep pages that it could not write, and the next process would take them for synced.
   (void)::posix_fadvise(file_, 0, 0, POSIX_FADV_DONTNEED);
   return why;
+}
+
+// The open file still has every entry and promise. Whatever has taken its name meanwhile is left alone.
+bool history_disk::put_back() {
+  struct stat about {};
+  if (::lstat(path_.c_str(), &about) == 0 || ::fstat(file_, &about) != 0) return false;
+  const auto free = room(last_bytes);
+  if (!free || *free < 2 * size_) return false;
+  const std::string draft = path_ + ".new";
+  const int copy = ::open(draft.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+  if (copy < 0) return false;
+  off_t copied = 0;
+  while (copied<about.st_size&& ::sendfile(copy, file_, &copied, 1U << 30U)> 0) continue;
+  const bool is_back = copied == about.st_size && ::flock(copy, LOCK_EX | LOCK_NB) == 0 &&
+                       ::fsync(copy) == 0 &&
+                       ::renameat2(AT_FDCWD, draft.c_str(), AT_FDCWD, path_.c_str(), RENAME_NOREPLACE) == 0 &&
+                       ::dup3(copy, file_, O_CLOEXEC) >= 0 && sync_folder();
+  ::close(copy);
+  ::unlink(draft.c_str());
+  if (is_back && on_put_back) on_put_back();
+  return is_back;
 }
 
 error history_disk::trouble(const char* doing) const {

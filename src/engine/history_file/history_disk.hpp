@@ -7,6 +7,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -48,6 +49,8 @@ class history_disk final : public history::disk {
   result<void> rename(const std::string& path);
   /// Overwrites a file that has lost its name, as far as that is possible.
   void wipe();
+  /// `sync` calls it when it has made the file again, since that was deleted.
+  std::function<void()> on_put_back;
 
   result<void> read(std::uint64_t at, std::span<std::byte> into) override;
   result<void> write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) override;
@@ -67,6 +70,7 @@ class history_disk final : public history::disk {
   [[nodiscard]] result<void> read_version_2(const std::string& page);
   [[nodiscard]] result<void> write_synced(std::uint64_t at, std::span<const std::byte> bytes);
   [[nodiscard]] result<void> sync_folder() const;
+  [[nodiscard]] bool put_back();
   [[nodiscard]] result<void> fit(std::uint64_t bytes);
   [[nodiscard]] error trouble(const char* doing) const;
   /// Of the volume, for this file, if so much stays free.

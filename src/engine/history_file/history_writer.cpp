@@ -42,6 +42,10 @@ result<void> history_writer::open_ring() {
   if (!disk) return disk.error();
   disk_ = std::move(*disk);
   ring_.emplace(*disk_, disk_->bytes());
+  disk_->on_put_back = [this] {
+    settings_.log(base::level::warning, "the history file " + settings_.history_file +
+                                            " was deleted while it was in use. This node has made it again");
+  };
   keeper_.emplace(*ring_, history_batch_bytes(settings_));
   if (ring_->is_end_damaged())
     settings_.log(

@@ -58,6 +58,7 @@ void kept_state::forget_departure() {
 
 void kept_state::save_views(replica::persist what, const guard& by) {
   saved_.known = std::move(what.what);
+  saved_.had_restored_option = settings_.is_restored;
   forget_departure();
   keep_anchors(by);
   newest_ = what.number;

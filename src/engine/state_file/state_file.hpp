@@ -36,6 +36,7 @@ struct saved_state {
   /// this node was down is known again.
   std::vector<base::anchor_id> anchors{};
   std::vector<base::anchor_id> dropped{};  ///< the group has taken them out, and they are on file here
+  bool had_restored_option = false;        ///< the process that wrote `known` ran with `pc.restored=yes`
 
   bool operator==(const saved_state&) const = default;
 };

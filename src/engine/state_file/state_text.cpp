@@ -217,6 +217,7 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "seen") return from.read(known.line.seen);
   if (key == "given_up") return from.read(known.given_up.emplace());
   if (key == "safe_to_bootstrap") return from.read(what.is_safe);
+  if (key == "restored_option") return from.read(what.had_restored_option);
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
   if (key == "anchor") return read_anchor(from, what.anchors);
@@ -260,6 +261,7 @@ std::string state_text(const state_slot& from) {
   to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
   to.line("left_at", from.what.left_at);
   to.line("last_message", from.what.last_message);
+  if (from.what.had_restored_option) to.line("restored_option", 1);
   to.anchors("anchor", from.what.anchors);
   to.anchors("dropped_anchor", from.what.dropped);
   return to.text + "sha256=" + tls::sha256_hex(to.text) + "\n";

@@ -39,11 +39,45 @@ assembly::one nearest_source(const member_state& my, const file_assembly& those,
   return is_as_good ? *other : found;
 }
 
+/// Both stem from one history and share no launch: one of them has begun from a backup without a state file.
+bool are_launched_apart(const record& one, const record& other) {
+  const std::vector<launch>&its = one.line.launches, &others = other.line.launches;
+  if (one.is_empty() || other.is_empty() || its.empty() || others.empty()) return false;
+  const view &a = *one.newest(), &b = *other.newest();
+  return (a.root == b.root || a.goes_on_from(b.root) || b.goes_on_from(a.root)) &&
+         std::ranges::find_first_of(its, others) == its.end();
+}
+
+/// Why a node with this record may not go on (DURABLE 18); empty if it may.
+std::string rivalry(const record& mine, std::vector<assembly::one> theirs) {
+  std::erase_if(theirs, [&](const assembly::one& c) {
+    return !are_launched_apart(mine, c.said->known) && !mine.is_rival_of(c.said->known);
+  });
+  const auto is_later = [&](const assembly::one& c) {
+    return are_launched_apart(mine, c.said->known) &&
+           c.said->known.line.launches.front().behind > mine.line.launches.front().behind;
+  };
+  const file_assembly those(theirs);
+  if (!those.is_durable() || !(those.has_quorum() || std::ranges::any_of(theirs, is_later))) return {};
+  std::vector<std::string_view> names(theirs.size());
+  std::ranges::transform(theirs, names.begin(), &assembly::one::name);
+  return "waits, since a folder was restored and another line of this history could go on, at " +
+         base::join(names, ", ") +
+         ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
+         "data";
+}
+
+std::vector<assembly::one> launched_with(const record& mine, std::vector<assembly::one> all) {
+  std::erase_if(all, [&](const assembly::one& c) { return are_launched_apart(mine, c.said->known); });
+  return all;
+}
+
 }  // namespace
 
 refounding::decision refounding::consider() {
   if (plan_) return {.is_durable = true};
-  const file_assembly those(those_in_reach(my_, claims_.all(claims_.mine())));
+  const std::vector<assembly::one> all = those_in_reach(my_, claims_.all(claims_.mine()));
+  const file_assembly those(is_insisting_ ? all : launched_with(claims_.mine().known, all));
   if (!those.is_durable() && !is_insisting_) return {};
   const auto is_in_group = [&](const auto& one) {  // a primary one, or it will claim soon
     return is_in_reach(my_, one.second) && claims_.of(one.second) == nullptr && !one.second.history.is_nil();
@@ -60,7 +94,11 @@ refounding::decision refounding::consider() {
   const time_point leases_end = std::max(joining_.began_at(), seat_ended_at_) + my_.settings.lease_max();
   if (my_.now < std::max(leases_end, plans_at_) || storing_.is_busy()) return {.is_durable = true};
   if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
-  if (is_anybody_seated() || !are_members_back(those)) return {.is_durable = true};
+  if (is_anybody_to_claim() || !are_members_back(those)) return {.is_durable = true};
+  if (const std::string why = rivalry(claims_.mine().known, all); !why.empty()) {
+    out_.say_often(why);
+    return {.is_durable = true};
+  }
   const file_assembly::one* founder = those.founder();
   if (founder == nullptr) say_waiting(those.lacking_founder());
   if (founder != nullptr && founder->process == my_.self.process)
@@ -84,13 +122,15 @@ next_step refounding::consider_seat(const file_assembly& those) {
   return step::end_seat{};
 }
 
-// Not for ever: such a node may not see the quorum that is seen here.
-bool refounding::is_anybody_seated() const {
-  const auto is_seated = [&](const auto& one) {
-    return is_in_reach(my_, one.second) && !one.second.history.is_nil();
-  };
-  return my_.now < quorum_since_ + 3 * my_.settings.inactive_timeout &&
-         std::ranges::any_of(my_.peers, is_seated);
+// One that has a seat, or has only just started. Not for ever: such a node may not see the quorum that is
+// seen here, or be a guest.
+bool refounding::is_anybody_to_claim() const {
+  return std::ranges::any_of(my_.peers, [&](const auto& one) {
+    const peer& p = one.second;
+    if (!p.history.is_nil())
+      return is_in_reach(my_, p) && my_.now < quorum_since_ + 3 * my_.settings.inactive_timeout;
+    return p.is_up && claims_.of(p) == nullptr && my_.now < quorum_since_ + 2 * my_.settings.suspect_timeout;
+  });
 }
 
 // A member may have gone on without durability, and without the keepers.

@@ -50,7 +50,7 @@ class refounding {
 
  private:
   [[nodiscard]] next_step consider_seat(const file_assembly& those);
-  [[nodiscard]] bool is_anybody_seated() const;
+  [[nodiscard]] bool is_anybody_to_claim() const;
   [[nodiscard]] bool are_members_back(const file_assembly& those);
   void follow(const file_assembly& those);
   [[nodiscard]] bool lead(const file_assembly& those);

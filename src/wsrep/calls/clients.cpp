@@ -170,7 +170,10 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
       describe(*one, about);
       return one->is_aborted && is_whole ? abi::aborted : abi::ok;
     case fate::lost:
-      if (one->source) ++lost_of_source_;
+      if (one->source) {
+        ++lost_of_source_;
+        of_.source.note_lost(*one->source);
+      }
       if (one->is_aborted && is_whole) return abi::aborted;  // any error would become a deadlock
       if (is_whole && one->has_parts) of_.voided.note_unknown_end(one->id);
       of_.out.note_lapse();

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstring>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "base/format.hpp"
 #include "wsrep/os/files.hpp"
@@ -56,6 +57,31 @@ bool has_value(std::span<const char* const> connection, std::string_view wanted)
   return std::ranges::any_of(connection.subspan(1),
                              [&](const char* value) { return value != nullptr && value == wanted; });
 }
+
+bool goes_by_gtids(std::span<const char* const> connection) {
+  return has_value(connection, "Slave_Pos") || has_value(connection, "Current_Pos");
+}
+
+/// The names of those that no operator has stopped, and that have no Until_Condition, which a start drops.
+struct connections {
+  void look(const local_session& session) {
+    static_cast<void>(session.run("SHOW ALL SLAVES STATUS", [this](std::span<const char* const> row) {
+      constexpr std::size_t is_fetching = 12, is_applying = 13;  // Slave_IO_Running, Slave_SQL_Running
+      if (row.size() <= is_applying || row[is_fetching] == std::string_view("No") || !has_value(row, "None"))
+        return;
+      if (has_value(row, "Node has dropped from cluster")) without_quorum.emplace(row.front());
+      const auto rest = row.subspan(is_applying);
+      const auto last_errno = std::ranges::find_if(rest, [](const char* value) {  // behind the filters
+        return value != nullptr && *value != 0 && value[std::strspn(value, "0123456789")] == 0;
+      });
+      const bool has_failed = last_errno != rest.end() && **last_errno != '0';
+      if (goes_by_gtids(row) && (has_failed || row[is_applying] != std::string_view("No")))
+        by_gtids.emplace(row.front());
+    }));
+  }
+
+  std::set<std::string> without_quorum, by_gtids;
+};
 
 }  // namespace
 
@@ -139,7 +165,23 @@ bool source_position::record(const binlog_gtid& one, const std::function<bool()>
   note({one});
   end_doubt();
   if (engine != nullptr) names_.publish(*names_.state, row, &one, engine, nullptr);
+  if (was_lost(one)) {
+    has_stale_relay_log_ = true;
+    take_turn(false);
+  }
   return true;
+}
+
+void source_position::note_lost(const binlog_gtid& one) {
+  const std::lock_guard hold(mutex_);
+  binlog_gtid& last = lost_[one.origin.domain];
+  if (last.origin != one.origin || last.number < one.number) last = one;
+}
+
+bool source_position::was_lost(const binlog_gtid& one) {
+  const std::lock_guard hold(mutex_);
+  const auto found = lost_.find(one.origin.domain);
+  return found != lost_.end() && found->second.origin == one.origin && one.number <= found->second.number;
 }
 
 // The row with the highest number counts, and parallel workers have theirs already. So this one takes the
@@ -192,7 +234,11 @@ void source_position::release(const uuid& history) {
         "binary log. Check its tables, and set gtid_slave_pos to its GTID if it has and to the one before if "
         "not. Then start replication");
   const bool is_first = is_held_.exchange(false);
-  if ((!is_first && !has_followed_) || turns_++ != 0) return;
+  if (is_first || has_followed_) take_turn(is_first);
+}
+
+void source_position::take_turn(bool is_first) {
+  if (turns_++ != 0) return;
   starting_.reset();
   starting_.emplace([this, is_first] {
     if (is_first) {
@@ -213,30 +259,44 @@ void source_position::resume_replication() {
   const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
   if (is_ending_ || (is_shutting_down != nullptr && *is_shutting_down)) return;
   const local_session session(names_);
-  std::vector<std::string> stopped;
-  const auto note_stopped = [&](std::span<const char* const> connection) {
-    constexpr std::size_t is_fetching = 12;  // Slave_IO_Running: else an operator has stopped it
-    if (connection.size() > is_fetching && connection[is_fetching] != std::string_view("No") &&
-        has_value(connection, "Node has dropped from cluster") &&
-        has_value(connection, "None"))  // Until_Condition, which a start would drop
-      stopped.emplace_back(connection.front());
-  };
   const auto has = [&](std::string_view statement, std::string_view value) {
     bool is_so = false;
     return session.run(statement, [&](std::span<const char* const> row) { is_so = row.back() == value; }) &&
            is_so;
   };
+  if (!has("SELECT @@wsrep_restart_slave", "1")) return;
+  connections found;
+  found.look(session);
+  const bool is_stale = has_stale_relay_log_;
+  if (is_stale) {  // a thread that restarts by itself shows as stopped for a moment
+    os::sleep(50ms);
+    found.look(session);
+  }
   // Unless the server has been ready all the time, a thread that shows that error may be waiting to restart.
-  if (!has("SELECT @@wsrep_restart_slave", "1") || !session.run("SHOW ALL SLAVES STATUS", note_stopped) ||
-      !has("SHOW STATUS LIKE 'wsrep_ready'", "ON") || turns_ != 1)
-    return;
-  for (const std::string& name : stopped) {
-    host_.log(log_level::info, "starts replication again, which has stopped for lack of a quorum");
+  if (!has("SHOW STATUS LIKE 'wsrep_ready'", "ON") || turns_ != 1) return;
+  const auto run_for = [&](const std::string& name, std::initializer_list<const char*> statements) {
     std::string digits;
     for (const char one : name) digits += fmt::format("{:02x}", static_cast<unsigned char>(one));
     if (!session.run("SET default_master_connection = _utf8 x'" + digits + "'") ||
-        !session.run("START SLAVE SQL_THREAD"))
+        !std::ranges::all_of(statements, [&](const char* one) { return session.run(one); }))
       host_.log(log_level::error, "replication could not be started again: " + session.failure());
+  };
+  // Once both threads have stopped, MariaDB drops the relay log and fetches from `gtid_slave_pos`. STOP SLAVE
+  // would miss a thread that restarts by itself, and go on to use its freed session.
+  if (is_stale && !found.by_gtids.empty() && session.run("SET GLOBAL wsrep_restart_slave = OFF")) {
+    os::sleep(200ms);
+    for (const std::string& name : found.by_gtids) {
+      host_.log(log_level::info, "starts replication anew: its last transaction was committed after all");
+      run_for(name, {"STOP SLAVE", "START SLAVE"});
+      found.without_quorum.erase(name);
+    }
+    if (!session.run("SET GLOBAL wsrep_restart_slave = ON"))
+      host_.log(log_level::error, "wsrep_restart_slave could not be set to ON again: " + session.failure());
+  }
+  if (is_stale) has_stale_relay_log_ = turns_ != 1;
+  for (const std::string& name : found.without_quorum) {
+    host_.log(log_level::info, "starts replication again, which has stopped for lack of a quorum");
+    run_for(name, {"START SLAVE SQL_THREAD"});
   }
 }
 
@@ -245,8 +305,7 @@ void source_position::start_replication() {
   bool is_replica = false, goes_by_files = false;
   const bool is_known = session.run("SHOW ALL SLAVES STATUS", [&](std::span<const char* const> connection) {
     has_followed_ = is_replica = true;
-    goes_by_files =
-        goes_by_files || !(has_value(connection, "Slave_Pos") || has_value(connection, "Current_Pos"));
+    goes_by_files = goes_by_files || !goes_by_gtids(connection);
   });
   const bool has_stale_files = goes_by_files && has_crashed_;
   const auto note_row = [this](std::span<const char* const> row) {

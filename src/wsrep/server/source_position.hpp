@@ -29,6 +29,9 @@ class source_position {
   /// The tables have that transaction already. It says so in the log.
   [[nodiscard]] bool is_repeated(const binlog_gtid& one);
 
+  /// The replica's thread was told that it failed, but an applier may still commit it.
+  void note_lost(const binlog_gtid& one);
+
   /// False while a starting server has not read the position from its tables.
   [[nodiscard]] bool is_loaded() const;
   /// By an applier, outside of a transaction. `apply` runs behind the write to the tables, and before the
@@ -54,6 +57,9 @@ class source_position {
   };
 
   void end_doubt();
+  /// Has `starting_` start replication, or resume it.
+  void take_turn(bool is_first);
+  [[nodiscard]] bool was_lost(const binlog_gtid& one);
   void start_replication();
   void resume_replication();
   void note(const unseen& one);
@@ -67,7 +73,9 @@ class source_position {
     const void *domain = nullptr, *server = nullptr, *number = nullptr;
   } variables_;
   os::mutex mutex_;
-  std::map<std::uint32_t, unseen> unseen_;  ///< by domain; under `mutex_`
+  std::map<std::uint32_t, unseen> unseen_;        ///< by domain; under `mutex_`
+  std::map<std::uint32_t, binlog_gtid> lost_;     ///< the last, likewise
+  std::atomic<bool> has_stale_relay_log_{false};  ///< it goes on with a transaction that the tables have
   bool has_crashed_ = false;
   const std::string doubt_path_;
   uuid cut_in_;  ///< until it is Synced

@@ -136,6 +136,30 @@ def by_gtids(cluster, given):
         await_equal(cluster, source)
 
 
+@fault("source-unknown", "a replica goes on if its commit had an unknown"
+       " outcome, and took effect", **DURABLE)
+def unknown_outcome(cluster, given):
+    source = follow(cluster, "slave_pos")
+    first, *others = cluster.servers
+    first.query("SET GLOBAL wsrep_restart_slave = ON")
+    for count, text in enumerate((ADD, "INSERT INTO e.a VALUES (2, 0)"), 1):
+        with step(text), source.connect() as client:
+            for one in others:
+                one.freeze()
+            client.query(text)
+            wait("it refuses clients",
+                 lambda: first.status()["ready"] == "OFF", 60)
+            for one in others:
+                one.thaw()
+            cluster.wait_synced()
+            add(source, 3)
+            await_equal(cluster, source)
+            demand("it was committed after all",
+                   first.log().count("starts replication anew") >= count)
+            wait("the setting is as before",
+                 lambda: first.value("SELECT @@wsrep_restart_slave") == "1")
+
+
 @fault("source-ddl", "a replica stops if all crash during its source's DDL",
        **DURABLE)
 def cut_in_ddl(cluster, given):
