@@ -117,18 +117,27 @@ void sequencer::go_on() {
 void sequencer::judge_ahead() {
   if (newest_ - last_ > refusals_to_tell::told_max) return;
   sender_numbers senders = senders_;
+  const view* members = nullptr;
+  std::uint64_t admitting_view = 0;
+  const auto forget = [&](position_t at) {
+    certifier_.forget(at);
+    senders.forget();
+    senders.learn(*members);
+  };
   for (const kept& each : kept_) {
     const auto* const none = std::get_if<filler>(&each);
     const view* const then = none != nullptr && none->past ? &*none->past : std::get_if<view>(&each);
+    if (then != nullptr && then->primary) members = then;
     if (then != nullptr && then->primary && !then->joined.empty()) {
-      certifier_.forget(then->start);
-      senders.forget();
-      senders.learn(*then);
+      admitting_view = then->number;
+      forget(then->start);
     }
     const auto* const one = std::get_if<kept_message>(&each);
     received_set got;
     if (one == nullptr) continue;
-    if (!read(one->payload.bytes, got) || got.said.has_skip()) break;
+    if (!read(one->payload.bytes, got) || (got.said.has_skip() && admitting_view == 0)) break;
+    // The verdicts behind it serve only those that have followed that skip: this server would void it.
+    if (got.said.has_skip() && got.said.skip().view() == admitting_view) forget(one->at);
     if (got.is_note()) continue;
     const verdict made =
         certifier_.judge(one->at, senders.number_of(one->sender, got.said.lapses()), got.said).what;

@@ -121,6 +121,20 @@ TEST_F(Sequencer, cut_in_a_change_it_tells_the_verdicts_on_what_it_holds_back) {
   EXPECT_THAT(taken, IsEmpty());
 }
 
+TEST_F(Sequencer, cut_in_a_change_it_also_tells_the_verdicts_behind_a_skip) {
+  start_cut_in_change(11);
+  order.index().forget(10);
+  transaction();
+  const view before = admit("a", {"a"});
+  order.take(filler{before.start, std::make_shared<const view>(before)});
+  skip(11, 12, true);
+  transaction();
+  order.take(admit("me", {"a", "me"}));
+  pay();
+  EXPECT_EQ(paid.told_upto(), 14U);
+  EXPECT_THAT(paid.refused(), IsEmpty());
+}
+
 TEST_F(Sequencer, cut_in_a_change_and_without_an_index_it_goes_on_once_it_is_told) {
   start_cut_in_change(12);
   transaction();
