@@ -148,13 +148,17 @@ result<std::vector<base::options::assignment>> read_garb(std::string_view text, 
   nodes.key = "gmcast.peers";
   group.key = "group.name";
   more.key = base::options::provider_options;
+  std::string folder = arbitrator_folder;  // not Galera's base_dir, where the service may not write
+  if (const auto given = base::options::parse_provider_options(more))
+    for (const base::options::assignment& one : *given)
+      if (one.key == "node.state_dir") folder = one.value;
   return std::vector<base::options::assignment>{
       {std::string(options::profile_key), std::string(options::server_profile)},
       nodes,
       group,
-      {"node.state_dir", arbitrator_folder},
       more,
       {"pc.arbitrator", "yes"},
+      {"node.state_dir", folder},
       {"gcache.dir", ""}};
 }
 
