@@ -54,11 +54,14 @@ hauberk_room(engine ROOMS net history FACE metrics.hpp)
 hauberk_room(api ROOMS engine FACE *)
 # A file of its own in the archive: the provider's simulator defines `group` itself.
 set_source_files_properties(src/api/group.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-hauberk_room(capi LIBS Threads::Threads FACE *)  # sees the public headers alone, as any program does
+# These two see the public headers alone, as any program does.
+hauberk_room(machine LIBS OpenSSL::SSL OpenSSL::Crypto Threads::Threads FACE *)
+hauberk_room(capi LIBS Threads::Threads FACE *)
 target_compile_definitions(hauberk_capi PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
 # Beside the library: for the tool, the tests and the benches.
 hauberk_room(authority TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
 hauberk_room(inspection TOOL_ONLY ROOMS tls LIBS OpenSSL::SSL OpenSSL::Crypto)
+hauberk_room(bench TOOL_ONLY ROOMS link authority LIBS Threads::Threads)
 hauberk_edited_often(hauberk_replica hauberk_engine)
 hauberk_optimise_less(-O1 hauberk_authority hauberk_inspection)
 

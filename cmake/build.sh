@@ -21,7 +21,7 @@ for target in "${@:-all}"; do
     hauberk_static | hauberk_shared) parts+=(library) ;;
     hauberk_tool | replicated_map | shared_folder | provider_skeleton) parts+=(tool) ;;
     hauberk_wsrep) parts+=(provider) ;;
-    link_bench | micro_bench | group_bench | provider_bench | delay_line) parts+=(bench) ;;
+    link_bench | micro_bench | group_bench | provider_bench | service_bench | delay_line) parts+=(bench) ;;
     *) parts+=(tests) ;;
   esac
 done

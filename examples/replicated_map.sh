@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Three nodes with one map, asked in lines of text. One is killed in the middle of a client's work, and copies the
-# map when it comes back. Then all are killed, and two go on. At the end all have the same. What is missing is built
+# Three nodes with one map, asked in lines of text. One is killed in the middle of a client's work, and gets
+# what it missed when it comes back. Then all are killed, and two go on. At the end all have the same. What is missing is built
 # first.   examples/replicated_map.sh
 source "$(dirname "${BASH_SOURCE[0]}")/nodes.sh"
 prepare replicated_map
@@ -41,7 +41,7 @@ kill_hard one
 show two "$session/1 ADD visits 1"
 show two "$session/2 ADD visits 1"
 
-echo "== the killed node comes back after 1 MB of writes, and copies the map"
+echo "== the killed node comes back after 1 MB of writes"
 exec 3<>"/dev/tcp/127.0.0.1/${door_of[two]}"
 text=$(printf '%1000s' | tr ' ' x)
 for i in {1..1000}; do echo "SET key$i $text"; done >&3
@@ -49,7 +49,6 @@ for i in {1..1000}; do read -r answer <&3; [ "$answer" = OK ] || fail "key$i: $a
 exec 3>&-
 join one
 until_true says one '^clients'
-sed 's/^/  one:   /' "$work/one.out"
 show one "GET visits"
 
 echo "== all nodes are killed at once, and two come back: nothing is lost"

@@ -168,6 +168,7 @@ step simulator-provider "seeds hauberk_provider_sim --jobs $(nproc); seeds haube
 shares mutants 4 "tests/mutants.sh --share"
 step model "need spin; tests/model/check.sh"
 step history torn_history
+step service "need iproute2 nftables e2fsprogs; release hauberk_tool replicated_map; tests/examples/map_faults.py build/release --rounds 100"
 step rotation rotation
 step largest "HAUBERK_LARGEST_PAYLOAD=1 tests/run.sh -R TheLargestPayload"  # 2 GiB - 1, in 10 GiB of memory
 step sanitizers-address "HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address -L simulator"  # CI has the rest

@@ -2,6 +2,7 @@
 import argparse
 import functools
 import json
+import os
 import random
 import signal
 import statistics
@@ -23,7 +24,7 @@ def options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="bench/durable.sh",
                                      description="Measures a durable group beside what it is compared with.")
     parser.add_argument("--folder", default="/var/tmp", help="on the disk to measure")
-    parser.add_argument("--only", choices=["throughput", "latency"])
+    parser.add_argument("--only", choices=["throughput", "latency", "service"])
     parser.add_argument("--before", metavar="GROUP_BENCH",
                         help="instead: groups that are not durable, beside those of another build")
     parser.add_argument("--rounds", type=int, default=7)
@@ -114,6 +115,24 @@ def latency(given: argparse.Namespace) -> Rounds:
     return rounds
 
 
+def service(given: argparse.Namespace) -> Rounds:
+    def ours(kind: str) -> Figures:
+        program = os.path.join(os.path.dirname(given.program), "service_bench")
+        done = subprocess.run([program, given.folder, str(given.seconds), kind],
+                              capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            raise RuntimeError(done.stderr)
+        return dict(json.loads(done.stdout))
+
+    runs: Runs = {"service": lambda: ours("service"), "durable broadcasts": lambda: ours("group")}
+    if given.etcd_in_flight:
+        runs["etcd"] = lambda: etcd.measure(given.folder, given.etcd_in_flight, given.seconds)
+    rounds = alternate("1 KiB, commands of a service", runs, given.rounds)
+    for other in list(runs)[1:]:
+        ratio(rounds, "service", other, "messages_per_second")
+    return rounds
+
+
 def not_durable(given: argparse.Namespace) -> Rounds:
     works = {"window full": ["--warm-up=1"], "one in flight": ["--in-flight=1", "--warm-up=0.3"]}
     runs: Runs = {f"{work}, {build}": functools.partial(group, program, given.seconds, *flags)
@@ -129,7 +148,7 @@ def not_durable(given: argparse.Namespace) -> Rounds:
 def main() -> None:
     given = options()
     signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
-    tables = [one for one in (throughput, latency) if given.only in (None, one.__name__)]
+    tables = [one for one in (throughput, latency, service) if given.only in (None, one.__name__)]
     results = {table.__name__: table(given) for table in ([not_durable] if given.before else tables)}
     if given.json:
         with open(given.json, "w", encoding="utf-8") as file:

@@ -7,8 +7,8 @@
 #include <fstream>
 #include <stdexcept>
 
+#include "bench/usage.hpp"
 #include "line/probe.hpp"
-#include "support/usage.hpp"
 
 namespace hauberk::bench {
 namespace {

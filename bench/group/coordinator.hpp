@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
+#include "bench/scratch.hpp"
 #include "group/distance.hpp"
 #include "group/parameters.hpp"
 #include "line/network.hpp"
 #include "support/process.hpp"
-#include "support/scratch.hpp"
 
 namespace hauberk::bench {
 

@@ -13,12 +13,12 @@
 #include <thread>
 #include <utility>
 
+#include "bench/payload.hpp"
+#include "bench/usage.hpp"
 #include "group/pump.hpp"
 #include "group/system_calls.hpp"
 #include "support/histogram.hpp"
-#include "support/payload.hpp"
 #include "support/process.hpp"
-#include "support/usage.hpp"
 
 namespace hauberk::bench {
 namespace {

@@ -3,8 +3,8 @@
 #include <chrono>
 #include <cstring>
 
-#include "support/payload.hpp"
-#include "support/usage.hpp"
+#include "bench/payload.hpp"
+#include "bench/usage.hpp"
 
 namespace hauberk::bench {
 

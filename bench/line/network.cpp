@@ -11,7 +11,7 @@
 #include <cstring>
 #include <optional>
 
-#include "support/usage.hpp"
+#include "bench/usage.hpp"
 
 namespace hauberk::bench {
 namespace {

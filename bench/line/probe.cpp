@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "support/usage.hpp"
+#include "bench/usage.hpp"
 
 namespace hauberk::bench {
 namespace {

@@ -4,15 +4,14 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <functional>
 #include <string>
-#include <thread>
 
+#include "bench/drain.hpp"
+#include "bench/usage.hpp"
 #include "links/channel.hpp"
 #include "support/sizes.hpp"
 #include "support/suite.hpp"
-#include "support/usage.hpp"
 
 namespace hauberk::bench {
 namespace {
@@ -24,44 +23,6 @@ const materials& certificates() {
   static const materials made;
   return made;
 }
-
-const std::array ciphers{
-    cipher{"AES-128-GCM", "TLS_AES_128_GCM_SHA256", false},
-    cipher{"AES-256-GCM", "TLS_AES_256_GCM_SHA384", false},
-    cipher{"CHACHA20", "TLS_CHACHA20_POLY1305_SHA256", false},
-    cipher{"TLS1.2-AES-128-GCM", "ECDHE-ECDSA-AES128-GCM-SHA256", true},
-    cipher{"TLS1.2-AES-256-GCM", "ECDHE-ECDSA-AES256-GCM-SHA384", true},
-    cipher{"TLS1.2-CHACHA20", "ECDHE-ECDSA-CHACHA20-POLY1305", true},
-};
-
-/// A receiver on a thread of its own, which tells when everything that was sent has come.
-class drain {
- public:
-  explicit drain(channel& from)
-      : from_(from), worker_([this] {
-          while (const std::size_t bytes = from_.receive()) {
-            received_.fetch_add(bytes);
-            received_.notify_one();
-          }
-          received_.store(~std::uint64_t{0});
-          received_.notify_one();
-        }) {}
-  drain(const drain&) = delete;
-  drain& operator=(const drain&) = delete;
-  ~drain() {
-    from_.end();
-    worker_.join();
-  }
-
-  void wait(std::uint64_t bytes) {
-    for (auto now = received_.load(); now < bytes; now = received_.load()) received_.wait(now);
-  }
-
- private:
-  channel& from_;
-  std::atomic<std::uint64_t> received_{0};
-  std::thread worker_;
-};
 
 using factory = std::function<std::unique_ptr<channel>()>;
 

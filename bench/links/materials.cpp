@@ -2,7 +2,6 @@
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 
-#include <ctime>
 #include <stdexcept>
 
 #include "links/channel.hpp"
@@ -21,23 +20,8 @@ sockets connect_pair(boost::asio::io_context& io) {
   return {std::move(client), std::move(server)};
 }
 
-materials::materials()
-    : authority_(folder_), client_(authority_.issue("client")), server_(authority_.issue("server")) {}
-
-tls::context materials::ours(const cipher& what, bool is_client) const {
-  const tls::pair_files& own = is_client ? client_ : server_;
-  tls::settings how;
-  how.cert_file = own.cert;
-  how.key_file = own.key;
-  how.ca_file = authority_.cert();
-  how.ciphers = what.list;
-  auto made = tls::context::load(how, std::time(nullptr), {});
-  if (!made) throw std::runtime_error(made.error().text);
-  return std::move(made.value());
-}
-
-ssl_ctx_st* materials::openssl(const cipher& what, bool is_client) const {
-  const tls::pair_files& own = is_client ? client_ : server_;
+ssl_ctx_st* openssl_context(const materials& from, const cipher& what, bool is_client) {
+  const tls::pair_files& own = from.files(is_client);
   SSL_CTX* made = SSL_CTX_new(is_client ? TLS_client_method() : TLS_server_method());
   const int version = what.is_tls12 ? TLS1_2_VERSION : TLS1_3_VERSION;
   const bool is_good = made != nullptr && SSL_CTX_set_min_proto_version(made, version) == 1 &&
@@ -46,7 +30,7 @@ ssl_ctx_st* materials::openssl(const cipher& what, bool is_client) const {
                                       : SSL_CTX_set_ciphersuites(made, what.list.c_str())) == 1 &&
                        SSL_CTX_use_certificate_chain_file(made, own.cert.c_str()) == 1 &&
                        SSL_CTX_use_PrivateKey_file(made, own.key.c_str(), SSL_FILETYPE_PEM) == 1 &&
-                       SSL_CTX_load_verify_locations(made, authority_.cert().c_str(), nullptr) == 1 &&
+                       SSL_CTX_load_verify_locations(made, from.ca_file().c_str(), nullptr) == 1 &&
                        SSL_CTX_set_num_tickets(made, 0) == 1;
   if (!is_good) {
     SSL_CTX_free(made);

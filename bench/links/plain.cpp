@@ -11,8 +11,8 @@
 #include <stdexcept>
 #include <vector>
 
+#include "bench/payload.hpp"
 #include "links/channel.hpp"
-#include "support/payload.hpp"
 
 namespace hauberk::bench {
 namespace {
@@ -72,8 +72,8 @@ class openssl_channel final : public channel {
  public:
   openssl_channel(const shape& how, const cipher& what, const materials& from)
       : pair_(connect_pair(io_)), from_(how) {
-    client_ = make(from.openssl(what, true), pair_.client);
-    server_ = make(from.openssl(what, false), pair_.server);
+    client_ = make(openssl_context(from, what, true), pair_.client);
+    server_ = make(openssl_context(from, what, false), pair_.server);
     auto accepted = std::async(std::launch::async, [this] { return SSL_accept(server_.get()); });
     const int connected = SSL_connect(client_.get());
     if (accepted.get() != 1 || connected != 1) throw std::runtime_error("handshake failed: " + what.label);
@@ -111,8 +111,8 @@ class asio_channel final : public channel {
  public:
   asio_channel(const shape& how, const cipher& what, const materials& from)
       : pair_(connect_pair(io_)),
-        client_context_(from.openssl(what, true)),
-        server_context_(from.openssl(what, false)),
+        client_context_(openssl_context(from, what, true)),
+        server_context_(openssl_context(from, what, false)),
         client_(std::move(pair_.client), client_context_),
         server_(std::move(pair_.server), server_context_),
         from_(how) {
@@ -148,7 +148,7 @@ class asio_channel final : public channel {
 class openssl_greeter final : public greeter {
  public:
   openssl_greeter(const cipher& what, const materials& from)
-      : client_(from.openssl(what, true)), server_(from.openssl(what, false)) {}
+      : client_(openssl_context(from, what, true)), server_(openssl_context(from, what, false)) {}
   openssl_greeter(const openssl_greeter&) = delete;
   openssl_greeter& operator=(const openssl_greeter&) = delete;
   ~openssl_greeter() override {

@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/assert.hpp"
+#include "bench/payload.hpp"
 #include "micro/allocations.hpp"
 #include "micro/suites.hpp"
-#include "support/payload.hpp"
 #include "support/sizes.hpp"
 #include "wire/codec.hpp"
 

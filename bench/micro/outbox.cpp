@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <string>
 
+#include "bench/payload.hpp"
 #include "link/outbox.hpp"
 #include "micro/allocations.hpp"
 #include "micro/suites.hpp"
-#include "support/payload.hpp"
 #include "support/sizes.hpp"
 
 namespace hauberk::bench {

@@ -8,10 +8,10 @@
 
 #include "base/assert.hpp"
 #include "base/random.hpp"
+#include "bench/payload.hpp"
 #include "micro/allocations.hpp"
 #include "micro/suites.hpp"
 #include "replica/replica.hpp"
-#include "support/payload.hpp"
 #include "support/sizes.hpp"
 
 namespace hauberk::bench {

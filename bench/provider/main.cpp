@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
+#include "bench/scratch.hpp"
+#include "bench/usage.hpp"
 #include "provider/node.hpp"
 #include "support/process.hpp"
-#include "support/scratch.hpp"
-#include "support/usage.hpp"
 
 namespace hauberk::bench {
 namespace {

@@ -14,7 +14,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "support/usage.hpp"
+#include "bench/usage.hpp"
 
 extern char** environ;
 

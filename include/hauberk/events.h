@@ -138,6 +138,7 @@ typedef struct hauberk_expiry {
 typedef struct hauberk_farewell {
   int32_t code; /**< HAUBERK_OK after hauberk_leave */
   const char* text;
+  int32_t is_overruled; /**< the others were forced to go on without this node; since HAUBERK_ABI 12 */
 } hauberk_farewell;
 
 /** A stream from another member. With HAUBERK_EVENT_STREAM its application has opened it. With
@@ -179,6 +180,8 @@ typedef struct hauberk_event {
   const hauberk_expiry* expiry;
   const hauberk_farewell* farewell;
   const hauberk_guest* guest; /**< for streams and state requests */
+  /** A filler: the view at its position, if this node was no member of that. Since HAUBERK_ABI 12. */
+  const hauberk_view* past;
 } hauberk_event;
 
 #ifdef __cplusplus

@@ -35,6 +35,7 @@
 #include <stdint.h>
 
 #include "events.h"
+#include "host.h"
 
 /** Marks the functions that the shared library exports. */
 #if defined(__GNUC__)
@@ -48,7 +49,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 11
+#define HAUBERK_ABI 12
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.2.0". Do not free it. */
@@ -78,12 +79,6 @@ enum {
   HAUBERK_INTERRUPTED = 18            /**< the program asked to stop waiting: hauberk_interrupt */
 };
 
-/** Why a call failed. This struct, hauberk_bytes and hauberk_position never grow. */
-typedef struct hauberk_error {
-  int32_t code;
-  char text[2044]; /**< one line; the end is cut off if it is longer */
-} hauberk_error;
-
 /** The meaning of a code in a few words. Do not free it. */
 HAUBERK_C_API const char* hauberk_code_text(int code);
 
@@ -105,90 +100,30 @@ HAUBERK_C_API int hauberk_get_option(const char* options, const char* key, const
 HAUBERK_C_API int hauberk_load_options(const char* file, const char** options, hauberk_error* error);
 /** Lists the options in `options` that are accepted but have no effect, one a line. hauberk_free it. */
 HAUBERK_C_API int hauberk_get_notes(const char* options, const char** notes, hauberk_error* error);
+/** Before joining: all options with their values, as hauberk_get_options_now has them. hauberk_free it. Since
+   HAUBERK_ABI 12, as the next. */
+HAUBERK_C_API int hauberk_get_options(const char* options, const char** all, hauberk_error* error);
+
+enum { HAUBERK_TEXT = 0, HAUBERK_BOOLEAN = 1, HAUBERK_INTEGER = 2, HAUBERK_DURATION = 3 };
+/** Describes an option. */
+typedef struct hauberk_option_info {
+  const char* key;
+  int32_t type;       /**< HAUBERK_TEXT or another kind of value */
+  int32_t is_dynamic; /**< hauberk_set_option can change it */
+} hauberk_option_info;
+/** The option with this index, from 0 on; NULL behind the last. Do not free it. */
+HAUBERK_C_API const hauberk_option_info* hauberk_known_option(size_t index);
 
 /* ---- joining and leaving ---- */
 
 /** Membership handle. It is a number, not a pointer to memory, and is never used again for another group. */
 typedef struct hauberk_group hauberk_group;
 
-/** A node that is about to get a link with this one. It has passed every check that the options ask for. The
-   fields about its certificate are empty in a plaintext group. */
-typedef struct hauberk_peer {
-  const char* name;    /**< `node.name` */
-  const char* address; /**< host:port of the connection, as this node sees it */
-  const char* subject; /**< of its certificate, RFC 2253 */
-  const char* issuer;
-  const char* const* names; /**< SAN DNS and URI names; the common name if it has none of these */
-  size_t names_count;
-  const char* serial;      /**< hex */
-  const char* fingerprint; /**< SHA-256, lower-case hex */
-  int64_t expires;         /**< end of the certificate, in seconds since 1970 (UTC) */
-} hauberk_peer;
-
-enum { HAUBERK_LOG_ERROR = 0, HAUBERK_LOG_WARNING = 1, HAUBERK_LOG_INFO = 2, HAUBERK_LOG_DEBUG = 3 };
-
-/** What a line of the log is about: `log.hpp` lists the keys. This struct never grows. */
-typedef struct hauberk_log_field {
-  const char* key;
-  const char* value;
-} hauberk_log_field;
-/** A line of the log. Later versions append members. */
-typedef struct hauberk_log_line {
-  int32_t level;
-  const char* text;
-  const hauberk_log_field* fields;
-  size_t fields_count;
-} hauberk_log_line;
-
-/** What a program gives to hauberk_join; all members are optional. Begin with a struct of zeros. Hauberk
-   calls the functions from its own threads, several at the same time, until hauberk_close has returned. They
-   must not block. */
-typedef struct hauberk_host {
-  size_t struct_size; /**< sizeof(hauberk_host) */
-  void* context;      /**< passed to each function */
-  /** Gets each line of the log. Default: lines go to standard error. */
-  void (*log)(void* context, int level, const char* line);
-  /** An allow list of the program's own. It is asked before a link comes up, and again when certificates are
-     reloaded. Return 0 to admit the peer. To refuse it return another value, and write the reason to `why`
-     (at most `why_size` bytes with the final 0). Both sides log the reason. */
-  int (*admit)(void* context, const hauberk_peer* peer, char* why, size_t why_size);
-  /** Writes the passphrase of the encrypted private key in this file to `into` (at most `into_size` bytes
-     with the final 0) and returns 0. Any other value means that it is not known. Not called if
-     `socket.ssl_password_file` is set. */
-  int (*passphrase)(void* context, const char* key_file, char* into, size_t into_size);
-  /** Takes a copy of the state from another member. hauberk_join calls it if no member's history goes back
-     far enough for this node. Without it, hauberk_join then returns STATE_TRANSFER_NEEDED.
-
-     It runs on the thread that called hauberk_join, may block, and may use the stream calls on `from`.
-     Hauberk closes `from` afterwards. Read until hauberk_stream_read gives a `count` of 0, and only then
-     replace the old state. `at` is the position of the copy; raise it if the copy itself names a later one.
-
-     Return HAUBERK_OK if the copy is complete, else an error, also in `why`. If the stream has failed, it is
-     called again with another member. Any other error ends hauberk_join. */
-  int (*take_state)(void* context, hauberk_stream* from, hauberk_position* at, hauberk_error* why);
-  /** Names of the members that take_state should copy from, the best first. If none of them can, another
-     member is asked. */
-  const char* const* donors;
-  size_t donors_count;
-  /** Like `log`, and gets the fields of each line, too. If it is set, `log` is not called. */
-  void (*write)(void* context, const hauberk_log_line* line);
-  /** Called first and last on each thread that Hauberk starts. A database registers the thread here. */
-  void (*thread_begins)(void* context);
-  void (*thread_ends)(void* context);
-  /** What this program says of itself to all members, at most 512 bytes. Since HAUBERK_ABI 4, as the next. */
-  hauberk_bytes card;
-  /** Set it to 1 if the application's state did not begin empty, such as a database that had data before. A
-     join without `recovered` then takes a copy first. */
-  int64_t needs_copy;
-  /** Called before each take_state, with the view at the position of the copy and the id with which this node
-     joins after it. Both are valid during the call. The view has no members if the copy comes from an older
-     version. Since HAUBERK_ABI 7. */
-  void (*before_copy)(void* context, const hauberk_view* group, const char* own_id);
-  /** With `needs_copy`, for a join without `recovered`: set it to 1 if the application has data all the same,
-     and only their position is not known. A group that died then waits until this node is started with its
-     position, unless it was the only member with data. Since HAUBERK_ABI 8. */
-  int64_t has_unplaced_state;
-} hauberk_host;
+/** For `replay`: calls `take` for each position that the file has from `first` on. An event is valid during
+   the call. Errors: BAD_FILE, REFUSED (the file is damaged). Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_read_history(hauberk_history* history, uint64_t first,
+                                       void (*take)(void* context, const hauberk_event* event), void* context,
+                                       hauberk_error* error);
 
 /** For every `timeout`, which is in milliseconds: no limit. A `timeout` of 0 means not to wait. */
 #define HAUBERK_FOREVER ((int64_t)-1)
@@ -204,6 +139,9 @@ HAUBERK_C_API int hauberk_join(const char* options, const hauberk_position* reco
    hauberk_join that begins later: if one may just be beginning, repeat this call until hauberk_join has
    returned. */
 HAUBERK_C_API int hauberk_interrupt(const void* context);
+/** hauberk_force_primary for the hauberk_join that waits, and whose hauberk_host has `waits` and this
+   `context`. Errors: also CLOSED (none waits). Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_force_waiting(const void* context, hauberk_error* error);
 /** Closes all links and the listening port at once. To the other members this node looks dead.
    hauberk_reconnect brings it back. It is the only call that a signal handler may make: call it in the
    handler of a crash. Errors: MISUSE (no such group, or more than 64 groups are open and this is not among
@@ -218,6 +156,17 @@ HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, ha
 /** With pc.durable=yes: says that the program's state up to `position` is on its disk. The history file keeps
    all that follows. Call it after joining, and after each save. Since HAUBERK_ABI 11. */
 HAUBERK_C_API int hauberk_saved(hauberk_group* group, uint64_t position, hauberk_error* error);
+/** How far a program has come with the events that it has received. Later versions append members. */
+typedef struct hauberk_progress {
+  uint64_t applied;
+  int32_t takes_clients; /**< it is 1 before the call */
+  int32_t paces_senders;
+} hauberk_progress;
+/** For a program that applies events some time after hauberk_receive. Hauberk calls `ask` very often, until
+   hauberk_close. It must not block or call Hauberk. Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_watch_progress(hauberk_group* group,
+                                         void (*ask)(void* context, hauberk_progress* into), void* context,
+                                         hauberk_error* error);
 /** Waits until every accepted broadcast is ordered, then leaves. After `timeout` it gives up, and this node
    is out as if it had crashed. The farewell comes through hauberk_receive. */
 HAUBERK_C_API int hauberk_leave(hauberk_group* group, int64_t timeout, hauberk_error* error);
@@ -245,6 +194,9 @@ HAUBERK_C_API int hauberk_broadcast_all(hauberk_group* group, const hauberk_byte
    message or outcome, and never leaves the process. Since HAUBERK_ABI 7. */
 HAUBERK_C_API int hauberk_broadcast_gathered(hauberk_group* group, const hauberk_bytes* parts, size_t count,
                                              uint64_t cookie, uint64_t* ticket, hauberk_error* error);
+/** Like hauberk_broadcast, but it does not wait for slow applications. Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_broadcast_urgent(hauberk_group* group, const void* payload, size_t size,
+                                           uint64_t cookie, uint64_t* ticket, hauberk_error* error);
 /** Broadcasts a payload of any size. No member has to hold all of it in memory. `read` writes the next bytes
    to `into` and returns how many, 0 at the end, or -1 to give up. It must not call Hauberk.
 
@@ -292,8 +244,7 @@ HAUBERK_C_API int hauberk_get_applied(hauberk_group* group, hauberk_position* ap
 
 /** For an event loop: calls `then(context)` once, when hauberk_receive would no longer wait, at the latest in
    hauberk_close. It may run on the same or another thread, and must not call Hauberk. Let it wake the loop,
-   for example with an eventfd. There are no such calls for fences and streams in C (there are in C++): use a
-   thread. */
+   for example with an eventfd. */
 HAUBERK_C_API int hauberk_call_when_receivable(hauberk_group* group, void (*then)(void* context),
                                                void* context, hauberk_error* error);
 /** The same for hauberk_wait_writable with `size` bytes. */
@@ -303,6 +254,23 @@ HAUBERK_C_API int hauberk_call_when_writable(hauberk_group* group, size_t size, 
 /** The same for hauberk_wait_primary. */
 HAUBERK_C_API int hauberk_call_when_primary(hauberk_group* group, void (*then)(void* context), void* context,
                                             hauberk_error* error);
+
+/** Like hauberk_broadcast. Unless it returns an error, it calls `ended` once, by the rules of `then` above.
+   Since HAUBERK_ABI 12, as the next two. */
+HAUBERK_C_API int hauberk_broadcast_async(hauberk_group* group, const void* payload, size_t size,
+                                          void (*ended)(void* context, const hauberk_outcome* outcome),
+                                          void* context, uint64_t* ticket, hauberk_error* error);
+/** The same for hauberk_fence. `why->code` is HAUBERK_OK if there is a position. */
+HAUBERK_C_API int hauberk_fence_async(hauberk_group* group,
+                                      void (*then)(void* context, uint64_t position,
+                                                   const hauberk_error* why),
+                                      void* context, hauberk_error* error);
+/** The same for hauberk_open_stream. `stream` is NULL after an error. */
+HAUBERK_C_API int hauberk_open_stream_async(hauberk_group* group, const char* member, const char* purpose,
+                                            int64_t timeout,
+                                            void (*then)(void* context, hauberk_stream* stream,
+                                                         const hauberk_error* why),
+                                            void* context, hauberk_error* error);
 
 /* ---- streams: bytes between two applications, both ways, in order, encrypted like everything else ---- */
 
@@ -324,6 +292,17 @@ HAUBERK_C_API int hauberk_stream_write(hauberk_stream* stream, const void* data,
 HAUBERK_C_API int hauberk_stream_finish(hauberk_stream* stream, int64_t patience, hauberk_error* error);
 /** Name of the member at the other end; hauberk_free it. */
 HAUBERK_C_API int hauberk_stream_get_peer(hauberk_stream* stream, const char** name, hauberk_error* error);
+/** The text that it was opened with; hauberk_free it. Since HAUBERK_ABI 12, as the next two. */
+HAUBERK_C_API int hauberk_stream_get_purpose(hauberk_stream* stream, const char** purpose,
+                                             hauberk_error* error);
+/** Sends as much as fits now. `count` may be 0. */
+HAUBERK_C_API int hauberk_stream_write_some(hauberk_stream* stream, const void* data, size_t size,
+                                            size_t* count, hauberk_error* error);
+enum { HAUBERK_WAIT_READ = 0, HAUBERK_WAIT_WRITE = 1, HAUBERK_WAIT_FINISH = 2 };
+/** Calls `then(context)` once, when the call that `wait` names would not wait, or when the stream has ended.
+   It may run on the same or another thread, and must not call Hauberk. */
+HAUBERK_C_API int hauberk_stream_call_when(hauberk_stream* stream, int wait, void (*then)(void* context),
+                                           void* context, hauberk_error* error);
 /** Limits the rate of writing from now on. 0 = no limit. */
 HAUBERK_C_API int hauberk_stream_set_rate(hauberk_stream* stream, uint64_t bytes_per_second);
 /** Ends reading and writing at once, and closes the handle. Calls that wait return. The other side gets an
@@ -335,6 +314,8 @@ HAUBERK_C_API int hauberk_stream_close(hauberk_stream* stream, const char* why);
 /** Declares this member and those that it reaches to be the group, although they have no quorum. Use it only
    if the others are gone for good: if they still run there are two primaries. */
 HAUBERK_C_API int hauberk_force_primary(hauberk_group* group, int64_t timeout, hauberk_error* error);
+/** hauberk_force_primary for a group that has split into equal halves. Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_force_half(hauberk_group* group, int64_t timeout, hauberk_error* error);
 /** Changes the weight of the member called `name` to 0 to 255. */
 HAUBERK_C_API int hauberk_set_weight(hauberk_group* group, const char* name, uint32_t weight, int64_t timeout,
                                      hauberk_error* error);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "capi/barrier.hpp"
+#include "capi/calls.hpp"
 #include "capi/ledger.hpp"
 #include "capi/patience.hpp"
 #include "hauberk/hauberk.h"
@@ -16,12 +17,6 @@ namespace hauberk::capi {
 namespace {
 
 constexpr std::size_t payloads_max = std::size_t{1} << 20U;  // of one call: more is a number gone wrong
-
-std::span<const std::byte> bytes(const void* data, std::size_t size) {
-  if (data == nullptr && size != 0)
-    throw misuse{"the payload is NULL, but its size is " + std::to_string(size)};
-  return {static_cast<const std::byte*>(data), size};
-}
 
 std::vector<std::span<const std::byte>> list_of(const hauberk_bytes* some, std::size_t count,
                                                 const char* what) {
@@ -47,12 +42,6 @@ void end_groups_at_exit() {
   (void)std::atexit([] { ledger::here().end_all(); });
 }
 
-/// `ask(group)` for a call that only succeeds or fails.
-template <typename Ask>
-int on_group(const hauberk_group* group, hauberk_error* error, Ask ask) noexcept {
-  return guarded(error, [&] { return report(error, ask(*ledger::here().find(group))); });
-}
-
 std::unique_lock<std::mutex> receive_alone(stay& here) {
   std::unique_lock alone(here.receiving, std::try_to_lock);
   if (!alone) throw misuse{"another thread receives from this group now: one at a time"};
@@ -60,59 +49,14 @@ std::unique_lock<std::mutex> receive_alone(stay& here) {
 }
 
 std::function<void()> word_to(stay& here, void (*then)(void*), void* context) {
-  if (then == nullptr) throw misuse{"then is NULL: a function is expected"};
+  expect_function(then, "then");
   return hooks::word(here.host(), then, context);
-}
-
-/// A result that the caller has to free.
-template <typename Told, typename Face, typename From>
-void lend(const Face*& to, From from) {
-  const auto made = std::make_shared<const Told>(std::move(from));
-  to = ledger::here().lend(made->face(), made);
-}
-void lend(const char*& to, std::string words) {
-  const auto made = std::make_shared<const std::string>(std::move(words));
-  to = ledger::here().lend(made->c_str(), made);
 }
 
 }  // namespace
 }  // namespace hauberk::capi
 
 using namespace hauberk::capi;  // the calls are its face
-
-int hauberk_get_option(const char* options, const char* key, const char** value, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(value, "value");
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
-    const auto found = parsed->get(text(key, "key"));
-    if (!found) return report(error, found.error());
-    lend(to, *found);
-    return report(error, HAUBERK_OK, {});
-  });
-}
-
-int hauberk_load_options(const char* file, const char** options, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(options, "options");
-    const auto read = hauberk::config::load(text(file, "file"));
-    if (!read) return report(error, read.error());
-    lend(to, read->given());
-    return report(error, HAUBERK_OK, {});
-  });
-}
-
-int hauberk_get_notes(const char* options, const char** notes, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(notes, "notes");
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
-    std::string lines;
-    for (const std::string& one : parsed->notes()) lines += one + '\n';
-    lend(to, std::move(lines));
-    return report(error, HAUBERK_OK, {});
-  });
-}
 
 int hauberk_join(const char* options, const hauberk_position* recovered, const hauberk_host* host,
                  hauberk_group** group, hauberk_error* error) {
@@ -123,7 +67,8 @@ int hauberk_join(const char* options, const hauberk_position* recovered, const h
     if (!parsed) return report(error, parsed.error());
     const auto functions = std::make_shared<hooks>(complete(host));
     ledger::here().remember(functions);
-    auto seat = hauberk::group::join(*parsed, recovered_from(recovered), hooks::as_host(functions));
+    auto seat = hauberk::group::join(*parsed, recovered_from(recovered), hooks::as_host(functions),
+                                     hooks::as_replay(functions));
     if (!seat) return report(error, seat.error());
     to = ledger::here().open(std::make_shared<stay>(std::move(*seat), functions));
     end_groups_at_exit();
@@ -133,8 +78,18 @@ int hauberk_join(const char* options, const hauberk_position* recovered, const h
 
 int hauberk_interrupt(const void* context) {
   return guarded(nullptr, [&] {
-    ledger::here().interrupt(context);
+    for (const auto& host : ledger::here().hosts_of(context)) host->interrupt();
     return HAUBERK_OK;
+  });
+}
+
+int hauberk_force_waiting(const void* context, hauberk_error* error) {
+  return guarded(error, [&] {
+    for (const auto& host : ledger::here().hosts_of(context))
+      if (const auto force = host->force())
+        if (const auto end = force(); end || end.error().code != hauberk::errc::closed)
+          return report(error, end);
+    return report(error, HAUBERK_CLOSED, "no hauberk_join waits whose host has `waits` and this context");
   });
 }
 
@@ -197,6 +152,15 @@ int hauberk_broadcast_gathered(hauberk_group* group, const hauberk_bytes* parts,
     if (ticket != nullptr) *ticket = 0;
     const auto here = ledger::here().find(group);
     return report(error, (*here)->broadcast_gathered(list_of(parts, count, "parts"), cookie), ticket);
+  });
+}
+
+int hauberk_broadcast_urgent(hauberk_group* group, const void* payload, size_t size, uint64_t cookie,
+                             uint64_t* ticket, hauberk_error* error) {
+  return guarded(error, [&] {
+    if (ticket != nullptr) *ticket = 0;
+    const auto here = ledger::here().find(group);
+    return report(error, (*here)->broadcast_urgent(bytes(payload, size), cookie), ticket);
   });
 }
 
@@ -300,6 +264,10 @@ int hauberk_call_when_primary(hauberk_group* group, void (*then)(void*), void* c
 
 int hauberk_force_primary(hauberk_group* group, int64_t timeout, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) { return here->force_primary(patience(timeout)); });
+}
+
+int hauberk_force_half(hauberk_group* group, int64_t timeout, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) { return here->force_half(patience(timeout)); });
 }
 
 int hauberk_set_weight(hauberk_group* group, const char* name, uint32_t weight, int64_t timeout,

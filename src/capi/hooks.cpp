@@ -9,11 +9,14 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <thread>
+#include <utility>
 #include <vector>
 
 #include "capi/barrier.hpp"
 #include "capi/ledger.hpp"
 #include "capi/texts.hpp"
+#include "capi/told_event.hpp"
 #include "capi/told_view.hpp"
 
 namespace hauberk::capi {
@@ -21,6 +24,7 @@ namespace {
 
 // Without a destructor: it may be asked while its thread ends.
 thread_local int running_here = 0;
+thread_local const history_reader* replayed_here = nullptr;
 
 std::string_view written(const char* text, std::size_t size_max) { return {text, ::strnlen(text, size_max)}; }
 
@@ -107,7 +111,7 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
       const texts names(who.names);
       const hauberk_peer told{
           who.name.c_str(), who.address.c_str(), who.subject.c_str(),     who.issuer.c_str(), names.data(),
-          names.size(),     who.serial.c_str(),  who.fingerprint.c_str(), who.expires};
+          names.size(),     who.serial.c_str(),  who.fingerprint.c_str(), who.expires,        who.is_called};
       std::array<char, 512> why{};
       const call now(*from);
       if (!now) return "this node is ending";
@@ -131,27 +135,95 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
   };
   made.thread_begins = plain(has.thread_begins);
   made.thread_ends = plain(has.thread_ends);
-  if (has.take_state != nullptr)
-    made.take_state = [from](stream& bytes, const recovered_position& at) {
-      return from->take_state(bytes, at);
-    };
-  if (has.before_copy != nullptr)
-    made.before_copy = [from](const view& group, const std::string& own_id) {
-      const told_view told(group);
-      if (const call now(*from); now)
-        from->functions_.before_copy(from->functions_.context, told.face(), own_id.c_str());
-    };
-  made.needs_copy = has.needs_copy != 0;
-  made.has_unplaced_state = has.has_unplaced_state != 0;
+  if (has.execute != nullptr)
+    made.execute = [from](std::function<void()> work) { from->execute(std::move(work)); };
   const hauberk_bytes& card = has.card;
   if (card.size > PTRDIFF_MAX || (card.data == nullptr && card.size != 0))
     throw misuse{"card is NULL, or its size cannot be: " + std::to_string(card.size)};
   if (card.size != 0) made.card.assign(static_cast<const char*>(card.data), card.size);
+  add_start(from, made);
+  return made;
+}
+
+void hooks::add_start(const std::shared_ptr<hooks>& from, host& to) {
+  const hauberk_host& has = from->functions_;
+  if (has.take_state != nullptr)
+    to.take_state = [from](stream& bytes, const recovered_position& at) {
+      return from->take_state(bytes, at);
+    };
+  if (has.before_copy != nullptr)
+    to.before_copy = [from](const view& group, const std::string& own_id) {
+      const told_view told(group);
+      if (const call now(*from); now)
+        from->functions_.before_copy(from->functions_.context, told.face(), own_id.c_str());
+    };
+  to.needs_copy = has.needs_copy != 0;
+  to.has_unplaced_state = has.has_unplaced_state != 0;
   if (has.donors == nullptr && has.donors_count != 0)
     throw misuse{"donors is NULL, but there are " + std::to_string(has.donors_count)};
   for (const char* one : std::span(has.donors, has.donors_count))
-    made.donors.emplace_back(text(one, "a donor"));
+    to.donors.emplace_back(text(one, "a donor"));
+  if (has.choose_donors != nullptr)
+    to.choose_donors = [from](const std::vector<std::string>& members) {
+      return from->choose_donors(members);
+    };
+  to.may_found = has.may_found != 0;
+  to.asks_for_copy = has.asks_for_copy != 0;
+  if (has.last_message != nullptr) to.last_message = *has.last_message;
+  if (has.waits != nullptr)
+    to.waits = [from](std::function<result<void>()> force) {
+      {
+        const std::lock_guard hold(from->mutex_);
+        from->force_ = std::move(force);
+      }
+      from->run([&] { from->functions_.waits(from->functions_.context); });
+    };
+}
+
+std::function<result<void>()> hooks::force() {
+  const std::lock_guard hold(mutex_);
+  return force_;
+}
+
+std::vector<donor_request> hooks::choose_donors(const std::vector<std::string>& members) {
+  const texts names(members);
+  std::vector<hauberk_donor_request> asked(8 * (members.size() + 1));
+  std::size_t count = 0;
+  run([&] {
+    count =
+        functions_.choose_donors(functions_.context, names.data(), names.size(), asked.data(), asked.size());
+  });
+  std::vector<donor_request> made;
+  for (const hauberk_donor_request& one : std::span(asked).first(std::min(count, asked.size())))
+    if (one.member != nullptr)
+      made.push_back({one.member, one.purpose != nullptr ? one.purpose : "state", one.is_notice != 0});
   return made;
+}
+
+void hooks::execute(std::function<void()> work) {
+  using job = std::function<void()>;
+  const call now(*this);
+  if (!now) return std::thread(std::move(work)).detach();  // the group's end may wait for it
+  functions_.execute(
+      functions_.context, [](void* one) { (*std::unique_ptr<job>(static_cast<job*>(one)))(); },
+      new job(std::move(work)));
+}
+
+history_replay hooks::as_replay(const std::shared_ptr<hooks>& from) {
+  if (from->functions_.replay == nullptr) return {};
+  return [from](const history_reader& read) {
+    const call now(*from, true);
+    if (!now) return false;
+    const history_reader* const outer = std::exchange(replayed_here, &read);
+    auto* const handle = reinterpret_cast<hauberk_history*>(const_cast<history_reader*>(&read));
+    const bool can_apply = from->functions_.replay(from->functions_.context, handle) != 0;
+    replayed_here = outer;
+    return can_apply;
+  };
+}
+
+void hooks::run(const std::function<void()>& work) {
+  if (const call now(*this); now) work();
 }
 
 bool hooks::silence() {
@@ -168,21 +240,46 @@ void hooks::refuse_call_from_within() {
 within_function::within_function() { ++running_here; }
 within_function::~within_function() { --running_here; }
 
+void complete(void* into, std::size_t into_size, const void* from, const char* name) {
+  constexpr std::size_t least = offsetof(hauberk_host, log), most = 4096;
+  const std::string type = name;
+  const std::size_t size = *static_cast<const std::size_t*>(from);
+  if (size < least || size > most)
+    throw misuse{"struct_size of " + type + " is " + std::to_string(size) + ": set it to sizeof(" + type +
+                 "), and what you do not use to 0"};
+  const auto* bytes = static_cast<const char*>(from);
+  if (size > into_size && std::any_of(bytes + into_size, bytes + size, [](char one) { return one != 0; }))
+    throw misuse{type +
+                 " has a function that this library does not know: it is older than the program (ABI " +
+                 std::to_string(HAUBERK_ABI) + ")"};
+  std::memset(into, 0, into_size);
+  std::memcpy(into, bytes, std::min(size, into_size));
+}
+
 hauberk_host complete(const hauberk_host* from) {
   hauberk_host made{};
-  if (from == nullptr) return made;
-  constexpr std::size_t least = offsetof(hauberk_host, log), most = 4096;
-  const std::size_t size = from->struct_size;
-  if (size < least || size > most)
-    throw misuse{"struct_size of hauberk_host is " + std::to_string(size) +
-                 ": set it to sizeof(hauberk_host), and what you do not use to 0"};
-  const auto* bytes = reinterpret_cast<const char*>(from);
-  if (size > sizeof made && std::any_of(bytes + sizeof made, bytes + size, [](char one) { return one != 0; }))
-    throw misuse{
-        "hauberk_host has a function that this library does not know: it is older than the program (ABI " +
-        std::to_string(HAUBERK_ABI) + ")"};
-  std::memcpy(&made, bytes, std::min(size, sizeof made));
+  if (from != nullptr) complete(&made, sizeof made, from, "hauberk_host");
   return made;
 }
 
 }  // namespace hauberk::capi
+
+int hauberk_read_history(hauberk_history* history, uint64_t first, void (*take)(void*, const hauberk_event*),
+                         void* context, hauberk_error* error) {
+  namespace capi = hauberk::capi;
+  return capi::guarded(error, [&] {
+    capi::hooks::refuse_call_from_within();
+    if (history == nullptr || static_cast<const void*>(history) != capi::replayed_here)
+      throw capi::misuse{"this is no history: pass what `replay` was given, during that call"};
+    if (take == nullptr) throw capi::misuse{"take is NULL: a function is expected"};
+    capi::told_event told;
+    return capi::report(error, (*capi::replayed_here)(first, [&](const hauberk::event& one) {
+                          const auto* const got = std::get_if<hauberk::message>(&one);
+                          const hauberk_event* const face =
+                              told.tell(got != nullptr ? hauberk::event(*got)
+                                                       : hauberk::event(std::get<hauberk::filler>(one)));
+                          const capi::within_function here_now;
+                          take(context, face);
+                        }));
+  });
+}

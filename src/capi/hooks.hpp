@@ -7,7 +7,10 @@
 #include <memory>
 #include <mutex>
 #include <stop_token>
+#include <string>
+#include <vector>
 
+#include "hauberk/group.hpp"
 #include "hauberk/hauberk.h"
 #include "hauberk/host.hpp"
 
@@ -25,6 +28,13 @@ class hooks {
   /// See `host::stop`.
   void interrupt() { stop_.request_stop(); }
 
+  /// Nothing unless a join with these functions waits.
+  [[nodiscard]] std::function<result<void>()> force();
+  /// For `group::join`; empty if the host has none.
+  static history_replay as_replay(const std::shared_ptr<hooks>& from);
+
+  /// Runs `work`, which calls a function of the program, by the same two rules.
+  void run(const std::function<void()>& work);
   /// `then(context)`, by the same two rules.
   static std::function<void()> word(const std::shared_ptr<hooks>& of, void (*then)(void*), void* context);
 
@@ -38,6 +48,10 @@ class hooks {
  private:
   class call;
   result<recovered_position> take_state(stream& from, recovered_position at);
+  std::vector<donor_request> choose_donors(const std::vector<std::string>& members);
+  void execute(std::function<void()> work);
+  /// What decides where the state comes from.
+  static void add_start(const std::shared_ptr<hooks>& from, host& to);
 
   const hauberk_host functions_;
   std::stop_source stop_;
@@ -45,6 +59,7 @@ class hooks {
   std::condition_variable idle_;
   int running_ = 0;
   bool is_silent_ = false;
+  std::function<result<void>()> force_;
 };
 
 /// While one lives, this thread is in a function that the program gave with a call, which may not call
@@ -57,8 +72,9 @@ class within_function {
   ~within_function();
 };
 
-/// `from`, as large as the caller knows it, with zeros for what it does not know. Throws misuse for a size
-/// that cannot be, and when the caller wants what this library does not know.
+/// Fills `into` with `from`, as far as its `struct_size` says, and with zeros. Throws misuse for a size that
+/// cannot be, and when the caller wants what this library does not know.
+void complete(void* into, std::size_t into_size, const void* from, const char* name);
 [[nodiscard]] hauberk_host complete(const hauberk_host* from);
 
 }  // namespace hauberk::capi

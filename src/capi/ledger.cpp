@@ -97,6 +97,30 @@ void ledger::refuse_unused(const hauberk_stream* handle) {
   streams_.erase(found);
 }
 
+hauberk_service* ledger::open(std::shared_ptr<held_service> one) {
+  const std::lock_guard hold(mutex_);
+  const std::uintptr_t number = next_ + service_mark;
+  services_.emplace(number, std::move(one));
+  next_ += step;
+  return reinterpret_cast<hauberk_service*>(number);  // NOLINT(performance-no-int-to-ptr): never followed
+}
+
+std::shared_ptr<held_service> ledger::find(const hauberk_service* handle) {
+  hooks::refuse_call_from_within();
+  const auto number = reinterpret_cast<std::uintptr_t>(handle);
+  const std::lock_guard hold(mutex_);
+  if (const auto found = services_.find(number); found != services_.end()) return found->second;
+  if (number >= next_ || number % step != service_mark)
+    throw misuse{"this is no service: pass what hauberk_service_start gave"};
+  throw misuse{"this service was closed by hauberk_service_close", HAUBERK_CLOSED};
+}
+
+void ledger::close(const hauberk_service* handle) {
+  decltype(services_)::node_type one;  // destroyed after the lock is free again
+  const std::lock_guard hold(mutex_);
+  one = services_.extract(reinterpret_cast<std::uintptr_t>(handle));
+}
+
 bool ledger::take_back(const void* face) {
   std::shared_ptr<const void> owner;  // destroyed after the lock is free again
   const std::lock_guard hold(mutex_);
@@ -113,15 +137,13 @@ void ledger::remember(const std::shared_ptr<hooks>& host) {
   hosts_.push_back(host);
 }
 
-void ledger::interrupt(const void* context) {
+std::vector<std::shared_ptr<hooks>> ledger::hosts_of(const void* context) {
   hooks::refuse_call_from_within();
   std::vector<std::shared_ptr<hooks>> meant;
-  {
-    const std::lock_guard hold(mutex_);
-    for (const auto& one : hosts_)
-      if (auto host = one.lock(); host && host->context() == context) meant.push_back(std::move(host));
-  }
-  for (const auto& one : meant) one->interrupt();
+  const std::lock_guard hold(mutex_);
+  for (const auto& one : hosts_)
+    if (auto host = one.lock(); host && host->context() == context) meant.push_back(std::move(host));
+  return meant;
 }
 
 void ledger::end_all() {

@@ -12,8 +12,11 @@
 #include "capi/held_stream.hpp"
 #include "capi/stay.hpp"
 #include "hauberk/hauberk.h"
+#include "hauberk/service.h"
 
 namespace hauberk::capi {
+
+struct held_service;
 
 /// One a process.
 class ledger {
@@ -34,6 +37,11 @@ class ledger {
   /// Closes it if the program made no call on it.
   void refuse_unused(const hauberk_stream* handle);
 
+  // The same for services.
+  hauberk_service* open(std::shared_ptr<held_service> one);
+  std::shared_ptr<held_service> find(const hauberk_service* handle);
+  void close(const hauberk_service* handle);
+
   /// Keeps `owner` until `face`, a part of it, is given back.
   template <typename Face>
   const Face* lend(const Face* face, std::shared_ptr<const void> owner) {
@@ -46,8 +54,8 @@ class ledger {
 
   /// Before the group is joined.
   void remember(const std::shared_ptr<hooks>& host);
-  /// Nobody waits any more for a group whose host has this context.
-  void interrupt(const void* context);
+  /// Those with this context.
+  std::vector<std::shared_ptr<hooks>> hosts_of(const void* context);
 
   /// Ends all groups: before the libraries that our threads use end with the process.
   void end_all();
@@ -62,11 +70,13 @@ class ledger {
 
   static constexpr std::uintptr_t first = 0x10, step = 0x10;
   static constexpr std::uintptr_t stream_mark = 0x8;  // of a stream's number, so that no group has it
+  static constexpr std::uintptr_t service_mark = 0x4;
 
   std::mutex mutex_;
   std::unordered_map<std::uintptr_t, std::shared_ptr<stay>> open_;
   std::unordered_map<const void*, std::shared_ptr<const void>> lent_;
   std::unordered_map<std::uintptr_t, std::shared_ptr<held_stream>> streams_;
+  std::unordered_map<std::uintptr_t, std::shared_ptr<held_service>> services_;
   std::vector<std::weak_ptr<hooks>> hosts_;
   std::vector<std::shared_ptr<void>> forgotten_;  // that can never be destroyed
   std::uintptr_t next_ = first;

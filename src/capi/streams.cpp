@@ -4,6 +4,7 @@
 #include <string>
 
 #include "capi/barrier.hpp"
+#include "capi/calls.hpp"
 #include "capi/ledger.hpp"
 #include "capi/patience.hpp"
 #include "hauberk/hauberk.h"
@@ -50,8 +51,43 @@ int hauberk_stream_finish(hauberk_stream* stream, int64_t wait, hauberk_error* e
 int hauberk_stream_get_peer(hauberk_stream* stream, const char** name, hauberk_error* error) {
   return guarded(error, [&] {
     const char*& to = place(name, "name");
-    const auto made = std::make_shared<const std::string>(ledger::here().find(stream)->bytes.peer());
-    to = ledger::here().lend(made->c_str(), made);
+    lend(to, ledger::here().find(stream)->bytes.peer());
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_stream_get_purpose(hauberk_stream* stream, const char** purpose, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(purpose, "purpose");
+    lend(to, ledger::here().find(stream)->bytes.purpose());
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_stream_write_some(hauberk_stream* stream, const void* data, size_t size, size_t* count,
+                              hauberk_error* error) {
+  return guarded(error, [&] {
+    std::size_t& to = place(count, "count");
+    const auto here = ledger::here().find(stream);
+    return report(error, here->bytes.write_some(bytes_at<const std::byte>(data, size, "data")), &to);
+  });
+}
+
+int hauberk_stream_call_when(hauberk_stream* stream, int wait, void (*then)(void*), void* context,
+                             hauberk_error* error) {
+  using kind = hauberk::stream::wait;
+  static_assert(static_cast<int>(kind::read) == HAUBERK_WAIT_READ &&
+                static_cast<int>(kind::write) == HAUBERK_WAIT_WRITE &&
+                static_cast<int>(kind::finish) == HAUBERK_WAIT_FINISH);
+  return guarded(error, [&] {
+    const auto here = ledger::here().find(stream);
+    expect_function(then, "then");
+    if (wait < HAUBERK_WAIT_READ || wait > HAUBERK_WAIT_FINISH)
+      throw misuse{"wait is " + std::to_string(wait) + ": pass HAUBERK_WAIT_READ, _WRITE or _FINISH"};
+    here->bytes.call_when(static_cast<kind>(wait), [then, context] {
+      const within_function here_now;
+      then(context);
+    });
     return report(error, HAUBERK_OK, {});
   });
 }

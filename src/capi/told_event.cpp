@@ -54,6 +54,7 @@ void told_event::fill(const message& one) {
 void told_event::fill(const filler& one) {
   face_.kind = HAUBERK_EVENT_FILLER;
   face_.position = one.position;
+  if (one.past) face_.past = view_.emplace(*one.past).face();
 }
 
 void told_event::fill(const outcome& one) {
@@ -75,7 +76,7 @@ void told_event::fill(const expiry& one) {
 
 void told_event::fill(const farewell& one) {
   face_.kind = HAUBERK_EVENT_FAREWELL;
-  farewell_ = {code_of(one.reason), one.text.c_str()};
+  farewell_ = {code_of(one.reason), one.text.c_str(), one.is_overruled};
   face_.farewell = &farewell_;
 }
 

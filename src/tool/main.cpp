@@ -14,6 +14,7 @@
 #include "tool/admin/rotate.hpp"
 #include "tool/admin/status.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
+#include "tool/bench/bench.hpp"
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
@@ -337,6 +338,26 @@ void describe(CLI::App& command, position_request& position) {
   command.add_flag("--json", position.json, "one JSON object");
 }
 
+void describe(CLI::App& command, bench_request& bench) {
+  command.footer(
+      "Sends over 127.0.0.1 with each cipher and each compression, and ends with the options to use. Run it\n"
+      "on a machine like those of the group, while that is idle.\n"
+      "Example: hauberk bench --sample /var/lib/mysql/mysql-bin.000001 --line 100\n");
+  command.add_option("--sample", bench.sample_file, "data like your messages; its first 8 MiB are sent")
+      ->type_name("FILE");
+  command.add_option("--size", bench.message_bytes, "bytes of a message")
+      ->transform(CLI::AsSizeValue(false).description(""))
+      ->check(CLI::Range(16, 65536))
+      ->capture_default_str();
+  command.add_option("--line", bench.line_mbit, "Mbit/s between two nodes, to choose a compression")
+      ->check(CLI::Number)
+      ->check(CLI::Range(1, 1'000'000));
+  command.add_option("--seconds", bench.seconds, "how long to measure")
+      ->check(CLI::Range(0.1, 3600.0))
+      ->capture_default_str();
+  command.add_flag("--json", bench.json, "one JSON object");
+}
+
 int run(int argc, char** argv) {
   CLI::App app(
       "Runs a member of a Hauberk group, makes certificates, checks a node before it joins, and shows and\n"
@@ -396,6 +417,9 @@ int run(int argc, char** argv) {
   position_request position;
   auto* position_command = app.add_subcommand("position", "show how far the data of a stopped node go");
   describe(*position_command, position);
+  bench_request bench;
+  auto* bench_command = app.add_subcommand("bench", "measure ciphers and compression on this machine");
+  describe(*bench_command, bench);
 
   // For the installation; the empty group hides them.
   const auto* wants_manual = app.add_flag("--manual-page")->group("");
@@ -410,7 +434,7 @@ int run(int argc, char** argv) {
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
           "a command (node, status, monitor, certs, setup, arbitrator, doctor, rotate, links, member, "
-          "log, position or options)");
+          "log, position, bench or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -438,6 +462,7 @@ int run(int argc, char** argv) {
   if (member_command->parsed()) return run_member(member);
   if (log_command->parsed()) return run_history(log);
   if (position_command->parsed()) return run_position(position);
+  if (bench_command->parsed()) return run_bench(bench);
   return node_command->parsed() ? run_node(node) : hauberk::tool::run(certs);
 }
 

@@ -14,6 +14,7 @@ COMPILERS = {"c": "gcc-12", "cxx": "g++-12"}  # others spell types otherwise
 ALL_INLINE = "asio.hpp"
 
 CXX_HEAD = """#include <hauberk/hauberk.hpp>
+#include <hauberk/service.hpp>
 template <class... A> struct taking {
   template <class R> static auto of(R (*)(A...)) -> R (*)();
   template <class R, class C> static auto of(R (C::*)(A...)) -> R (*)(int);
@@ -90,7 +91,7 @@ def cxx_source(library):
 
 def c_source(library):
     text = "".join(library.texts("*.h"))
-    lines = ["#include <hauberk/hauberk.h>"]
+    lines = ["#include <hauberk/hauberk.h>", "#include <hauberk/service.h>"]
     lines += [f"void type_{name}({name}* one) {{}}"
               for name in re.findall(r"typedef struct (\w+) \{", text)]
     constants = re.findall(r"\b(HAUBERK_\w+) =|#define (HAUBERK_\w+) [(\d]",

@@ -34,6 +34,30 @@ TEST_F(CPrograms, C99JoinsPassesMessagesAndLeaves) {
   }
 }
 
+TEST_F(CPrograms, TheCountersKeepTheirSumThroughAKillAndAStop) {
+  for (const char* counter : {COUNTER_C, COUNTER_CPP}) {
+    const temp_dir folder;
+    const std::string text =
+        identity_of("db1") + "; gmcast.listen_addr=127.0.0.1:0; node.state_dir=" + (folder / "");
+    {
+      process killed({counter, text + "; pc.bootstrap=yes"});
+      killed.write("5\n7\n");
+      ASSERT_TRUE(eventually([&] { return killed.out() == "5\n12\n"; })) << killed.out() << killed.err();
+    }
+    for (const char* sums : {"12\n13\n", "13\n14\n"}) {
+      process again({counter, text});
+      again.write("\n1\n");
+      again.end_input();
+      expect_success(again, sums);
+    }
+  }
+}
+
+TEST_F(CPrograms, TheManualShowsTheCounterAsItIs) {
+  const std::string program = content_of(SOURCE "/examples/counter.cpp");
+  EXPECT_THAT(content_of(SOURCE "/docs/programming.md"), HasSubstr(program.substr(program.find('#'))));
+}
+
 TEST_F(CPrograms, TheSharedLibraryIsAGoodGuest) {
   process program(
       {GUEST, SHARED_LIBRARY, identity_of("db1") + "; gmcast.listen_addr=127.0.0.1:0; pc.bootstrap=yes"});

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # The shared library exports the functions of hauberk.h, the C++ face, each in its version, and nothing else.
-#   tests/capi/symbols.sh LIBRARY HEADER
+#   tests/capi/symbols.sh LIBRARY HEADER…
 set -euo pipefail
 
 library=$1
-declared=$(grep -A1 '^HAUBERK_C_API' "$2" | grep -o 'hauberk_[a-z_]*(' | tr -d '(' | LC_ALL=C sort -u)
+declared=$(grep -h -A1 '^HAUBERK_C_API' "${@:2}" | grep -o 'hauberk_[a-z_]*(' | tr -d '(' | LC_ALL=C sort -u)
 exported=$(nm -D --defined-only --with-symbol-versions "$library" | awk '$2 != "A" {print $3}' | LC_ALL=C sort)
 in_c=$(sed -n 's/@@HAUBERK_[0-9.]*$//p' <<<"$exported")
 others=$(grep -v '@@HAUBERK_[0-9.]*$' <<<"$exported" || true)

@@ -13,6 +13,9 @@ hauberk_test(loopback_hostile loopback ${sources} net/raw_socket.cpp net/party.c
 file(GLOB sources CONFIGURE_DEPENDS streams/*.cpp)
 hauberk_test(loopback_streams loopback ${sources})  # what goes beside the ordered stream
 
+file(GLOB sources CONFIGURE_DEPENDS service/*.cpp)
+hauberk_test(loopback_service loopback ${sources})  # replicated services
+
 file(GLOB sources CONFIGURE_DEPENDS asio/*.cpp)
 hauberk_test(loopback_asio loopback ${sources})  # programs on Boost.Asio
 

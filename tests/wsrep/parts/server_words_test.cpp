@@ -54,6 +54,7 @@ const std::vector<source_string>& all_strings() {
       const std::string file = entry.path().lexically_relative(SOURCE_FOLDER).string();
       const bool is_elsewhere = file.starts_with("tool/") || file.starts_with("capi/") ||
                                 file.starts_with("authority/") || file.starts_with("inspection/") ||
+                                file.starts_with("machine/") || file.starts_with("bench/") ||
                                 file == "api/metrics/metric_table.cpp" ||  // descriptions, never logged
                                 file == "wsrep/server/server_words.cpp";
       if (is_elsewhere || !file.ends_with("pp")) continue;

@@ -1,0 +1,102 @@
+/* A replicated service from three functions, for C. The first comment of hauberk.h holds here, too, and
+   `service.hpp` says more about each call. Since HAUBERK_ABI 12. */
+#ifndef HAUBERK_SERVICE_H
+#define HAUBERK_SERVICE_H
+
+#include "hauberk.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/** Takes a result or a snapshot. It is valid during the call that gets it, on that thread. */
+typedef struct hauberk_writer hauberk_writer;
+/** Gives a snapshot; likewise. */
+typedef struct hauberk_reader hauberk_reader;
+
+/** Appends `size` bytes. After an error the snapshot is not used, whatever its function returns. */
+HAUBERK_C_API int hauberk_write(hauberk_writer* to, const void* data, size_t size);
+/** Reads `size` bytes, or fewer at the end of the snapshot. `count` gets how many. If `count` is NULL, fewer
+   is an error: BAD_FILE. */
+HAUBERK_C_API int hauberk_read(hauberk_reader* from, void* into, size_t size, size_t* count);
+
+/** The state of a service. Begin with a struct of zeros. The state is the same at all members when they
+   first start, usually empty. The service calls these functions from one thread of its own. Each returns 0,
+   or another value if it has failed. */
+typedef struct hauberk_state_machine {
+  size_t struct_size; /**< sizeof(hauberk_state_machine) */
+  void* context;      /**< passed to each function */
+  /** Carries out a command, and writes its result. Both may depend on nothing but the state and the command.
+     Answer a bad command with a result: a failure ends the service, at all members and at each restart. */
+  int (*apply)(void* context, const void* command, size_t size, hauberk_writer* result);
+  /** Writes the whole state. No command is applied meanwhile. After a failure it is called again later. */
+  int (*snapshot)(void* context, hauberk_writer* to);
+  /** Replaces the whole state by one that `snapshot` wrote. A failure ends the service. */
+  int (*restore)(void* context, hauberk_reader* from);
+  /** Optional, with the next two: returns a cheap copy of the state as it is now. NULL: use `snapshot`. */
+  void* (*freeze)(void* context);
+  /** Like `snapshot` for such a copy. It runs on another thread, while commands are applied. */
+  int (*snapshot_frozen)(void* context, void* frozen, hauberk_writer* to);
+  /** Frees the copy, on either thread. */
+  void (*thaw)(void* context, void* frozen);
+} hauberk_state_machine;
+
+/** Names a command that a client may repeat, at any member. This struct never grows. */
+typedef struct hauberk_command_id {
+  uint64_t session; /**< from hauberk_service_open_session */
+  uint64_t number;  /**< from 1, and higher for each new command. Send one command at a time */
+} hauberk_command_id;
+
+/** One member of a service. Like hauberk_group it is a number, not a pointer to memory. Calls that block
+   return REFUSED in a function that this service has called. */
+typedef struct hauberk_service hauberk_service;
+
+/** Restores the state from its snapshot in `node.state_dir`, and joins the group. `pc.durable` is `yes`
+   unless `options` say otherwise. `host` may be NULL. Both structs are copied. hauberk_interrupt ends the
+   waiting, and later stops the service. Call hauberk_service_close in the end. */
+HAUBERK_C_API int hauberk_service_start(const char* options, const hauberk_state_machine* state,
+                                        const hauberk_host* host, hauberk_service** service,
+                                        hauberk_error* error);
+/** Has all members apply the command once. `id` and `result` may be NULL. hauberk_free the result; a 0 byte
+   follows its data. After TIMED_OUT the command may have taken effect, or may still. After any other error
+   this call has had no effect. */
+HAUBERK_C_API int hauberk_service_submit(hauberk_service* service, const hauberk_command_id* id,
+                                         const void* command, size_t size, int64_t timeout,
+                                         const hauberk_bytes** result, hauberk_error* error);
+/** The same, but it returns at once, and has no time limit. Unless it returns an error, it calls `then` once,
+   on the service's thread. `result` is NULL if `why` has an error, and is valid during the call. `then` may
+   make this call again. The commands of one member take effect in the order of these calls. */
+HAUBERK_C_API int hauberk_service_submit_async(hauberk_service* service, const hauberk_command_id* id,
+                                               const void* command, size_t size,
+                                               void (*then)(void* context, const hauberk_bytes* result,
+                                                            const hauberk_error* why),
+                                               void* context, hauberk_error* error);
+/** Gets the session for a new client. */
+HAUBERK_C_API int hauberk_service_open_session(hauberk_service* service, int64_t timeout, uint64_t* session,
+                                               hauberk_error* error);
+/** A linearizable read: calls `look(context)` on this thread, once the state has every command that was
+   answered anywhere before this call. No command is applied meanwhile. */
+HAUBERK_C_API int hauberk_service_read(hauberk_service* service, void (*look)(void* context), void* context,
+                                       int64_t timeout, hauberk_error* error);
+/** Blocks until the service has ended. Returns HAUBERK_OK if it was told to stop, else the reason. */
+HAUBERK_C_API int hauberk_service_wait(hauberk_service* service, hauberk_error* error);
+/** Leaves the group within `timeout`, writes a snapshot, and returns like hauberk_service_wait. */
+HAUBERK_C_API int hauberk_service_stop(hauberk_service* service, int64_t timeout, hauberk_error* error);
+/** Stops the service if it runs, and closes the handle. No function of the state is called afterwards. */
+HAUBERK_C_API int hauberk_service_close(hauberk_service* service);
+
+/** See hauberk_get_view. Errors: NOT_PRIMARY (this member is in no group now). */
+HAUBERK_C_API int hauberk_service_get_view(hauberk_service* service, const hauberk_view** view,
+                                           hauberk_error* error);
+/** See hauberk_get_prometheus. The text is empty while this member is in no group. */
+HAUBERK_C_API int hauberk_service_get_prometheus(hauberk_service* service, const char** text,
+                                                 hauberk_error* error);
+/** See hauberk_set_options. */
+HAUBERK_C_API int hauberk_service_set_options(hauberk_service* service, const char* options, int64_t timeout,
+                                              hauberk_error* error);
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif

@@ -1,0 +1,118 @@
+// A replicated service from three functions. The program says how a command changes its state, and how that
+// state is written and read. The library orders the commands, keeps snapshots, restarts and joins again.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <istream>
+#include <memory>
+#include <optional>
+#include <ostream>
+#include <string>
+#include <string_view>
+
+#include "hauberk/config.hpp"
+#include "hauberk/events.hpp"
+#include "hauberk/export.hpp"
+#include "hauberk/host.hpp"
+#include "hauberk/result.hpp"
+
+namespace hauberk {
+
+/// The state of a `service`. A new object has the same state at all members, usually an empty one. The
+/// service calls these functions from one thread of its own.
+class state_machine {
+ public:
+  virtual ~state_machine() = default;
+
+  /// Carries out `command`, and returns its result. Both may depend on nothing but the state and the command:
+  /// no clock, no random numbers, no files. Answer a bad command with a result. An exception ends the
+  /// service, at all members and at each restart, since they all apply that command.
+  virtual std::string apply(std::string_view command) = 0;
+  /// Writes the whole state, in any format. No command is applied meanwhile, but `service::read` goes on.
+  /// `to` throws if the disk fails. After an exception the service logs it, and tries again later.
+  virtual void snapshot(std::ostream& to) const = 0;
+  /// Replaces the whole state by one that `snapshot` wrote, here or at another member. The checksum has been
+  /// verified. The service ends after an exception, or if `from` has failed before its end.
+  virtual void restore(std::istream& from) = 0;
+
+  using frozen_state = std::function<void(std::ostream& to)>;  ///< see `freeze`
+  /// For a state that can be copied or versioned cheaply: return a function that writes the state as it is
+  /// now, in the format of `snapshot`. It runs on another thread, while commands are applied.
+  virtual frozen_state freeze() { return {}; }
+};
+
+/// Names a command that a client may repeat, at any member. It takes effect once.
+struct command_id {
+  std::uint64_t session = 0;  ///< from `service::open_session`
+  std::uint64_t number = 0;   ///< from 1, and higher for each new command. Send one command at a time
+};
+
+/// One member of a replicated service. Movable, not copyable. Every function may be called from any thread.
+/// Those that block return errc::refused in a function that this service has called. In a forked child the
+/// handle is closed. Like any thread, a service that still runs at `exit` may find static objects destroyed,
+/// unless they are older than it.
+class HAUBERK_API service {
+ public:
+  using milliseconds = std::chrono::milliseconds;           ///< type of `timeout`
+  using answer = std::function<void(result<std::string>)>;  ///< gets what `submit` would return
+
+  /// Restores `state` from its snapshot in `node.state_dir`, and joins the group. `state` must outlive the
+  /// service. `pc.durable` is `yes` unless `options` say otherwise. Errors: those of `group::join`, bad_file
+  /// (the snapshot cannot be read), bad_option (`hooks` has `take_state` or `needs_copy`), internal
+  /// (`restore` has failed).
+  static result<service> start(const config& options, state_machine& state, host hooks = {});
+
+  /// The moved-from handle is closed.
+  service(service&&) noexcept;
+  service& operator=(service&&) noexcept;
+  /// Like `stop`.
+  ~service();
+
+  /// Has all members apply `command` once, and returns its result. It waits through a loss of the quorum, at
+  /// most `timeout`. After errc::timed_out the command may have taken effect, or may still. After any other
+  /// error it has not: not_primary (no quorum in time), window_full (16,384 commands or 64 MiB wait at this
+  /// member), payload_too_large, closed.
+  result<std::string> submit(std::string_view command, milliseconds timeout = std::chrono::seconds(10));
+  /// The same for a command that may have been submitted before. If it has taken effect, this returns the
+  /// result that it had. More errors: bad_option (the session does not exist, or no longer), superseded (the
+  /// session has a later command, or the result is no longer kept).
+  result<std::string> submit(const command_id& id, std::string_view command,
+                             milliseconds timeout = std::chrono::seconds(10));
+  /// Like `submit`, but returns at once, and has no time limit. Unless it returns an error, it calls `then`
+  /// once, on the service's thread. The commands of one member take effect in the order of these calls.
+  result<void> submit_async(std::string_view command, answer then);
+  /// The same with an id.
+  result<void> submit_async(const command_id& id, std::string_view command, answer then);
+  /// Returns the `command_id::session` for a new client. The group keeps the 16,384 sessions that were used
+  /// last, and of their results 64 MiB, each up to 4 MiB. Errors: as `submit`.
+  result<std::uint64_t> open_session(milliseconds timeout = std::chrono::seconds(10));
+
+  /// Calls `look` on this thread, once the state has every command that was answered anywhere before this
+  /// call. So the read is linearizable. No command is applied and no other `look` runs meanwhile. Errors:
+  /// not_primary, timed_out, closed, internal (`look` has thrown).
+  result<void> read(const std::function<void()>& look, milliseconds timeout = std::chrono::seconds(10));
+
+  /// Blocks until the service has ended, and returns why, unless that was `stop` or `host::stop`. It ends by
+  /// itself if this member is evicted or overruled (see `farewell`), or if `apply` or `restore` fails. After
+  /// any other loss of its place it joins again.
+  result<void> wait();
+  /// Leaves the group within `timeout`, writes a snapshot, and returns like `wait`. Errors: also bad_file (no
+  /// snapshot was written).
+  result<void> stop(milliseconds timeout = std::chrono::seconds(10));
+
+  /// See `group::current_view`. Nothing while this member joins again.
+  [[nodiscard]] std::optional<view> current_view() const;
+  /// See `group::prometheus`. Empty while this member joins again.
+  [[nodiscard]] std::string prometheus() const;
+  /// See `group::set_options`. The options stay in force when this member joins again.
+  result<void> set_options(std::string_view options, milliseconds timeout = std::chrono::seconds(30));
+
+ private:
+  class impl;
+  explicit service(std::shared_ptr<impl> inside) noexcept;
+  std::shared_ptr<impl> impl_;
+};
+
+}  // namespace hauberk

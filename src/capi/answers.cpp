@@ -1,0 +1,73 @@
+// The calls on a group that return at once, and give a result to a function of the program, or ask it for
+// one.
+#include <memory>
+#include <utility>
+
+#include "capi/calls.hpp"
+#include "capi/patience.hpp"
+#include "hauberk/hauberk.h"
+
+using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
+
+int hauberk_broadcast_async(hauberk_group* group, const void* payload, size_t size,
+                            void (*ended)(void*, const hauberk_outcome*), void* context, uint64_t* ticket,
+                            hauberk_error* error) {
+  return guarded(error, [&] {
+    if (ticket != nullptr) *ticket = 0;
+    const auto here = ledger::here().find(group);
+    expect_function(ended, "ended");
+    const auto tell = [host = here->host(), ended, context](const hauberk::outcome& end) {
+      const hauberk_outcome told{end.ticket, end.position, static_cast<int32_t>(end.result), end.cookie};
+      host->run([&] { ended(context, &told); });
+    };
+    return report(error, (*here)->broadcast(bytes(payload, size), tell), ticket);
+  });
+}
+
+int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, const hauberk_error*),
+                        void* context, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+    expect_function(then, "then");
+    here->fence([host = here.host(), then, context](const hauberk::result<hauberk::position_t>& end) {
+      hauberk_error why{};
+      uint64_t position = 0;
+      report(&why, end, &position);
+      host->run([&] { then(context, position, &why); });
+    });
+    return {};
+  });
+}
+
+int hauberk_open_stream_async(hauberk_group* group, const char* member, const char* purpose, int64_t timeout,
+                              void (*then)(void*, hauberk_stream*, const hauberk_error*), void* context,
+                              hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+    expect_function(then, "then");
+    const auto tell = [host = here.host(), then, context](hauberk::result<hauberk::stream> made) {
+      hauberk_error why{};
+      hauberk_stream* handle = nullptr;
+      guarded(&why, [&] {
+        if (!made) return report(&why, made.error());
+        const auto held = std::make_shared<held_stream>(std::move(*made));
+        held->is_used = true;
+        handle = ledger::here().open(held);
+        return report(&why, HAUBERK_OK, {});
+      });
+      host->run([&] { then(context, handle, &why); });
+    };
+    here->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout), tell);
+    return {};
+  });
+}
+
+int hauberk_watch_progress(hauberk_group* group, void (*ask)(void*, hauberk_progress*), void* context,
+                           hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) {
+    expect_function(ask, "ask");
+    return here->watch_progress([host = here.host(), ask, context] {
+      hauberk_progress told{0, 1, 0};
+      host->run([&] { ask(context, &told); });
+      return hauberk::application_progress{told.applied, told.takes_clients != 0, told.paces_senders != 0};
+    });
+  });
+}

@@ -1,0 +1,44 @@
+// What the files with the calls have in common.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "capi/barrier.hpp"
+#include "capi/ledger.hpp"
+
+namespace hauberk::capi {
+
+inline std::span<const std::byte> bytes(const void* data, std::size_t size) {
+  if (data == nullptr && size != 0)
+    throw misuse{"the payload is NULL, but its size is " + std::to_string(size)};
+  return {static_cast<const std::byte*>(data), size};
+}
+
+/// A function that the caller has to give.
+template <typename Function>
+void expect_function(Function* given, const char* name) {
+  if (given == nullptr) throw misuse{std::string(name) + " is NULL: a function is expected"};
+}
+
+/// `ask(group)` for a call that only succeeds or fails.
+template <typename Ask>
+int on_group(const hauberk_group* group, hauberk_error* error, Ask ask) noexcept {
+  return guarded(error, [&] { return report(error, ask(*ledger::here().find(group))); });
+}
+
+/// A result that the caller has to free.
+template <typename Told, typename Face, typename From>
+void lend(const Face*& to, From from) {
+  const auto made = std::make_shared<const Told>(std::move(from));
+  to = ledger::here().lend(made->face(), made);
+}
+inline void lend(const char*& to, std::string words) {
+  const auto made = std::make_shared<const std::string>(std::move(words));
+  to = ledger::here().lend(made->c_str(), made);
+}
+
+}  // namespace hauberk::capi

@@ -1,0 +1,77 @@
+// The calls on options that need no group.
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "capi/calls.hpp"
+#include "hauberk/config.hpp"
+#include "hauberk/hauberk.h"
+
+using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
+
+int hauberk_get_option(const char* options, const char* key, const char** value, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(value, "value");
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    const auto found = parsed->get(text(key, "key"));
+    if (!found) return report(error, found.error());
+    lend(to, *found);
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_load_options(const char* file, const char** options, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(options, "options");
+    const auto read = hauberk::config::load(text(file, "file"));
+    if (!read) return report(error, read.error());
+    lend(to, read->given());
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_get_notes(const char* options, const char** notes, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(notes, "notes");
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    std::string lines;
+    for (const std::string& one : parsed->notes()) lines += one + '\n';
+    lend(to, std::move(lines));
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_get_options(const char* options, const char** all, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(all, "all");
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    lend(to, parsed->text());
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+static_assert(static_cast<int>(hauberk::option_type::text) == HAUBERK_TEXT &&
+              static_cast<int>(hauberk::option_type::boolean) == HAUBERK_BOOLEAN &&
+              static_cast<int>(hauberk::option_type::integer) == HAUBERK_INTEGER &&
+              static_cast<int>(hauberk::option_type::duration) == HAUBERK_DURATION);
+
+const hauberk_option_info* hauberk_known_option(size_t index) {
+  struct list {
+    list() {
+      for (const hauberk::option_info& one : hauberk::config::known_options())
+        all.push_back({keys.emplace_back(one.key).c_str(), static_cast<int32_t>(one.type), one.is_dynamic});
+    }
+    std::deque<std::string> keys;
+    std::vector<hauberk_option_info> all;
+  };
+  const hauberk_option_info* found = nullptr;
+  guarded(nullptr, [&] {
+    static const list& known = *new list;  // never destroyed: calls may come while the process ends
+    if (index < known.all.size()) found = &known.all[index];
+    return HAUBERK_OK;
+  });
+  return found;
+}

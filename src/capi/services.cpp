@@ -1,0 +1,254 @@
+// The calls on a service, and a state in C behind `state_machine`.
+#include <memory>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "capi/calls.hpp"
+#include "capi/patience.hpp"
+#include "capi/told_view.hpp"
+#include "hauberk/service.h"
+#include "hauberk/service.hpp"
+
+struct hauberk_writer {
+  std::string* result = nullptr;
+  std::ostream* snapshot = nullptr;
+  std::string failure{};
+};
+struct hauberk_reader {
+  std::istream* snapshot = nullptr;
+  std::string failure{};
+};
+
+namespace hauberk::capi {
+namespace {
+
+thread_local const void* lent_here = nullptr;  // the writer or reader of the function that runs
+
+/// Calls a function of the state, and throws if that has failed.
+template <typename Channel, typename Call>
+void call_with(Channel channel, Call call) {
+  const void* const outer = std::exchange(lent_here, &channel);
+  const int code = call(&channel);
+  lent_here = outer;
+  if (!channel.failure.empty()) throw std::runtime_error(channel.failure);
+  if (code != 0) throw std::runtime_error("it has returned " + std::to_string(code));
+}
+
+/// Runs `use`. Its error also fails the function that has the channel.
+template <typename Channel, typename Use>
+int on_channel(Channel* channel, Use use) noexcept {
+  if (channel == nullptr || channel != lent_here) return HAUBERK_MISUSE;
+  hauberk_error why;
+  const int code = guarded(&why, use);
+  if (code == HAUBERK_OK || code == HAUBERK_BAD_FILE) return code;
+  return guarded(nullptr, [&] {
+    channel->failure = why.text;
+    return code;
+  });
+}
+
+class state_in_c final : public state_machine {
+ public:
+  explicit state_in_c(const hauberk_state_machine* from) {
+    if (from == nullptr) throw misuse{"state is NULL: a hauberk_state_machine is expected"};
+    complete(&of_, sizeof of_, from, "hauberk_state_machine");
+    expect_function(of_.apply, "apply");
+    expect_function(of_.snapshot, "snapshot");
+    expect_function(of_.restore, "restore");
+    if (of_.freeze == nullptr) return;
+    expect_function(of_.snapshot_frozen, "snapshot_frozen");
+    expect_function(of_.thaw, "thaw");
+  }
+
+  std::string apply(std::string_view command) override {
+    std::string made;
+    call_with(hauberk_writer{&made},
+              [&](hauberk_writer* to) { return of_.apply(of_.context, command.data(), command.size(), to); });
+    return made;
+  }
+  void snapshot(std::ostream& bytes) const override {
+    call_with(hauberk_writer{nullptr, &bytes},
+              [&](hauberk_writer* to) { return of_.snapshot(of_.context, to); });
+  }
+  void restore(std::istream& bytes) override {
+    call_with(hauberk_reader{&bytes}, [&](hauberk_reader* from) { return of_.restore(of_.context, from); });
+  }
+  frozen_state freeze() override {
+    void* const made = of_.freeze != nullptr ? of_.freeze(of_.context) : nullptr;
+    if (made == nullptr) return {};
+    const std::shared_ptr<void> frozen(made, [this](void* one) { of_.thaw(of_.context, one); });
+    return [this, frozen](std::ostream& bytes) {
+      call_with(hauberk_writer{nullptr, &bytes},
+                [&](hauberk_writer* to) { return of_.snapshot_frozen(of_.context, frozen.get(), to); });
+    };
+  }
+
+ private:
+  hauberk_state_machine of_{};
+};
+
+class told_bytes {
+ public:
+  explicit told_bytes(std::string from) : bytes_(std::move(from)) {}
+  [[nodiscard]] const hauberk_bytes* face() const { return &face_; }
+
+ private:
+  const std::string bytes_;
+  const hauberk_bytes face_{bytes_.c_str(), bytes_.size()};
+};
+
+std::string_view command_at(const void* data, std::size_t size) {
+  return {bytes_at<const char>(data, size, "command").data(), size};
+}
+
+}  // namespace
+
+struct held_service {
+  held_service(const hauberk_state_machine* of_state, const hauberk_host* of_host)
+      : state(of_state), host(std::make_shared<hooks>(complete(of_host))) {}
+
+  state_in_c state;
+  std::shared_ptr<hooks> host;
+  std::optional<service> member;
+};
+
+namespace {
+
+template <typename Ask>
+int on_service(const hauberk_service* handle, hauberk_error* error, Ask ask) noexcept {
+  return guarded(error, [&] { return report(error, ask(*ledger::here().find(handle)->member)); });
+}
+
+}  // namespace
+}  // namespace hauberk::capi
+
+using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
+
+int hauberk_write(hauberk_writer* to, const void* data, size_t size) {
+  return on_channel(to, [&] {
+    const auto all = bytes_at<const char>(data, size, "data");
+    if (to->result != nullptr)
+      to->result->append(all.begin(), all.end());
+    else
+      to->snapshot->write(all.data(), static_cast<std::streamsize>(size));
+    return HAUBERK_OK;
+  });
+}
+
+int hauberk_read(hauberk_reader* from, void* into, size_t size, size_t* count) {
+  if (count != nullptr) *count = 0;
+  return on_channel(from, [&] {
+    from->snapshot->read(bytes_at<char>(into, size, "into").data(), static_cast<std::streamsize>(size));
+    const auto got = static_cast<std::size_t>(from->snapshot->gcount());
+    if (count != nullptr) *count = got;
+    return count != nullptr || got == size ? HAUBERK_OK : HAUBERK_BAD_FILE;
+  });
+}
+
+int hauberk_service_start(const char* options, const hauberk_state_machine* state, const hauberk_host* host,
+                          hauberk_service** service, hauberk_error* error) {
+  return guarded(error, [&] {
+    hauberk_service*& to = place(service, "service");
+    hooks::refuse_call_from_within();
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    const auto held = std::make_shared<held_service>(state, host);
+    ledger::here().remember(held->host);
+    auto started = hauberk::service::start(*parsed, held->state, hooks::as_host(held->host));
+    if (!started) return report(error, started.error());
+    held->member = std::move(*started);
+    to = ledger::here().open(held);
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_service_submit(hauberk_service* service, const hauberk_command_id* id, const void* command,
+                           size_t size, int64_t timeout, const hauberk_bytes** result, hauberk_error* error) {
+  if (result != nullptr) *result = nullptr;
+  return on_service(service, error, [&](hauberk::service& here) -> hauberk::result<void> {
+    const std::string_view what = command_at(command, size);
+    auto end = id != nullptr ? here.submit({id->session, id->number}, what, patience(timeout))
+                             : here.submit(what, patience(timeout));
+    if (!end) return end.error();
+    if (result != nullptr) lend<told_bytes>(*result, std::move(*end));
+    return {};
+  });
+}
+
+int hauberk_service_submit_async(hauberk_service* service, const hauberk_command_id* id, const void* command,
+                                 size_t size, void (*then)(void*, const hauberk_bytes*, const hauberk_error*),
+                                 void* context, hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    expect_function(then, "then");
+    const auto tell = [then, context](const hauberk::result<std::string>& end) {
+      hauberk_error why;
+      report(&why, end ? hauberk::result<void>() : end.error());
+      const hauberk_bytes told = end ? hauberk_bytes{end->c_str(), end->size()} : hauberk_bytes{};
+      then(context, end ? &told : nullptr, &why);
+    };
+    const std::string_view what = command_at(command, size);
+    return id != nullptr ? here.submit_async({id->session, id->number}, what, tell)
+                         : here.submit_async(what, tell);
+  });
+}
+
+int hauberk_service_open_session(hauberk_service* service, int64_t timeout, uint64_t* session,
+                                 hauberk_error* error) {
+  return guarded(error, [&] {
+    place(session, "session");
+    return report(error, ledger::here().find(service)->member->open_session(patience(timeout)), session);
+  });
+}
+
+int hauberk_service_read(hauberk_service* service, void (*look)(void*), void* context, int64_t timeout,
+                         hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    expect_function(look, "look");
+    return here.read([&] { look(context); }, patience(timeout));
+  });
+}
+
+int hauberk_service_wait(hauberk_service* service, hauberk_error* error) {
+  return on_service(service, error, [](hauberk::service& here) { return here.wait(); });
+}
+
+int hauberk_service_stop(hauberk_service* service, int64_t timeout, hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) { return here.stop(patience(timeout)); });
+}
+
+int hauberk_service_close(hauberk_service* service) {
+  return guarded(nullptr, [&] {
+    const auto end = ledger::here().find(service)->member->stop();
+    if (!end && end.error().code == hauberk::errc::refused) return HAUBERK_REFUSED;
+    ledger::here().close(service);
+    return HAUBERK_OK;
+  });
+}
+
+int hauberk_service_get_view(hauberk_service* service, const hauberk_view** view, hauberk_error* error) {
+  return guarded(error, [&] {
+    const hauberk_view*& to = place(view, "view");
+    auto now = ledger::here().find(service)->member->current_view();
+    if (!now) return report(error, HAUBERK_NOT_PRIMARY, "this member is in no group now");
+    lend<told_view>(to, std::move(*now));
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_service_get_prometheus(hauberk_service* service, const char** text, hauberk_error* error) {
+  return guarded(error, [&] {
+    const char*& to = place(text, "text");
+    lend(to, ledger::here().find(service)->member->prometheus());
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+int hauberk_service_set_options(hauberk_service* service, const char* options, int64_t timeout,
+                                hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.set_options(text(options, "options"), patience(timeout));
+  });
+}

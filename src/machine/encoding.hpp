@@ -1,0 +1,37 @@
+// Numbers in commands and snapshots: eight bytes, the lowest first.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+
+namespace hauberk::machine {
+
+inline constexpr std::size_t number_bytes = 8;
+
+inline void append_number(std::string& to, std::uint64_t number) {
+  std::array<char, number_bytes> bytes{};
+  for (std::size_t i = 0; i < number_bytes; ++i) bytes[i] = static_cast<char>(number >> (8 * i));
+  to.append(bytes.data(), bytes.size());
+}
+
+/// Removes them from the beginning of `from`. Throws if it has fewer.
+inline std::string_view take_bytes(std::string_view& from, std::uint64_t count) {
+  if (count > from.size()) throw std::runtime_error("it ends too early");
+  const std::string_view taken = from.substr(0, count);
+  from.remove_prefix(count);
+  return taken;
+}
+
+inline std::uint64_t take_number(std::string_view& from) {
+  const std::string_view bytes = take_bytes(from, number_bytes);
+  std::uint64_t number = 0;
+  for (std::size_t i = 0; i < number_bytes; ++i)
+    number |= std::uint64_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
+  return number;
+}
+
+}  // namespace hauberk::machine

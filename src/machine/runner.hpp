@@ -1,0 +1,90 @@
+// The thread of a service: it joins the group, applies its commands, and joins again when it has lost its
+// place. Other threads submit and read through it.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <shared_mutex>
+#include <stop_token>
+#include <vector>
+
+#include "hauberk/group.hpp"
+#include "hauberk/service.hpp"
+#include "machine/sessions.hpp"
+#include "machine/snapshots.hpp"
+#include "machine/submissions.hpp"
+#include "machine/surroundings.hpp"
+
+namespace hauberk::machine {
+
+class runner {
+ public:
+  using clock = std::chrono::steady_clock;
+  using milliseconds = std::chrono::milliseconds;
+
+  runner(const config& options, state_machine& state, host hooks);
+
+  /// The whole life of the service. It calls `has_joined` after each join.
+  void run(const std::function<void()>& has_joined);
+
+  // For any thread:
+
+  const surroundings around;
+  submissions commands;
+
+  /// Returns once it has joined, or why it could not.
+  result<void> await_start();
+  result<void> read(const std::function<void()>& look, clock::time_point deadline);
+  /// Without a time to leave it drops out at once, and writes no snapshot.
+  void request_stop(std::optional<milliseconds> leaves_within);
+  /// How it has ended; nothing if it still runs at `deadline`.
+  std::optional<result<void>> await_end(clock::time_point deadline);
+
+  /// Returns `use(group)`, or `otherwise` while there is none.
+  template <typename Value, typename Use>
+  Value with_group(Value otherwise, Use use) {
+    const std::shared_lock hold(group_mutex_);
+    if (!group_) return otherwise;
+    return use(*group_);
+  }
+
+ private:
+  result<void> live(const std::function<void()>& has_joined);
+  result<void> join();
+  /// False if it is told to stop first.
+  bool join_again();
+  farewell follow(group& in);
+  /// Returns the bytes that it adds to the log, at least 1 for any position.
+  std::size_t take(event& one, group& in);
+  void apply(const message& one);
+  void answer_all();
+  void set_group(std::optional<group> to);
+  /// False if it is told to stop first.
+  bool pause(milliseconds time);
+
+  config options_;
+  state_machine& state_;
+  sessions sessions_;
+  snapshots snapshots_;
+  std::vector<submissions::reply> due_;
+  bool has_seen_stranger_ = false;
+
+  std::stop_source stop_;
+  std::atomic<milliseconds> leaves_within_{std::chrono::seconds(10)};
+  std::atomic<bool> saves_at_stop_{true};
+
+  std::shared_mutex group_mutex_;
+  std::optional<group> group_;
+
+  std::mutex mutex_;  ///< for `state_` and all below
+  std::condition_variable moved_;
+  recovered_position applied_;
+  unsigned stay_ = 0;  ///< rises at each join and each farewell, so it is odd in a group
+  std::optional<result<void>> end_;
+};
+
+}  // namespace hauberk::machine

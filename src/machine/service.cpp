@@ -1,0 +1,230 @@
+// The calls of `service`: they check who calls, wait for the runner, and let no exception out.
+#include "hauberk/service.hpp"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstdlib>
+#include <future>
+#include <mutex>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "machine/option_values.hpp"
+#include "machine/runner.hpp"
+
+namespace hauberk {
+namespace {
+
+using machine::runner;
+
+constexpr std::chrono::milliseconds a_century = std::chrono::hours(24 * 365 * 100);
+
+std::chrono::milliseconds within_reason(std::chrono::milliseconds timeout) {
+  return std::clamp(timeout, {}, a_century);
+}
+runner::clock::time_point deadline_in(std::chrono::milliseconds timeout) {
+  return runner::clock::now() + within_reason(timeout);
+}
+
+/// Rises in a forked child.
+unsigned process_generation() {
+  static std::atomic<unsigned> forks{0};
+  [[maybe_unused]] static const int once = pthread_atfork(nullptr, nullptr, [] { ++forks; });
+  return forks;
+}
+
+result<config> service_options(const config& given, const host& hooks) {
+  if (hooks.take_state || hooks.needs_copy)
+    return error(errc::bad_option, "a service takes its copies itself: leave out take_state and needs_copy");
+  if (machine::is_on(given, "pc.arbitrator"))
+    return error(errc::bad_option, "pc.arbitrator: a service has a state. Run `hauberk arbitrator` instead");
+  return config::parse("pc.durable=yes; " + given.given() + "pc.wait_prim=yes");
+}
+
+}  // namespace
+
+class service::impl : public runner {
+ public:
+  using runner::runner;
+
+  /// The thread keeps this alive, since a function that it calls may destroy the handle.
+  static void launch(const std::shared_ptr<impl>& one) {
+    one->thread_ = one->around.start_thread([one] { one->run([&one] { stop_at_exit(one); }); });
+  }
+
+  /// Runs `call`, if this thread may.
+  template <typename Call>
+  static auto guard(std::shared_ptr<impl> one, bool blocks, Call call) -> decltype(call(*one)) {
+    if (!one || !one->is_here())
+      return error(errc::closed, "this handle was moved from, or belongs to the parent of this process");
+    if (blocks && one->around.is_inside())
+      return error(errc::refused, "a function that the service calls may not wait for that service");
+    try {
+      return call(*one);
+    } catch (...) {
+      return error(errc::internal, machine::exception_text());
+    }
+  }
+
+  [[nodiscard]] bool is_here() const { return born_ == process_generation(); }
+
+  result<std::string> submit(const std::optional<command_id>& id, std::string_view command,
+                             milliseconds timeout) {
+    const auto deadline = deadline_in(timeout);
+    const auto told = std::make_shared<std::promise<result<std::string>>>();
+    auto reply = told->get_future();
+    const auto cookie =
+        commands.add(id, command, [told](result<std::string> with) { told->set_value(std::move(with)); });
+    if (!cookie) return cookie.error();
+    if (reply.wait_until(deadline) != std::future_status::ready)
+      if (auto why = commands.withdraw(*cookie)) return std::move(*why);
+    return reply.get();
+  }
+
+  result<void> submit_async(const std::optional<command_id>& id, std::string_view command, answer then) {
+    if (!then) return error(errc::bad_option, "the function for the answer is empty");
+    const auto cookie = commands.add(id, command, std::move(then));
+    return cookie ? result<void>() : cookie.error();
+  }
+
+  result<void> wait() {
+    result<void> end = await_end(deadline_in(a_century)).value_or(result<void>());
+    std::call_once(has_ended_, [this] { thread_.join(); });
+    return end;
+  }
+
+  /// For a handle that is destroyed on a thread that cannot wait.
+  void let_go() {
+    std::call_once(has_ended_, [this] { thread_.detach(); });
+  }
+
+ private:
+  // After each join, so that `exit` comes here before it closes that group, and destroys the program's state.
+  static void stop_at_exit(const std::shared_ptr<impl>& one) {
+    struct list {
+      std::mutex mutex;
+      std::vector<std::weak_ptr<impl>> all;
+      unsigned generation = process_generation();
+    };
+    static std::atomic<list*> running{new list};  // never destroyed; a child's is new, since it may be locked
+    if (list* old = running; old->generation != process_generation())
+      running.compare_exchange_strong(old, new list);
+    const std::lock_guard hold(running.load()->mutex);
+    std::erase_if(running.load()->all,
+                  [&](const auto& other) { return other.expired() || other.lock() == one; });
+    running.load()->all.push_back(one);
+    (void)std::atexit([] {
+      if (running.load()->generation != process_generation()) return;
+      std::unique_lock taking(running.load()->mutex);
+      const auto all = std::exchange(running.load()->all, {});
+      taking.unlock();
+      for (const auto& other : all)
+        if (const auto alive = other.lock()) alive->abandon();
+    });
+  }
+
+  void abandon() {
+    request_stop(std::nullopt);
+    if (!around.is_inside()) (void)await_end(deadline_in(std::chrono::seconds(2)));
+  }
+
+  const unsigned born_ = process_generation();
+  std::once_flag has_ended_;
+  std::jthread thread_;
+};
+
+service::service(std::shared_ptr<impl> inside) noexcept : impl_(std::move(inside)) {}
+service::service(service&&) noexcept = default;
+service& service::operator=(service&& other) noexcept {
+  const service before(std::exchange(impl_, std::move(other.impl_)));
+  return *this;
+}
+
+// In a forked child the thread's share of `impl` is never given back, so nothing is destroyed there.
+service::~service() {
+  if (!impl_ || !impl_->is_here()) return;
+  impl_->request_stop(std::chrono::seconds(10));
+  if (impl_->around.is_inside())
+    impl_->let_go();
+  else
+    (void)wait();
+}
+
+result<service> service::start(const config& options, state_machine& state, host hooks) {
+  try {
+    const auto checked = service_options(options, hooks);
+    if (!checked) return checked.error();
+    const auto inside = std::make_shared<impl>(*checked, state, std::move(hooks));
+    impl::launch(inside);
+    service made(inside);
+    if (const auto started = inside->await_start(); !started) return started.error();
+    return made;
+  } catch (...) {
+    return error(errc::internal, machine::exception_text());
+  }
+}
+
+result<std::string> service::submit(std::string_view command, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) { return in.submit(std::nullopt, command, timeout); });
+}
+
+result<std::string> service::submit(const command_id& id, std::string_view command, milliseconds timeout) {
+  if (id.number == 0) return error(errc::bad_option, "the numbers of a session's commands begin at 1");
+  return impl::guard(impl_, true, [&](impl& in) { return in.submit(id, command, timeout); });
+}
+
+result<void> service::submit_async(std::string_view command, answer then) {
+  return impl::guard(impl_, false,
+                     [&](impl& in) { return in.submit_async(std::nullopt, command, std::move(then)); });
+}
+
+result<void> service::submit_async(const command_id& id, std::string_view command, answer then) {
+  if (id.number == 0) return error(errc::bad_option, "the numbers of a session's commands begin at 1");
+  return impl::guard(impl_, false, [&](impl& in) { return in.submit_async(id, command, std::move(then)); });
+}
+
+result<std::uint64_t> service::open_session(milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) -> result<std::uint64_t> {
+    const std::uint64_t name = machine::draw_session();
+    const auto opened = in.submit(command_id{name, 0}, {}, timeout);
+    if (!opened) return opened.error();
+    return name;
+  });
+}
+
+result<void> service::read(const std::function<void()>& look, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) { return in.read(look, deadline_in(timeout)); });
+}
+
+result<void> service::wait() {
+  return impl::guard(impl_, true, [](impl& in) { return in.wait(); });
+}
+
+result<void> service::stop(milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    in.request_stop(within_reason(timeout));
+    return in.wait();
+  });
+}
+
+std::optional<view> service::current_view() const {
+  if (!impl_ || !impl_->is_here()) return std::nullopt;
+  return impl_->with_group(std::optional<view>(), [](group& in) { return in.current_view(); });
+}
+
+std::string service::prometheus() const {
+  if (!impl_ || !impl_->is_here()) return {};
+  return impl_->with_group(std::string(), [](group& in) { return in.prometheus(); });
+}
+
+result<void> service::set_options(std::string_view options, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    return in.with_group(result<void>(error(errc::not_primary, "this member is in no group now")),
+                         [&](group& now) { return now.set_options(options, timeout); });
+  });
+}
+
+}  // namespace hauberk

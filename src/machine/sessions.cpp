@@ -1,0 +1,101 @@
+#include "machine/sessions.hpp"
+
+#include <iterator>
+#include <stdexcept>
+
+#include "machine/encoding.hpp"
+
+namespace hauberk::machine {
+namespace {
+
+constexpr std::size_t result_overhead = 96;
+
+}  // namespace
+
+verdict sessions::apply(const envelope& head, std::string_view command, state_machine& state) {
+  if (head.number == 0) {
+    open(head.session);
+    return {};
+  }
+  session* const of = use(head.session);
+  if (of == nullptr) return {verdict::no_session};
+  if (head.number <= of->last) {
+    const auto found = of->results.find(head.number);
+    return found == of->results.end() ? verdict{verdict::too_late} : verdict{verdict::done, found->second};
+  }
+  if (of->last < head.follows) return {verdict::too_early};
+  verdict made{verdict::done, state.apply(command)};
+  of->last = head.number;
+  while (!of->results.empty() && of->results.begin()->first < head.oldest) drop_oldest_result(*of);
+  keep(*of, head.number, made.result);
+  return made;
+}
+
+sessions::session& sessions::open(std::uint64_t id) {
+  if (session* const known = use(id)) return *known;
+  if (by_id_.size() == count_max) {
+    std::list<session>& from = bare_.empty() ? recent_ : bare_;
+    while (!from.front().results.empty()) drop_oldest_result(from.front());
+    by_id_.erase(from.front().id);
+    from.pop_front();
+  }
+  recent_.push_back({id});
+  by_id_.emplace(id, std::prev(recent_.end()));
+  return recent_.back();
+}
+
+sessions::session* sessions::use(std::uint64_t id) {
+  const auto found = by_id_.find(id);
+  if (found == by_id_.end()) return nullptr;
+  recent_.splice(recent_.end(), found->second->is_bare ? bare_ : recent_, found->second);
+  recent_.back().is_bare = false;
+  return &recent_.back();
+}
+
+void sessions::keep(session& in, std::uint64_t number, std::string_view result) {
+  if (result.size() > result_bytes_max || !in.results.emplace(number, result).second) return;
+  bytes_ += result.size() + result_overhead;
+  while (bytes_ > bytes_max) {
+    if (recent_.front().results.empty()) {
+      recent_.front().is_bare = true;
+      bare_.splice(bare_.end(), recent_, recent_.begin());
+    } else {
+      drop_oldest_result(recent_.front());
+    }
+  }
+}
+
+void sessions::drop_oldest_result(session& of) {
+  bytes_ -= of.results.begin()->second.size() + result_overhead;
+  of.results.erase(of.results.begin());
+}
+
+std::string sessions::encode() const {
+  std::string made;
+  for (const auto* some : {&bare_, &recent_})
+    for (const session& one : *some) {
+      append_number(made, one.id);
+      append_number(made, one.last);
+      append_number(made, one.results.size());
+      for (const auto& [number, result] : one.results) {
+        append_number(made, number);
+        append_number(made, result.size());
+        made += result;
+      }
+    }
+  return made;
+}
+
+void sessions::decode(std::string_view from) {
+  *this = {};
+  while (!from.empty()) {
+    session& one = open(take_number(from));
+    one.last = take_number(from);
+    for (std::uint64_t left = take_number(from); left != 0; --left) {
+      const std::uint64_t number = take_number(from);
+      keep(one, number, take_bytes(from, take_number(from)));
+    }
+  }
+}
+
+}  // namespace hauberk::machine

@@ -1,0 +1,61 @@
+// Which commands have been applied, and their results. It is part of the replicated state, so all members
+// decide alike whether a command is a repetition.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <list>
+#include <map>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+
+#include "hauberk/service.hpp"
+#include "machine/envelope.hpp"
+
+namespace hauberk::machine {
+
+struct verdict {
+  enum kind {
+    done,        ///< now or before
+    too_early,   ///< the command that it follows has not been applied
+    too_late,    ///< the session has gone past it, and has no result for it
+    no_session,  ///< never opened, or forgotten
+  };
+  kind what = done;
+  std::string result{};
+};
+
+class sessions {
+ public:
+  // Members with other bounds would decide otherwise: a change needs a new format of `envelope`.
+  static constexpr std::size_t count_max = 16'384;
+  static constexpr std::size_t bytes_max = std::size_t{64} << 20U, result_bytes_max = bytes_max / 16;
+
+  /// Has `state` apply the command if it is new and in turn.
+  verdict apply(const envelope& head, std::string_view command, state_machine& state);
+
+  [[nodiscard]] std::string encode() const;
+  /// Replaces all by what `encode` gave. Throws for anything else.
+  void decode(std::string_view from);
+
+ private:
+  struct session {
+    std::uint64_t id = 0;
+    std::uint64_t last = 0;                          ///< number of the newest command that was applied
+    std::map<std::uint64_t, std::string> results{};  ///< by number
+    bool is_bare = false;                            ///< it is in `bare_`
+  };
+
+  session& open(std::uint64_t id);
+  session* use(std::uint64_t id);
+  void keep(session& in, std::uint64_t number, std::string_view result);
+  void drop_oldest_result(session& of);
+
+  // The least recently used first. Those that have lost their results to the bound are older than the others.
+  std::list<session> bare_, recent_;
+  std::unordered_map<std::uint64_t, std::list<session>::iterator> by_id_;
+  std::size_t bytes_ = 0;
+};
+
+}  // namespace hauberk::machine

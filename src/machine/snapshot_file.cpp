@@ -1,0 +1,240 @@
+#include "machine/snapshot_file.hpp"
+
+#include <fcntl.h>
+#include <openssl/evp.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+#include <locale>
+#include <memory>
+#include <stdexcept>
+#include <streambuf>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "machine/encoding.hpp"
+#include "machine/sessions.hpp"
+
+namespace hauberk::machine {
+namespace {
+
+constexpr std::string_view file_mark = "hauberk snapshot";
+constexpr std::uint64_t file_format = 1;
+constexpr std::size_t head_bytes = file_mark.size() + sizeof(uuid::bytes) + 3 * number_bytes;
+constexpr std::size_t block_bytes = std::size_t{256} << 10U;
+
+void check_call(bool is_done, const char* what, const std::string& path) {
+  if (!is_done) throw std::system_error(errno, std::generic_category(), what + (' ' + path));
+}
+
+class checksum {
+ public:
+  using value = std::array<char, 32>;
+
+  checksum() { check(context_ && EVP_DigestInit_ex(context_.get(), EVP_sha256(), nullptr) == 1); }
+  void add(std::span<const char> bytes) {
+    check(EVP_DigestUpdate(context_.get(), bytes.data(), bytes.size()) == 1);
+  }
+  value finish() {
+    value made{};
+    check(EVP_DigestFinal_ex(context_.get(), reinterpret_cast<unsigned char*>(made.data()), nullptr) == 1);
+    return made;
+  }
+
+ private:
+  static void check(bool is_done) {
+    if (!is_done) throw std::runtime_error("OpenSSL cannot compute SHA-256");
+  }
+  std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context_{EVP_MD_CTX_new(), &EVP_MD_CTX_free};
+};
+constexpr std::size_t checksum_bytes = sizeof(checksum::value);
+
+class appending_buffer : public std::streambuf {
+ public:
+  explicit appending_buffer(snapshot_file& to) : to_(to) { setp(block_.data(), block_.data() + block_bytes); }
+
+  /// Throws if any write has failed, also if the program has caught that.
+  void finish() {
+    drain();
+    to_.append(sum_.finish());
+  }
+
+ private:
+  int_type overflow(int_type next) override {
+    drain();
+    return next == traits_type::eof() ? 0 : sputc(traits_type::to_char_type(next));
+  }
+  void drain() {
+    if (std::exchange(has_failed_, true)) throw std::runtime_error("a write has failed");
+    const std::span<const char> filled(pbase(), pptr());
+    to_.append(filled);
+    sum_.add(filled);
+    setp(pbase(), epptr());
+    has_failed_ = false;
+  }
+
+  snapshot_file& to_;
+  checksum sum_;
+  std::vector<char> block_ = std::vector<char>(block_bytes);
+  bool has_failed_ = false;
+};
+
+class reading_buffer : public std::streambuf {
+ public:
+  reading_buffer(const snapshot_file& from, std::uint64_t begin) : from_(from), next_(begin) {}
+
+  /// The next bytes before the checksum; none at the end.
+  std::span<char> next_block() {
+    has_failed_ = true;
+    const std::uint64_t left = from_.size() - checksum_bytes - next_;
+    const auto got = from_.read(next_, std::span(block_).first(std::min<std::uint64_t>(left, block_bytes)));
+    next_ += got.size();
+    has_failed_ = false;
+    return got;
+  }
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
+
+ private:
+  int_type underflow() override {
+    if (has_failed_) throw std::runtime_error("a read has failed");
+    const std::span<char> got = next_block();
+    setg(got.data(), got.data(), got.data() + got.size());
+    return got.empty() ? traits_type::eof() : traits_type::to_int_type(got.front());
+  }
+
+  const snapshot_file& from_;
+  std::uint64_t next_;
+  std::vector<char> block_ = std::vector<char>(block_bytes);
+  bool has_failed_ = false;
+};
+
+// Members may have different locales.
+void prepare_stream(std::ios& one) {
+  one.imbue(std::locale::classic());
+  one.exceptions(std::ios::badbit);
+}
+
+void sync_folder_of(const std::string& path) {
+  const std::string folder = std::filesystem::path(path).parent_path();
+  const int file = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  check_call(file >= 0, "cannot open", folder);
+  const int cause = ::fsync(file) == 0 ? 0 : errno;
+  ::close(file);
+  if (cause != 0) throw std::system_error(cause, std::generic_category(), "cannot sync " + folder);
+}
+
+}  // namespace
+
+snapshot_file::snapshot_file(std::string path, use purpose) : path_(std::move(path)) {
+  if (purpose == use::draft) {
+    if (!path_.empty()) draft_ = path_ + ".new";
+    file_ = path_.empty() ? ::memfd_create("hauberk snapshot", MFD_CLOEXEC)
+                          : ::open(draft_.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    check_call(file_ >= 0, "cannot create", path_.empty() ? "a file in memory" : draft_);
+    return;
+  }
+  struct stat about {};
+  check_call(::stat(path_.c_str(), &about) == 0, "cannot open", path_);
+  sync_folder_of(path_);  // its writer may have been killed before that
+  file_ = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);
+  check_call(file_ >= 0, "cannot open", path_);
+  size_ = static_cast<std::uint64_t>(about.st_size);
+}
+
+snapshot_file::~snapshot_file() {
+  if (!draft_.empty()) ::unlink(draft_.c_str());
+  ::close(file_);
+}
+
+void snapshot_file::write(const recovered_position& at, std::string_view sessions,
+                          const std::function<void(std::ostream&)>& write_state) {
+  std::string first(file_mark);
+  append_number(first, file_format);
+  first.append(at.history.bytes.begin(), at.history.bytes.end());
+  append_number(first, at.position);
+  append_number(first, sessions.size());
+  appending_buffer buffer(*this);
+  std::ostream to(&buffer);
+  prepare_stream(to);
+  to << first << sessions;
+  write_state(to);
+  if (to.bad()) throw std::runtime_error("its stream has failed");
+  buffer.finish();
+}
+
+void snapshot_file::append(std::span<const char> bytes) {
+  while (!bytes.empty()) {
+    const ssize_t count = ::write(file_, bytes.data(), bytes.size());
+    if (count < 0 && errno == EINTR) continue;
+    check_call(count > 0, "cannot write", draft_);
+    bytes = bytes.subspan(static_cast<std::size_t>(count));
+    size_ += static_cast<std::uint64_t>(count);
+  }
+}
+
+void snapshot_file::replace() {
+  if (path_.empty()) return;
+  check_call(::fsync(file_) == 0, "cannot sync", draft_);
+  check_call(std::rename(draft_.c_str(), path_.c_str()) == 0, "cannot replace", path_);
+  draft_.clear();
+  sync_folder_of(path_);
+}
+
+std::span<char> snapshot_file::read(std::uint64_t offset, std::span<char> into) const {
+  into = into.first(std::min<std::uint64_t>(into.size(), size_ - std::min(offset, size_)));
+  for (std::size_t filled = 0; filled < into.size();) {
+    const ssize_t count =
+        ::pread(file_, into.data() + filled, into.size() - filled, static_cast<off_t>(offset + filled));
+    if (count < 0 && errno == EINTR) continue;
+    if (count == 0) errno = ENODATA;
+    check_call(count > 0, "cannot read", path_);
+    filled += static_cast<std::size_t>(count);
+  }
+  return into;
+}
+
+bool snapshot_file::is_sound() const {
+  if (size_ < head_bytes + checksum_bytes) return false;
+  checksum sum;
+  reading_buffer all(*this, 0);
+  for (auto block = all.next_block(); !block.empty(); block = all.next_block()) sum.add(block);
+  checksum::value stored{};
+  read(size_ - checksum_bytes, stored);
+  return sum.finish() == stored;
+}
+
+snapshot_file::head snapshot_file::read_head() const {
+  std::array<char, head_bytes> first{};
+  std::string_view from(first.data(), read(0, first).size());
+  if (take_bytes(from, file_mark.size()) != file_mark || take_number(from) != file_format)
+    throw std::runtime_error("it has the format of a later version: upgrade this node");
+  head made;
+  std::memcpy(made.at.history.bytes.data(), take_bytes(from, sizeof(uuid::bytes)).data(),
+              sizeof(uuid::bytes));
+  made.at.position = take_number(from);
+  const std::uint64_t bytes = take_number(from);
+  if (bytes > 2 * sessions::bytes_max || bytes > size_ - head_bytes - checksum_bytes)
+    throw std::runtime_error("its list of sessions is too long");
+  made.sessions.resize(bytes);
+  read(head_bytes, made.sessions);
+  return made;
+}
+
+void snapshot_file::read_state(const head& behind, const std::function<void(std::istream&)>& take) const {
+  reading_buffer buffer(*this, head_bytes + behind.sessions.size());
+  std::istream from(&buffer);
+  prepare_stream(from);
+  take(from);
+  if (buffer.has_failed() || (from.fail() && !from.eof()))
+    throw std::runtime_error("its stream has failed before the end: does it read what `snapshot` writes?");
+}
+
+}  // namespace hauberk::machine

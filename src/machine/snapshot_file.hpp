@@ -1,0 +1,58 @@
+// One snapshot on disk, with its checksum (README.md, "Formats"). A failure of the system is thrown as
+// `std::system_error`.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <istream>
+#include <ostream>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "hauberk/types.hpp"
+
+namespace hauberk::machine {
+
+class snapshot_file {
+ public:
+  enum class use {
+    read,   ///< the file at `path`
+    draft,  ///< a new file beside it, which `replace` puts there. Without a path it is in memory
+  };
+  snapshot_file(std::string path, use purpose);
+  snapshot_file(const snapshot_file&) = delete;
+  snapshot_file& operator=(const snapshot_file&) = delete;
+  /// Removes a draft.
+  ~snapshot_file();
+
+  /// Fills an empty draft.
+  void write(const recovered_position& at, std::string_view sessions,
+             const std::function<void(std::ostream&)>& write_state);
+  /// Or piece by piece, with the bytes of another snapshot.
+  void append(std::span<const char> bytes);
+  /// After a crash at any moment, the old snapshot or this one is there.
+  void replace();
+
+  [[nodiscard]] std::uint64_t size() const { return size_; }
+  /// Fills `into` with the bytes from `offset` on, as far as there are any.
+  std::span<char> read(std::uint64_t offset, std::span<char> into) const;
+  /// Reads all of it, and compares the checksum.
+  [[nodiscard]] bool is_sound() const;
+
+  struct head {
+    recovered_position at;
+    std::string sessions;
+  };
+  /// Of a sound one. Throws for a later format.
+  [[nodiscard]] head read_head() const;
+  void read_state(const head& behind, const std::function<void(std::istream&)>& take) const;
+
+ private:
+  const std::string path_;
+  std::string draft_;  ///< its path until `replace`
+  int file_ = -1;
+  std::uint64_t size_ = 0;
+};
+
+}  // namespace hauberk::machine

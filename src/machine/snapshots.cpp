@@ -1,0 +1,200 @@
+#include "machine/snapshots.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <random>
+#include <span>
+#include <stdexcept>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "machine/option_values.hpp"
+
+namespace hauberk::machine {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::size_t piece_bytes = std::size_t{256} << 10U, event_overhead = 64;
+// A copy begins with any number of the first, one a second, so that the joiner's read does not time out.
+constexpr char still_writing = 0, file_follows = 1;
+
+std::string snapshot_path(const config& options) {
+  const std::string folder = *options.get("node.state_dir");
+  return folder.empty() ? folder : std::filesystem::absolute(folder).append("hauberk.snapshot").string();
+}
+
+result<void> receive_file(stream& from, snapshot_file& into) {
+  std::vector<char> piece(piece_bytes);
+  for (bool has_begun = false;;) {
+    const auto got = from.read(std::as_writable_bytes(std::span(piece).first(has_begun ? piece_bytes : 1)));
+    if (!got) return got.error();
+    if (*got == 0) return {};
+    if (has_begun) into.append(std::span(piece).first(*got));
+    has_begun = has_begun || piece.front() != still_writing;
+  }
+}
+
+}  // namespace
+
+snapshots::snapshots(const config& options, state_machine& state, sessions& known, const surroundings& around)
+    : state_(state),
+      sessions_(known),
+      around_(around),
+      path_(snapshot_path(options)),
+      founds_(is_on(options, "pc.bootstrap")),
+      log_bytes_min_(std::clamp<std::uint64_t>(bytes_of(options, "gcache.size") / 4, 64U << 10U, 64U << 20U)),
+      stretch_(1 + 0.25 * std::random_device{}() / std::random_device::max()) {}
+
+result<std::optional<recovered_position>> snapshots::load() {
+  std::optional<snapshot_file> file;
+  std::optional<snapshot_file::head> head;
+  try {
+    if (path_.empty() || !std::filesystem::exists(path_)) return std::optional<recovered_position>();
+    if (file.emplace(path_, snapshot_file::use::read).is_sound()) head = file->read_head();
+  } catch (const std::runtime_error& why) {
+    return error(errc::bad_file, "the snapshot " + path_ + " cannot be used: " + why.what());
+  }
+  if (head) {
+    restore(*file, *head);
+    return std::optional(head->at);
+  }
+  const std::string damage = "the snapshot " + path_ + " is damaged";
+  if (founds_)
+    return error(errc::bad_file, damage + ": restore it from a backup, or bootstrap at another node");
+  std::error_code failure;  // an earlier one may have that name
+  std::filesystem::create_hard_link(path_, path_ + ".damaged", failure);
+  around_.log(log_level::error, damage + ". This node gets its state from the group" +
+                                    (failure ? "" : ", and keeps that file as " + path_ + ".damaged"));
+  return std::optional<recovered_position>();
+}
+
+void snapshots::restore(const snapshot_file& from, const snapshot_file::head& head) {
+  try {
+    sessions_.decode(head.sessions);
+    from.read_state(head, [this](std::istream& bytes) { state_.restore(bytes); });
+  } catch (...) {
+    throw std::runtime_error("`restore` has failed for the snapshot at position " +
+                             std::to_string(head.at.position) + ": " + exception_text());
+  }
+  saved_ = head.at.position;
+  saved_bytes_ = from.size();
+  is_owed_ = false;
+  log_bytes_ = 0;
+}
+
+// The copy goes to the disk first, so the donor does not wait for the program's `restore`.
+result<recovered_position> snapshots::take_copy(stream& from, const recovered_position& at) {
+  std::optional<snapshot_file> file;
+  snapshot_file::head head;
+  try {
+    if (const auto got = receive_file(from, file.emplace(path_, snapshot_file::use::draft)); !got)
+      return got.error();
+    if (!file->is_sound()) throw std::runtime_error("it is damaged, or no snapshot of a service");
+    head = file->read_head();
+    if (head.at != at) throw std::runtime_error("it has another position than was announced");
+    file->replace();
+  } catch (const std::runtime_error& why) {
+    return error(errc::bad_file, "the copy from " + from.peer() + " is not taken: " + why.what());
+  }
+  restore(*file, head);
+  return at;
+}
+
+void snapshots::give_copy(state_request asked) {
+  const auto written = std::make_shared<std::promise<file_ptr>>();
+  giving_ = {};
+  giving_ = around_.start_thread([this, to = std::make_shared<stream>(std::move(asked.to)),
+                                  file = written->get_future().share()] {
+    const auto sent = send(*to, file);
+    if (sent) return;
+    to->close(sent.error().text);
+    around_.log(log_level::warning, "gave no copy of the state to " + to->peer() + ": " + sent.error().text);
+  });
+  begin(asked.at, written);
+}
+
+result<void> snapshots::send(stream& to, const std::shared_future<file_ptr>& written) const {
+  const auto put = [&to](std::span<const char> bytes) { return to.write(std::as_bytes(bytes)); };
+  try {
+    do {
+      if (auto done = put({&still_writing, 1}); !done) return done;
+    } while (written.wait_for(1s) != std::future_status::ready);
+    const file_ptr& file = written.get();
+    if (!file) return error(errc::internal, "the donor cannot write a snapshot: see its log");
+    result<void> done = put({&file_follows, 1});
+    std::vector<char> piece(piece_bytes);
+    for (std::uint64_t offset = 0; done && offset < file->size(); offset += piece_bytes)
+      done = put(file->read(offset, piece));
+    return done ? to.finish() : done;
+  } catch (...) {
+    return error(errc::internal, exception_text());
+  }
+}
+
+// Snapshots then cost no more than the log, however large the state is.
+bool snapshots::is_due_after(const recovered_position& at, std::size_t bytes) {
+  if (bytes != 0) log_bytes_ += bytes + event_overhead;
+  if (path_.empty() || at.history.is_nil() || is_writing_) return false;
+  if (is_owed_) return clock::now() >= retry_at_;
+  const auto least = static_cast<double>(std::max<std::uint64_t>(log_bytes_min_, saved_bytes_));
+  return static_cast<double>(log_bytes_) >= stretch_ * least;
+}
+
+void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<file_ptr>>& for_copy) {
+  writing_ = {};
+  log_bytes_ = 0;
+  state_machine::frozen_state frozen;
+  try {
+    frozen = state_.freeze();
+  } catch (...) {
+    around_.log(log_level::error, "`freeze` has thrown, so `snapshot` is used: " + exception_text());
+  }
+  const bool is_frozen = frozen != nullptr;
+  if (!is_frozen) frozen = [this](std::ostream& to) { state_.snapshot(to); };
+  auto work = [this, at, for_copy, known = sessions_.encode(), frozen = std::move(frozen)]() mutable {
+    const file_ptr file = write(at, known, std::exchange(frozen, nullptr));
+    if (for_copy) for_copy->set_value(file);
+    is_writing_ = false;
+  };
+  is_writing_ = true;
+  if (is_frozen)
+    writing_ = around_.start_thread(std::move(work));
+  else
+    work();
+  retry_at_ = clock::now() + 5s;
+}
+
+snapshots::file_ptr snapshots::write(const recovered_position& at, const std::string& known,
+                                     const state_machine::frozen_state& write_state) {
+  try {
+    const auto file = std::make_shared<snapshot_file>(path_, snapshot_file::use::draft);
+    file->write(at, known, write_state);
+    file->replace();
+    saved_ = at.position;
+    saved_bytes_ = file->size();
+    is_owed_ = false;
+    return file;
+  } catch (...) {
+    is_owed_ = true;
+    around_.log(log_level::error, "no snapshot was written at position " + std::to_string(at.position) +
+                                      ": " + exception_text());
+    return nullptr;
+  }
+}
+
+bool snapshots::save(const recovered_position& at) {
+  finish();
+  if (path_.empty() || at.history.is_nil() || (saved_ == at.position && !is_owed_)) return true;
+  begin(at);
+  finish();
+  return !is_owed_;
+}
+
+void snapshots::finish() {
+  writing_ = {};
+  giving_ = {};
+}
+
+}  // namespace hauberk::machine

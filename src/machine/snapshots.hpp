@@ -1,0 +1,72 @@
+// Takes snapshots when they are due, restores the state from them, and exchanges them with other members
+// (README.md, "Snapshots"). For the service's thread.
+#pragma once
+
+#include <atomic>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <future>
+#include <memory>
+#include <optional>
+#include <string>
+#include <thread>
+
+#include "hauberk/config.hpp"
+#include "hauberk/service.hpp"
+#include "hauberk/stream.hpp"
+#include "machine/sessions.hpp"
+#include "machine/snapshot_file.hpp"
+#include "machine/surroundings.hpp"
+
+namespace hauberk::machine {
+
+class snapshots {
+ public:
+  using file_ptr = std::shared_ptr<const snapshot_file>;
+
+  snapshots(const config& options, state_machine& state, sessions& known, const surroundings& around);
+
+  /// Restores the state from the disk, and returns its position. Nothing without a sound snapshot. Throws if
+  /// the state is left half restored, as does `take_copy`.
+  result<std::optional<recovered_position>> load();
+  /// See `host::take_state`.
+  result<recovered_position> take_copy(stream& from, const recovered_position& at);
+  void give_copy(state_request asked);
+
+  /// Counts an event of that size, which has brought the state to that position.
+  [[nodiscard]] bool is_due_after(const recovered_position& at, std::size_t bytes);
+  /// Returns once the state may change again. `for_copy` gets the file, or null.
+  void begin(const recovered_position& at, const std::shared_ptr<std::promise<file_ptr>>& for_copy = {});
+  /// Waits for all that runs, and saves the state at that position. False if that fails.
+  bool save(const recovered_position& at);
+  /// Waits for all that runs.
+  void finish();
+  /// The position of the snapshot on the disk; 0 without one.
+  [[nodiscard]] position_t saved() const { return saved_; }
+
+ private:
+  using clock = std::chrono::steady_clock;
+
+  file_ptr write(const recovered_position& at, const std::string& known,
+                 const state_machine::frozen_state& write_state);
+  void restore(const snapshot_file& from, const snapshot_file::head& head);
+  result<void> send(stream& to, const std::shared_future<file_ptr>& written) const;
+
+  state_machine& state_;
+  sessions& sessions_;
+  const surroundings& around_;
+  const std::string path_;  ///< empty without `node.state_dir`
+  const bool founds_;
+  const std::uint64_t log_bytes_min_;  ///< between two snapshots
+  std::uint64_t log_bytes_ = 0;        ///< since the last one began
+  const double stretch_;               ///< of that, so that the members do not all pause at the same command
+  clock::time_point retry_at_{};
+  // The thread that writes sets these.
+  std::atomic<position_t> saved_{0};
+  std::atomic<std::uint64_t> saved_bytes_{0};
+  std::atomic<bool> is_owed_{true}, is_writing_{false};
+  std::jthread writing_, giving_;
+};
+
+}  // namespace hauberk::machine

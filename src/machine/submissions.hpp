@@ -1,0 +1,85 @@
+// This member's commands, from `submit` until their answer. It sends each again until it has come back
+// (README.md, "Once"). Safe from any thread.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "hauberk/group.hpp"
+#include "hauberk/service.hpp"
+#include "machine/envelope.hpp"
+#include "machine/sessions.hpp"
+
+namespace hauberk::machine {
+
+/// A name for a new session. It is random, so that none recurs after the group has gone back to a backup.
+std::uint64_t draw_session();
+
+class submissions {
+ public:
+  static constexpr std::size_t count_max = 16'384, bytes_max = std::size_t{64} << 20U;
+
+  struct reply {
+    service::answer to;
+    result<std::string> with;
+  };
+
+  /// Without an id it goes in this member's own session. Returns the cookie of its broadcasts.
+  result<cookie_t> add(const std::optional<command_id>& id, std::string_view command, service::answer then);
+  /// Its caller stops waiting. Returns what to tell it, or nothing if its reply is due already.
+  std::optional<error> withdraw(cookie_t cookie);
+
+  // For the service's thread:
+
+  /// Null: the group has ended, and it is not known what became of the commands on their way.
+  void use(group* to);
+  /// A command of this member has come back.
+  void settle(cookie_t cookie, verdict told);
+  /// It will not come back.
+  void take_back(cookie_t cookie, bool may_have_happened);
+  /// Ends all commands, and takes no more.
+  void close(const std::string& why);
+  /// Sends what can be sent, and replaces `due` by the replies that are due.
+  void advance(std::vector<reply>& due);
+
+ private:
+  struct submission {
+    std::optional<command_id> id;
+    std::string command;
+    service::answer then;       ///< empty once it is withdrawn
+    std::uint64_t sent_in = 0;  ///< the session
+    bool is_in_flight = false;
+    bool may_have_happened = false;
+  };
+  using place = std::map<cookie_t, submission>::iterator;
+  static constexpr cookie_t opening_cookie = 1;  ///< of the broadcast that opens this member's own session
+
+  void send_all();
+  /// False if it has to wait.
+  bool send(place one);
+  result<ticket_t> broadcast(const envelope& head, std::string_view command, cookie_t cookie);
+  /// It is no longer in flight. `end()` for the opening.
+  place land(cookie_t cookie);
+  void send_again(place one);
+  void finish(place one, result<std::string> with);
+
+  std::mutex mutex_;
+  group* to_ = nullptr;
+  std::map<cookie_t, submission> waiting_;  ///< the cookie is also the number in this member's own session
+  std::size_t bytes_ = 0, in_flight_ = 0;
+  cookie_t last_cookie_ = opening_cookie;
+  cookie_t sent_ = 0, sent_own_ = 0;  ///< the last that was sent; of those without an id
+  bool begins_anew_ = false;          ///< nothing is sent while any is in flight, and then all are
+  std::uint64_t session_ = 0, opening_ = 0;
+  std::string head_;
+  std::vector<reply> due_;
+  std::optional<error> closed_;
+};
+
+}  // namespace hauberk::machine

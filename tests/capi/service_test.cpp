@@ -1,0 +1,124 @@
+// A service through the C face.
+#include "hauberk/service.h"
+
+#include <gmock/gmock.h>
+
+#include <atomic>
+#include <future>
+
+#include "capi/cluster.hpp"
+
+namespace hauberk::test {
+namespace {
+
+class CService : public CGroupTest {
+ public:
+  ~CService() override { hauberk_service_close(service_); }
+
+  static CService& of(void* context) { return *static_cast<CService*>(context); }
+
+  /// It counts the bytes of its commands, and fails for one that has none.
+  hauberk_state_machine counter() {
+    hauberk_state_machine made{};
+    made.struct_size = sizeof made;
+    made.context = this;
+    made.apply = [](void* context, const void*, size_t size, hauberk_writer* result) {
+      of(context).last_writer_ = result;
+      const std::string sum = std::to_string(of(context).sum_ += size);
+      return size == 0 ? 5 : hauberk_write(result, sum.data(), sum.size());
+    };
+    made.snapshot = [](void* context, hauberk_writer* to) { return hauberk_write(to, &of(context).sum_, 8); };
+    made.restore = [](void* context, hauberk_reader* from) {
+      char more = 0;
+      const int code = hauberk_read(from, &of(context).sum_, 8, nullptr);
+      EXPECT_EQ(hauberk_read(from, &more, 1, nullptr), HAUBERK_BAD_FILE);
+      return code;
+    };
+    return made;
+  }
+  int begin(const hauberk_state_machine& state, const char* more) {
+    hauberk_service_close(service_);
+    sum_ = 0;
+    hauberk_host host{};
+    host.struct_size = sizeof host;
+    host.context = this;
+    const std::string text = options("db1", "node.state_dir=" + (folder_ / "") + "; " + more);
+    return hauberk_service_start(text.c_str(), &state, &host, &service_, &why_);
+  }
+  std::string submit(const hauberk_command_id* id, std::string_view command) {
+    const hauberk_bytes* told = nullptr;
+    if (hauberk_service_submit(service_, id, command.data(), command.size(), 30000, &told, &why_) !=
+        HAUBERK_OK)
+      return why_.text;
+    std::string text = static_cast<const char*>(told->data);
+    EXPECT_EQ(hauberk_free(told), HAUBERK_OK);
+    return text;
+  }
+
+  const temp_dir folder_;
+  hauberk_service* service_ = nullptr;
+  hauberk_writer* last_writer_ = nullptr;
+  std::uint64_t sum_ = 0;
+  std::atomic<int> frozen_{0}, thawed_{0};
+  std::promise<std::string> told_;
+};
+
+TEST_F(CService, SubmitsReadsAndRestarts) {
+  hauberk_state_machine state = counter();
+  state.freeze = [](void* context) -> void* {
+    return ++of(context).frozen_, new std::uint64_t(of(context).sum_);
+  };
+  state.snapshot_frozen = [](void*, void* frozen, hauberk_writer* to) {
+    return hauberk_write(to, frozen, 8);
+  };
+  state.thaw = [](void* context, void* frozen) {
+    ++of(context).thawed_;
+    delete static_cast<std::uint64_t*>(frozen);
+  };
+  ASSERT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_OK) << why_.text;
+  hauberk_command_id id{0, 1};
+  ASSERT_EQ(hauberk_service_open_session(service_, 30000, &id.session, &why_), HAUBERK_OK);
+  EXPECT_EQ(submit(&id, "four"), "4");
+  const auto tell = [](void* context, const hauberk_bytes* result, const hauberk_error* why) {
+    EXPECT_EQ(hauberk_service_close(of(context).service_), HAUBERK_REFUSED);
+    of(context).told_.set_value(result != nullptr ? static_cast<const char*>(result->data) : why->text);
+  };
+  ASSERT_EQ(hauberk_service_submit_async(service_, nullptr, "ab", 2, tell, this, &why_), HAUBERK_OK);
+  EXPECT_EQ(told_.get_future().get(), "6");
+
+  ASSERT_EQ(begin(counter(), ""), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(thawed_, frozen_);
+  EXPECT_GT(frozen_, 0);
+  EXPECT_EQ(submit(&id, "four"), "4");
+  const auto look = [](void* context) { EXPECT_EQ(of(context).sum_, 6U); };
+  EXPECT_EQ(hauberk_service_read(service_, look, this, 30000, &why_), HAUBERK_OK);
+  const hauberk_view* now = nullptr;
+  ASSERT_EQ(hauberk_service_get_view(service_, &now, &why_), HAUBERK_OK);
+  EXPECT_STREQ(now->members[0]->name, "db1");
+  hauberk_free(now);
+  const char* text = nullptr;
+  ASSERT_EQ(hauberk_service_get_prometheus(service_, &text, &why_), HAUBERK_OK);
+  EXPECT_THAT(text, testing::HasSubstr("\nhauberk_durable{group=\"test\",node=\"db1\"} 1\n"));
+  hauberk_free(text);
+  EXPECT_EQ(hauberk_service_set_options(service_, "no.such=1", 1000, &why_), HAUBERK_BAD_OPTION);
+  hauberk_interrupt(this);
+  EXPECT_EQ(hauberk_service_wait(service_, &why_), HAUBERK_OK);
+}
+
+TEST_F(CService, AnswersMistakesWithCodes) {
+  hauberk_state_machine state = counter();
+  state.restore = nullptr;
+  EXPECT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_MISUSE);
+  EXPECT_EQ(hauberk_service_stop(service_, 0, &why_), HAUBERK_MISUSE);
+  ASSERT_EQ(begin(counter(), "pc.bootstrap=yes"), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(hauberk_service_submit(service_, nullptr, nullptr, 1, 0, nullptr, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(submit(nullptr, "x"), "1");
+  EXPECT_EQ(hauberk_write(last_writer_, "late", 4), HAUBERK_MISUSE);
+  EXPECT_THAT(submit(nullptr, ""), testing::HasSubstr("it has returned 5"));
+  EXPECT_EQ(hauberk_service_stop(service_, 0, &why_), HAUBERK_INTERNAL);
+  EXPECT_EQ(hauberk_service_close(service_), HAUBERK_OK);
+  EXPECT_EQ(hauberk_service_wait(service_, &why_), HAUBERK_CLOSED);
+}
+
+}  // namespace
+}  // namespace hauberk::test

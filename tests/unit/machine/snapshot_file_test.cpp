@@ -1,0 +1,93 @@
+#include "machine/snapshot_file.hpp"
+
+#include <gmock/gmock.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "machine/sessions.hpp"
+#include "support/certificates.hpp"
+#include "support/full_disk.hpp"
+
+namespace hauberk::machine {
+namespace {
+
+// Position 300; session 7 has had command 1 with the result "42"; then "the state".
+constexpr std::string_view stored_format_1 =
+    "6861756265726b20736e617073686f7401000000000000000102030405060708090a0b0c0d0e0f102c01000000000000"
+    "2a0000000000000007000000000000000100000000000000010000000000000001000000000000000200000000000000"
+    "34327468652073746174659dbb245f3794f4158eea7b3af6ab85a567033f3ad498864d528655c486441bff";
+
+struct snapshot_files : testing::Test {
+  snapshot_files() {
+    for (std::size_t i = 0; i < stored_format_1.size(); i += 2)
+      stored += static_cast<char>(std::stoi(std::string(stored_format_1.substr(i, 2)), nullptr, 16));
+  }
+  void put(const std::string& bytes) const { std::ofstream(path, std::ios::binary) << bytes; }
+  [[nodiscard]] std::string content() const {
+    std::ifstream file(path, std::ios::binary);
+    return {std::istreambuf_iterator<char>(file), {}};
+  }
+
+  const test::temp_dir folder;
+  const std::string path = folder / "snapshot";
+  std::string stored;
+};
+
+TEST_F(snapshot_files, format_1_opens_and_is_written_again_as_it_was) {
+  put(stored);
+  const snapshot_file file(path, snapshot_file::use::read);
+  ASSERT_TRUE(file.is_sound());
+  const snapshot_file::head head = file.read_head();
+  EXPECT_EQ(to_string(head.at.history), "01020304-0506-0708-090a-0b0c0d0e0f10");
+  EXPECT_EQ(head.at.position, 300U);
+  std::string state;
+  file.read_state(head, [&](std::istream& from) { std::getline(from, state); });
+  EXPECT_EQ(state, "the state");
+  sessions known;
+  known.decode(head.sessions);
+
+  put("older");
+  snapshot_file draft(path, snapshot_file::use::draft);
+  draft.write(head.at, known.encode(), [&](std::ostream& to) { to << state; });
+  EXPECT_EQ(content(), "older");
+  draft.replace();
+  EXPECT_EQ(content(), stored);
+}
+
+TEST_F(snapshot_files, each_changed_or_missing_byte_is_noticed) {
+  for (std::size_t i = 0; i < stored.size(); ++i) {
+    std::string flipped = stored;
+    flipped[i] ^= 1;
+    for (const std::string& bytes : {flipped, stored.substr(0, i)}) {
+      put(bytes);
+      EXPECT_FALSE(snapshot_file(path, snapshot_file::use::read).is_sound()) << i;
+    }
+  }
+}
+
+TEST_F(snapshot_files, a_failed_write_counts_although_the_program_hides_it) {
+  put(stored);
+  const auto hides = [](std::ostream& to) {
+    to.exceptions({});
+    {
+      const test::full_disk full(1000);
+      to << std::string(1 << 20, 'x');
+    }
+    to.clear();
+  };
+  EXPECT_THROW(snapshot_file(path, snapshot_file::use::draft).write({}, {}, hides), std::runtime_error);
+  EXPECT_EQ(content(), stored);
+  EXPECT_FALSE(std::filesystem::exists(path + ".new"));
+}
+
+TEST_F(snapshot_files, a_state_that_the_program_cannot_parse_is_an_error) {
+  put(stored);
+  const snapshot_file file(path, snapshot_file::use::read);
+  int number = 0;
+  EXPECT_THROW(file.read_state(file.read_head(), [&](std::istream& from) { from >> number; }),
+               std::runtime_error);
+}
+
+}  // namespace
+}  // namespace hauberk::machine
