@@ -55,8 +55,8 @@ class service::impl : public runner {
     one->thread_ = one->around.start_thread([one] { one->run([&one] { stop_at_exit(one); }); });
   }
 
-  /// Runs `call`, if this thread may.
-  template <typename Call>
+  /// Runs `call`, if this thread may. The copy of `one` outlives a `look` that destroys the handle.
+  template <typename Call>  // NOLINTNEXTLINE(performance-unnecessary-value-param)
   static auto guard(std::shared_ptr<impl> one, bool blocks, Call call) -> decltype(call(*one)) {
     if (!one || !one->is_here())
       return error(errc::closed, "this handle was moved from, or belongs to the parent of this process");

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "base/format.hpp"
+
 namespace hauberk::replica {
 namespace {
 

@@ -79,7 +79,7 @@ class Services : public GroupTest {
     if (!started) return started.error();
     made.handle = std::move(*started);
     if (!place.empty()) return {};
-    if (const auto caught_up = at(name).read([] {}); !caught_up) return caught_up;
+    if (auto caught_up = at(name).read([] {}); !caught_up) return caught_up;
     for (const auto& one : at(name).current_view().value_or(view{}).members)
       if (one.name == name) addresses_[name] = one.address;
     peers_ += (peers_.empty() ? "" : ",") + addresses_.at(name);
