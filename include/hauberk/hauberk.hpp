@@ -1,4 +1,4 @@
-// Includes all headers of the C++ library, but for `asio.hpp`.
+// Includes all headers of the C++ library, but for `asio.hpp` and `service.hpp`.
 #pragma once
 
 #include "hauberk/config.hpp"   // IWYU pragma: export

@@ -7,9 +7,11 @@
   <elf-symbol name='constant_HAUBERK_BAD_CERTIFICATE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_BAD_FILE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_BAD_OPTION' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_BOOLEAN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_CANCELLED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_CLOSED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_COMMITTED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_DURATION' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_EVENT_EXPIRY' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_EVENT_FAREWELL' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_EVENT_FILLER' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -26,6 +28,7 @@
   <elf-symbol name='constant_HAUBERK_EXPIRY_QUORUM' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_FOREVER' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_FRAGMENT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_INTEGER' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_INTERNAL' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_INTERRUPTED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_LAST_FRAGMENT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -50,8 +53,12 @@
   <elf-symbol name='constant_HAUBERK_RETRY' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_STATE_TRANSFER_NEEDED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_SUPERSEDED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_TEXT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TIMED_OUT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_UNKNOWN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_WAIT_FINISH' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_WAIT_READ' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_WAIT_WRITE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WHOLE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WINDOW_FULL' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_abi_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -59,9 +66,11 @@
   <elf-symbol name='hauberk_begin_leaving_in_HAUBERK_1_2' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_begin_leaving_within_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_broadcast_all_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_broadcast_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_broadcast_from_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_broadcast_gathered_in_HAUBERK_1_4' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_broadcast_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_broadcast_urgent_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_call_when_primary_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_call_when_receivable_in_HAUBERK_1_2' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_call_when_writable_in_HAUBERK_1_2' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -70,8 +79,11 @@
   <elf-symbol name='hauberk_code_text_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_condition_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_evict_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_fence_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_fence_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_force_half_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_force_primary_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_force_waiting_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_free_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_applied_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_links_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -80,6 +92,7 @@
   <elf-symbol name='hauberk_get_notes_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_option_now_in_HAUBERK_1_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_get_options_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_options_now_in_HAUBERK_1_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_port_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_get_prometheus_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -88,28 +101,50 @@
   <elf-symbol name='hauberk_interrupt_in_HAUBERK_1_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_isolate_in_HAUBERK_1_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_join_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_known_option_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_leave_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_load_options_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_open_stream_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_open_stream_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_read_history_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_read_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_receive_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reconnect_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reload_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_saved_in_HAUBERK_1_7' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_close_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_get_prometheus_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_get_view_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_open_session_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_read_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_set_options_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_start_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_stop_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_submit_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_submit_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_wait_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_desynced_in_HAUBERK_1_5' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_options_in_HAUBERK_1_4' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_weight_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_stream_call_when_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_close_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_finish_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_get_peer_in_HAUBERK_1_2' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_stream_get_purpose_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_read_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_set_rate_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_write_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_stream_write_some_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_version_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_wait_primary_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_wait_writable_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_watch_progress_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_write_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_bytes' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_certificate' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_command_id' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_donor_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_error' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_event' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_expiry' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -124,10 +159,13 @@
   <elf-symbol name='type_hauberk_member' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_message' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_metrics' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_option_info' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_outcome' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_peer' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_policy' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_position' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_progress' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_view' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
  </elf-function-symbols>
  <abi-instr address-size='64' path='face.c' language='LANG_C11'>
@@ -223,6 +261,25 @@
     <var-decl name='not_after' type-id='9da381c4' visibility='default' />
    </data-member>
   </class-decl>
+  <class-decl name='hauberk_command_id' size-in-bits='128' is-struct='yes' visibility='default' id='3c9beb5f'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='session' type-id='9c313c2d' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='64'>
+    <var-decl name='number' type-id='9c313c2d' visibility='default' />
+   </data-member>
+  </class-decl>
+  <class-decl name='hauberk_donor_request' size-in-bits='192' is-struct='yes' visibility='default' id='6b319a56'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='member' type-id='80f4b756' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='64'>
+    <var-decl name='purpose' type-id='80f4b756' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='128'>
+    <var-decl name='is_notice' type-id='3ff5601b' visibility='default' />
+   </data-member>
+  </class-decl>
   <class-decl name='hauberk_error' size-in-bits='16384' is-struct='yes' visibility='default' id='cb455ad6'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='code' type-id='3ff5601b' visibility='default' />
@@ -231,7 +288,7 @@
     <var-decl name='text' type-id='01c9a98f' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_event' size-in-bits='576' is-struct='yes' visibility='default' id='0e524c38'>
+  <class-decl name='hauberk_event' size-in-bits='640' is-struct='yes' visibility='default' id='0e524c38'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='kind' type-id='3ff5601b' visibility='default' />
    </data-member>
@@ -259,6 +316,9 @@
    <data-member access='public' layout-offset-in-bits='512'>
     <var-decl name='guest' type-id='66d9f713' visibility='default' />
    </data-member>
+   <data-member access='public' layout-offset-in-bits='576'>
+    <var-decl name='past' type-id='71cddbae' visibility='default' />
+   </data-member>
   </class-decl>
   <class-decl name='hauberk_expiry' size-in-bits='320' is-struct='yes' visibility='default' id='f56a024b'>
    <data-member access='public' layout-offset-in-bits='0'>
@@ -280,12 +340,15 @@
     <var-decl name='words' type-id='80f4b756' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_farewell' size-in-bits='128' is-struct='yes' visibility='default' id='3bf4ca74'>
+  <class-decl name='hauberk_farewell' size-in-bits='192' is-struct='yes' visibility='default' id='3bf4ca74'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='code' type-id='3ff5601b' visibility='default' />
    </data-member>
    <data-member access='public' layout-offset-in-bits='64'>
     <var-decl name='text' type-id='80f4b756' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='128'>
+    <var-decl name='is_overruled' type-id='3ff5601b' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_guest' size-in-bits='448' is-struct='yes' visibility='default' id='70ceb9d0'>
@@ -313,7 +376,7 @@
     <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_host' size-in-bits='1024' is-struct='yes' visibility='default' id='704a8ec2'>
+  <class-decl name='hauberk_host' size-in-bits='1472' is-struct='yes' visibility='default' id='704a8ec2'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -358,6 +421,27 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='960'>
     <var-decl name='has_unplaced_state' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1024'>
+    <var-decl name='may_found' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1088'>
+    <var-decl name='asks_for_copy' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1152'>
+    <var-decl name='last_message' type-id='713a56f5' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1216'>
+    <var-decl name='execute' type-id='8e5496a9' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1280'>
+    <var-decl name='waits' type-id='b7f9d8e6' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1344'>
+    <var-decl name='choose_donors' type-id='e4e39473' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1408'>
+    <var-decl name='replay' type-id='96792dfa' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_link' size-in-bits='640' is-struct='yes' visibility='default' id='1a1cf580'>
@@ -662,6 +746,17 @@
     <var-decl name='spool_file_bytes' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
+  <class-decl name='hauberk_option_info' size-in-bits='128' is-struct='yes' visibility='default' id='a91b04ba'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='key' type-id='80f4b756' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='64'>
+    <var-decl name='type' type-id='3ff5601b' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='96'>
+    <var-decl name='is_dynamic' type-id='3ff5601b' visibility='default' />
+   </data-member>
+  </class-decl>
   <class-decl name='hauberk_outcome' size-in-bits='256' is-struct='yes' visibility='default' id='35e1b954'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='ticket' type-id='9c313c2d' visibility='default' />
@@ -676,7 +771,7 @@
     <var-decl name='cookie' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_peer' size-in-bits='576' is-struct='yes' visibility='default' id='27fbdb74'>
+  <class-decl name='hauberk_peer' size-in-bits='640' is-struct='yes' visibility='default' id='27fbdb74'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='name' type-id='80f4b756' visibility='default' />
    </data-member>
@@ -703,6 +798,9 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='512'>
     <var-decl name='expires' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='576'>
+    <var-decl name='is_called' type-id='3ff5601b' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_policy' size-in-bits='448' is-struct='yes' visibility='default' id='e28d8d3a'>
@@ -737,6 +835,43 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='64'>
     <var-decl name='position' type-id='9c313c2d' visibility='default' />
+   </data-member>
+  </class-decl>
+  <class-decl name='hauberk_progress' size-in-bits='128' is-struct='yes' visibility='default' id='8484dcb3'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='applied' type-id='9c313c2d' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='64'>
+    <var-decl name='takes_clients' type-id='3ff5601b' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='96'>
+    <var-decl name='paces_senders' type-id='3ff5601b' visibility='default' />
+   </data-member>
+  </class-decl>
+  <class-decl name='hauberk_state_machine' size-in-bits='512' is-struct='yes' visibility='default' id='e92c5037'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='64'>
+    <var-decl name='context' type-id='eaa32e2f' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='128'>
+    <var-decl name='apply' type-id='c8d175cb' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='192'>
+    <var-decl name='snapshot' type-id='408b7fd1' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='256'>
+    <var-decl name='restore' type-id='a5dc4051' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='320'>
+    <var-decl name='freeze' type-id='5ad9edb6' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='384'>
+    <var-decl name='snapshot_frozen' type-id='aef29b05' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='448'>
+    <var-decl name='thaw' type-id='debb4ee8' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_view' size-in-bits='1280' is-struct='yes' visibility='default' id='6ec23061'>
@@ -811,6 +946,8 @@
   <typedef-decl name='__uint64_t' type-id='f0981eeb' id='8910171f' />
   <typedef-decl name='hauberk_bytes' type-id='8fe7d19b' id='be1679fc' />
   <typedef-decl name='hauberk_certificate' type-id='95a26ca7' id='63f275b8' />
+  <typedef-decl name='hauberk_command_id' type-id='3c9beb5f' id='4ab3df72' />
+  <typedef-decl name='hauberk_donor_request' type-id='6b319a56' id='c9bff605' />
   <typedef-decl name='hauberk_error' type-id='cb455ad6' id='2d136ac9' />
   <typedef-decl name='hauberk_event' type-id='0e524c38' id='e023bef7' />
   <typedef-decl name='hauberk_expiry' type-id='f56a024b' id='bac241c6' />
@@ -818,6 +955,7 @@
   <typedef-decl name='hauberk_group' type-id='8427aef3' id='a7d89b64' />
   <typedef-decl name='hauberk_guest' type-id='70ceb9d0' id='39501dfb' />
   <typedef-decl name='hauberk_histogram' type-id='230c30b2' id='e15a3b29' />
+  <typedef-decl name='hauberk_history' type-id='60dc2a68' id='e7382a07' />
   <typedef-decl name='hauberk_host' type-id='704a8ec2' id='6c2f6ca7' />
   <typedef-decl name='hauberk_link' type-id='1a1cf580' id='57f97121' />
   <typedef-decl name='hauberk_links' type-id='0e972d89' id='cfad6416' />
@@ -826,12 +964,18 @@
   <typedef-decl name='hauberk_member' type-id='79625362' id='f3e32adb' />
   <typedef-decl name='hauberk_message' type-id='00ba8b87' id='7dfc071c' />
   <typedef-decl name='hauberk_metrics' type-id='9b2061a5' id='b492cdde' />
+  <typedef-decl name='hauberk_option_info' type-id='a91b04ba' id='9eb36eb1' />
   <typedef-decl name='hauberk_outcome' type-id='35e1b954' id='05e3beeb' />
   <typedef-decl name='hauberk_peer' type-id='27fbdb74' id='1523bca1' />
   <typedef-decl name='hauberk_policy' type-id='e28d8d3a' id='7fa92e77' />
   <typedef-decl name='hauberk_position' type-id='f71dcb73' id='3a3706b2' />
+  <typedef-decl name='hauberk_progress' type-id='8484dcb3' id='68a6a3ce' />
+  <typedef-decl name='hauberk_reader' type-id='be542bf3' id='2e87116e' />
+  <typedef-decl name='hauberk_service' type-id='f4aa62e3' id='48db22bc' />
+  <typedef-decl name='hauberk_state_machine' type-id='e92c5037' id='d2d99bd0' />
   <typedef-decl name='hauberk_stream' type-id='744f89d0' id='f3bc9d4d' />
   <typedef-decl name='hauberk_view' type-id='6ec23061' id='e67f0e80' />
+  <typedef-decl name='hauberk_writer' type-id='963fce57' id='559fb052' />
   <typedef-decl name='int32_t' type-id='33f57a65' id='3ff5601b' />
   <typedef-decl name='int64_t' type-id='0c9942d2' id='9da381c4' />
   <typedef-decl name='size_t' type-id='f0981eeb' id='b59d7dce' />
@@ -874,8 +1018,13 @@
   <pointer-type-def type-id='80f4b756' size-in-bits='64' id='7d3cd834' />
   <qualified-type-def type-id='be1679fc' const='yes' id='93ac756c' />
   <pointer-type-def type-id='93ac756c' size-in-bits='64' id='be7c9d32' />
+  <pointer-type-def type-id='be7c9d32' size-in-bits='64' id='f62b4cc8' />
   <qualified-type-def type-id='63f275b8' const='yes' id='b7c3b6e8' />
   <pointer-type-def type-id='b7c3b6e8' size-in-bits='64' id='0b18b366' />
+  <qualified-type-def type-id='4ab3df72' const='yes' id='b11beb02' />
+  <pointer-type-def type-id='b11beb02' size-in-bits='64' id='f6f32ff8' />
+  <qualified-type-def type-id='2d136ac9' const='yes' id='02a7d339' />
+  <pointer-type-def type-id='02a7d339' size-in-bits='64' id='413146e9' />
   <qualified-type-def type-id='e023bef7' const='yes' id='18e3b5c7' />
   <pointer-type-def type-id='18e3b5c7' size-in-bits='64' id='1b776417' />
   <pointer-type-def type-id='1b776417' size-in-bits='64' id='79f2cc07' />
@@ -904,6 +1053,9 @@
   <pointer-type-def type-id='fb6332a8' size-in-bits='64' id='3f2882a6' />
   <qualified-type-def type-id='7dfc071c' const='yes' id='39f898ec' />
   <pointer-type-def type-id='39f898ec' size-in-bits='64' id='08587fb2' />
+  <qualified-type-def type-id='9eb36eb1' const='yes' id='d79378a1' />
+  <pointer-type-def type-id='d79378a1' size-in-bits='64' id='e826c2d1' />
+  <pointer-type-def type-id='fff00366' size-in-bits='64' id='f87b1790' />
   <qualified-type-def type-id='05e3beeb' const='yes' id='944471bb' />
   <pointer-type-def type-id='944471bb' size-in-bits='64' id='f8bec743' />
   <qualified-type-def type-id='1523bca1' const='yes' id='a809f1d1' />
@@ -912,12 +1064,18 @@
   <pointer-type-def type-id='62609367' size-in-bits='64' id='2b07e237' />
   <qualified-type-def type-id='3a3706b2' const='yes' id='5cca8c02' />
   <pointer-type-def type-id='5cca8c02' size-in-bits='64' id='3adaa2f8' />
+  <qualified-type-def type-id='d2d99bd0' const='yes' id='ca2709a0' />
+  <pointer-type-def type-id='ca2709a0' size-in-bits='64' id='c574043e' />
   <qualified-type-def type-id='e67f0e80' const='yes' id='7a063a70' />
   <pointer-type-def type-id='7a063a70' size-in-bits='64' id='71cddbae' />
   <pointer-type-def type-id='71cddbae' size-in-bits='64' id='ab1090cc' />
+  <qualified-type-def type-id='9c313c2d' const='yes' id='c3b7ba7d' />
+  <pointer-type-def type-id='c3b7ba7d' size-in-bits='64' id='713a56f5' />
   <pointer-type-def type-id='a0eb0f08' size-in-bits='64' id='7408d286' />
   <pointer-type-def type-id='be1679fc' size-in-bits='64' id='25aefb4b' />
   <pointer-type-def type-id='63f275b8' size-in-bits='64' id='7b66bfcf' />
+  <pointer-type-def type-id='4ab3df72' size-in-bits='64' id='f9ea2577' />
+  <pointer-type-def type-id='c9bff605' size-in-bits='64' id='6f87368c' />
   <pointer-type-def type-id='2d136ac9' size-in-bits='64' id='9cd6931c' />
   <pointer-type-def type-id='e023bef7' size-in-bits='64' id='20405fbe' />
   <pointer-type-def type-id='bac241c6' size-in-bits='64' id='740a3e0b' />
@@ -926,6 +1084,7 @@
   <pointer-type-def type-id='1c954643' size-in-bits='64' id='67fdd74b' />
   <pointer-type-def type-id='39501dfb' size-in-bits='64' id='f2a16446' />
   <pointer-type-def type-id='e15a3b29' size-in-bits='64' id='44bf90c0' />
+  <pointer-type-def type-id='e7382a07' size-in-bits='64' id='2e5d975e' />
   <pointer-type-def type-id='6c2f6ca7' size-in-bits='64' id='40332f20' />
   <pointer-type-def type-id='57f97121' size-in-bits='64' id='8dbc00e6' />
   <pointer-type-def type-id='cfad6416' size-in-bits='64' id='64950631' />
@@ -934,21 +1093,30 @@
   <pointer-type-def type-id='f3e32adb' size-in-bits='64' id='d01f6700' />
   <pointer-type-def type-id='7dfc071c' size-in-bits='64' id='13cdc51f' />
   <pointer-type-def type-id='b492cdde' size-in-bits='64' id='57cb7995' />
+  <pointer-type-def type-id='9eb36eb1' size-in-bits='64' id='91b39fc8' />
   <pointer-type-def type-id='05e3beeb' size-in-bits='64' id='4a0aeaa2' />
   <pointer-type-def type-id='1523bca1' size-in-bits='64' id='72984662' />
   <pointer-type-def type-id='7fa92e77' size-in-bits='64' id='1bab1438' />
   <pointer-type-def type-id='3a3706b2' size-in-bits='64' id='1a88f653' />
+  <pointer-type-def type-id='68a6a3ce' size-in-bits='64' id='cd1bf5f3' />
+  <pointer-type-def type-id='2e87116e' size-in-bits='64' id='d4c0cd63' />
+  <pointer-type-def type-id='48db22bc' size-in-bits='64' id='700135b3' />
+  <pointer-type-def type-id='700135b3' size-in-bits='64' id='eae75fdb' />
+  <pointer-type-def type-id='d2d99bd0' size-in-bits='64' id='23fe778f' />
   <pointer-type-def type-id='f3bc9d4d' size-in-bits='64' id='3d3d1206' />
   <pointer-type-def type-id='3d3d1206' size-in-bits='64' id='93239b44' />
   <pointer-type-def type-id='e67f0e80' size-in-bits='64' id='75f8c6c9' />
+  <pointer-type-def type-id='559fb052' size-in-bits='64' id='c006e7bf' />
   <pointer-type-def type-id='5c938b2e' size-in-bits='64' id='ef2631e0' />
   <pointer-type-def type-id='3e97bc93' size-in-bits='64' id='53ed6ec7' />
   <pointer-type-def type-id='b54c29ca' size-in-bits='64' id='2d366e44' />
+  <pointer-type-def type-id='ec5d255c' size-in-bits='64' id='3d8df656' />
   <pointer-type-def type-id='f4233263' size-in-bits='64' id='6732bf7f' />
   <pointer-type-def type-id='28765ae3' size-in-bits='64' id='65a541cf' />
   <pointer-type-def type-id='c2e52218' size-in-bits='64' id='fb00e6f2' />
   <pointer-type-def type-id='883324d5' size-in-bits='64' id='ce627781' />
   <pointer-type-def type-id='6d5542fa' size-in-bits='64' id='c9f93f3c' />
+  <pointer-type-def type-id='c89c1617' size-in-bits='64' id='7b10462b' />
   <pointer-type-def type-id='88da2432' size-in-bits='64' id='257e14ec' />
   <pointer-type-def type-id='2405b4aa' size-in-bits='64' id='fd2346cc' />
   <pointer-type-def type-id='84a8f232' size-in-bits='64' id='757b7d44' />
@@ -970,32 +1138,71 @@
   <pointer-type-def type-id='ec59c24a' size-in-bits='64' id='8609aaec' />
   <pointer-type-def type-id='bd2aa516' size-in-bits='64' id='6598d888' />
   <pointer-type-def type-id='a4700c61' size-in-bits='64' id='a6aaf03d' />
+  <pointer-type-def type-id='a359eb2d' size-in-bits='64' id='9e666951' />
+  <pointer-type-def type-id='b04e6d6f' size-in-bits='64' id='9855497b' />
   <pointer-type-def type-id='f9578e1a' size-in-bits='64' id='33859024' />
+  <pointer-type-def type-id='e7668987' size-in-bits='64' id='97f74dcb' />
   <pointer-type-def type-id='9a01daf5' size-in-bits='64' id='5d6b8249' />
+  <pointer-type-def type-id='ac40aa6c' size-in-bits='64' id='8185a46e' />
+  <pointer-type-def type-id='212c4aa2' size-in-bits='64' id='4012c664' />
+  <pointer-type-def type-id='3b3695f3' size-in-bits='64' id='52f940ef' />
+  <pointer-type-def type-id='3dc76f1f' size-in-bits='64' id='e9d73b83' />
+  <pointer-type-def type-id='d3a34fef' size-in-bits='64' id='80765123' />
+  <pointer-type-def type-id='8336d6d6' size-in-bits='64' id='25d76ee0' />
+  <pointer-type-def type-id='dad68f11' size-in-bits='64' id='e047479d' />
+  <pointer-type-def type-id='e54d45b3' size-in-bits='64' id='f803e0ef' />
+  <pointer-type-def type-id='10fb7353' size-in-bits='64' id='58e7ee0f' />
+  <pointer-type-def type-id='72aa36e4' size-in-bits='64' id='30077d7e' />
+  <pointer-type-def type-id='7bfcc5af' size-in-bits='64' id='3e3c7623' />
+  <pointer-type-def type-id='d886cc96' size-in-bits='64' id='972e4cf0' />
+  <pointer-type-def type-id='0e718dfc' size-in-bits='64' id='8c672a3e' />
   <pointer-type-def type-id='5e2aafe3' size-in-bits='64' id='ac6725ff' />
   <pointer-type-def type-id='ca6bb8fe' size-in-bits='64' id='377c2d28' />
+  <pointer-type-def type-id='6e910ca9' size-in-bits='64' id='750a70fd' />
   <pointer-type-def type-id='4b0bcf60' size-in-bits='64' id='d7497f1a' />
   <pointer-type-def type-id='d5aa0d80' size-in-bits='64' id='e0ae9732' />
+  <pointer-type-def type-id='c324ee9b' size-in-bits='64' id='81c062f7' />
   <pointer-type-def type-id='f0c18a20' size-in-bits='64' id='70c128fa' />
   <pointer-type-def type-id='de891b54' size-in-bits='64' id='703d74ae' />
+  <pointer-type-def type-id='0fe0c7c7' size-in-bits='64' id='a0327933' />
   <pointer-type-def type-id='9b634486' size-in-bits='64' id='7f416e10' />
   <pointer-type-def type-id='9efbfb11' size-in-bits='64' id='b9b212f5' />
   <pointer-type-def type-id='09f3a308' size-in-bits='64' id='51aa7b9a' />
   <pointer-type-def type-id='dd68c09f' size-in-bits='64' id='46254c9b' />
+  <pointer-type-def type-id='9d4bf892' size-in-bits='64' id='7bf53bcc' />
+  <pointer-type-def type-id='c2c49f58' size-in-bits='64' id='96792dfa' />
+  <pointer-type-def type-id='247acb65' size-in-bits='64' id='a5dc4051' />
   <pointer-type-def type-id='b9c0c02f' size-in-bits='64' id='be263cdb' />
+  <pointer-type-def type-id='cc181815' size-in-bits='64' id='408b7fd1' />
+  <pointer-type-def type-id='b51e73b9' size-in-bits='64' id='aef29b05' />
+  <pointer-type-def type-id='9a69e267' size-in-bits='64' id='c8d175cb' />
   <pointer-type-def type-id='b59d7dce' size-in-bits='64' id='78c01427' />
   <pointer-type-def type-id='ca4f66ef' size-in-bits='64' id='40a3f6a3' />
+  <pointer-type-def type-id='ed912ee7' size-in-bits='64' id='e4e39473' />
   <pointer-type-def type-id='ae2eaa42' size-in-bits='64' id='0838a534' />
   <pointer-type-def type-id='149c6638' size-in-bits='64' id='8a121f49' />
   <pointer-type-def type-id='9c313c2d' size-in-bits='64' id='5d6479ae' />
   <pointer-type-def type-id='c5c76c9c' size-in-bits='64' id='b7f9d8e6' />
+  <pointer-type-def type-id='cbfeef0d' size-in-bits='64' id='435497f9' />
+  <pointer-type-def type-id='eb6ee11e' size-in-bits='64' id='56c90630' />
   <pointer-type-def type-id='0ecf5ba1' size-in-bits='64' id='61434c5d' />
+  <pointer-type-def type-id='392c0f7a' size-in-bits='64' id='a84a21bc' />
   <pointer-type-def type-id='c9f9ffea' size-in-bits='64' id='2fecbff4' />
+  <pointer-type-def type-id='469ce3c2' size-in-bits='64' id='df55c5ec' />
+  <pointer-type-def type-id='1df336f9' size-in-bits='64' id='16154b15' />
   <pointer-type-def type-id='60d93f92' size-in-bits='64' id='03e976a4' />
+  <pointer-type-def type-id='ce754d06' size-in-bits='64' id='dd8842d8' />
+  <pointer-type-def type-id='80a0d3f5' size-in-bits='64' id='8e5496a9' />
+  <pointer-type-def type-id='c039af2e' size-in-bits='64' id='debb4ee8' />
   <pointer-type-def type-id='48b5725f' size-in-bits='64' id='eaa32e2f' />
+  <pointer-type-def type-id='cd5d79f4' size-in-bits='64' id='5ad9edb6' />
   <pointer-type-def type-id='eaa32e2f' size-in-bits='64' id='63e171df' />
   <class-decl name='hauberk_group' is-struct='yes' visibility='default' is-declaration-only='yes' id='8427aef3' />
+  <class-decl name='hauberk_history' is-struct='yes' visibility='default' is-declaration-only='yes' id='60dc2a68' />
+  <class-decl name='hauberk_reader' is-struct='yes' visibility='default' is-declaration-only='yes' id='be542bf3' />
+  <class-decl name='hauberk_service' is-struct='yes' visibility='default' is-declaration-only='yes' id='f4aa62e3' />
   <class-decl name='hauberk_stream' is-struct='yes' visibility='default' is-declaration-only='yes' id='744f89d0' />
+  <class-decl name='hauberk_writer' is-struct='yes' visibility='default' is-declaration-only='yes' id='963fce57' />
   <type-decl name='void' id='48b5725f' />
   <function-decl name='type_hauberk_position' mangled-name='type_hauberk_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_position'>
    <parameter type-id='1a88f653' />
@@ -1045,24 +1252,12 @@
    <parameter type-id='20405fbe' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='type_hauberk_error' mangled-name='type_hauberk_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_error'>
-   <parameter type-id='9cd6931c' />
+  <function-decl name='type_hauberk_option_info' mangled-name='type_hauberk_option_info' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_option_info'>
+   <parameter type-id='91b39fc8' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='type_hauberk_peer' mangled-name='type_hauberk_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_peer'>
-   <parameter type-id='72984662' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_hauberk_log_field' mangled-name='type_hauberk_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_log_field'>
-   <parameter type-id='d2743381' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_hauberk_log_line' mangled-name='type_hauberk_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_log_line'>
-   <parameter type-id='7b225be5' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='type_hauberk_host' mangled-name='type_hauberk_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_host'>
-   <parameter type-id='40332f20' />
+  <function-decl name='type_hauberk_progress' mangled-name='type_hauberk_progress' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_progress'>
+   <parameter type-id='cd1bf5f3' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='type_hauberk_link' mangled-name='type_hauberk_link' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_link'>
@@ -1079,6 +1274,38 @@
   </function-decl>
   <function-decl name='type_hauberk_metrics' mangled-name='type_hauberk_metrics' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_metrics'>
    <parameter type-id='57cb7995' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_error' mangled-name='type_hauberk_error' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_error'>
+   <parameter type-id='9cd6931c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_peer' mangled-name='type_hauberk_peer' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_peer'>
+   <parameter type-id='72984662' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_donor_request' mangled-name='type_hauberk_donor_request' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_donor_request'>
+   <parameter type-id='6f87368c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_log_field' mangled-name='type_hauberk_log_field' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_log_field'>
+   <parameter type-id='d2743381' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_log_line' mangled-name='type_hauberk_log_line' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_log_line'>
+   <parameter type-id='7b225be5' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_host' mangled-name='type_hauberk_host' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_host'>
+   <parameter type-id='40332f20' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_state_machine' mangled-name='type_hauberk_state_machine' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_state_machine'>
+   <parameter type-id='23fe778f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_command_id' mangled-name='type_hauberk_command_id' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_command_id'>
+   <parameter type-id='f9ea2577' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='constant_HAUBERK_WHOLE' mangled-name='constant_HAUBERK_WHOLE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_WHOLE'>
@@ -1261,24 +1488,36 @@
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='constant_HAUBERK_LOG_ERROR' mangled-name='constant_HAUBERK_LOG_ERROR' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_ERROR'>
+  <function-decl name='constant_HAUBERK_TEXT' mangled-name='constant_HAUBERK_TEXT' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_TEXT'>
    <parameter type-id='bdb9bc37' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='constant_HAUBERK_LOG_WARNING' mangled-name='constant_HAUBERK_LOG_WARNING' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_WARNING'>
+  <function-decl name='constant_HAUBERK_BOOLEAN' mangled-name='constant_HAUBERK_BOOLEAN' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_BOOLEAN'>
    <parameter type-id='204c7920' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='constant_HAUBERK_LOG_INFO' mangled-name='constant_HAUBERK_LOG_INFO' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_INFO'>
+  <function-decl name='constant_HAUBERK_INTEGER' mangled-name='constant_HAUBERK_INTEGER' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_INTEGER'>
    <parameter type-id='69955b75' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='constant_HAUBERK_LOG_DEBUG' mangled-name='constant_HAUBERK_LOG_DEBUG' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_DEBUG'>
+  <function-decl name='constant_HAUBERK_DURATION' mangled-name='constant_HAUBERK_DURATION' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_DURATION'>
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='constant_HAUBERK_FOREVER' mangled-name='constant_HAUBERK_FOREVER' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_FOREVER'>
    <parameter type-id='01f1dab2' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_WAIT_READ' mangled-name='constant_HAUBERK_WAIT_READ' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_WAIT_READ'>
+   <parameter type-id='bdb9bc37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_WAIT_WRITE' mangled-name='constant_HAUBERK_WAIT_WRITE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_WAIT_WRITE'>
+   <parameter type-id='204c7920' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_WAIT_FINISH' mangled-name='constant_HAUBERK_WAIT_FINISH' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_WAIT_FINISH'>
+   <parameter type-id='69955b75' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='constant_HAUBERK_LINK_MISSING' mangled-name='constant_HAUBERK_LINK_MISSING' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LINK_MISSING'>
@@ -1294,6 +1533,22 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='constant_HAUBERK_LINK_DISPUTED' mangled-name='constant_HAUBERK_LINK_DISPUTED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LINK_DISPUTED'>
+   <parameter type-id='2df02d06' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_LOG_ERROR' mangled-name='constant_HAUBERK_LOG_ERROR' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_ERROR'>
+   <parameter type-id='bdb9bc37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_LOG_WARNING' mangled-name='constant_HAUBERK_LOG_WARNING' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_WARNING'>
+   <parameter type-id='204c7920' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_LOG_INFO' mangled-name='constant_HAUBERK_LOG_INFO' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_INFO'>
+   <parameter type-id='69955b75' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_LOG_DEBUG' mangled-name='constant_HAUBERK_LOG_DEBUG' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_DEBUG'>
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -1321,12 +1576,20 @@
    <parameter type-id='0f561558' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_broadcast_async_in_HAUBERK_1_8' mangled-name='hauberk_broadcast_async_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_broadcast_async_in_HAUBERK_1_8'>
+   <parameter type-id='8185a46e' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_broadcast_from_in_HAUBERK_1_3' mangled-name='hauberk_broadcast_from_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_broadcast_from_in_HAUBERK_1_3'>
    <parameter type-id='4b48c0e8' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_broadcast_gathered_in_HAUBERK_1_4' mangled-name='hauberk_broadcast_gathered_in_HAUBERK_1_4' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_broadcast_gathered_in_HAUBERK_1_4'>
    <parameter type-id='c3b7c80e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_broadcast_urgent_in_HAUBERK_1_8' mangled-name='hauberk_broadcast_urgent_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_broadcast_urgent_in_HAUBERK_1_8'>
+   <parameter type-id='97f74dcb' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_call_when_primary_in_HAUBERK_1_3' mangled-name='hauberk_call_when_primary_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_call_when_primary_in_HAUBERK_1_3'>
@@ -1365,8 +1628,20 @@
    <parameter type-id='e99804e4' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_fence_async_in_HAUBERK_1_8' mangled-name='hauberk_fence_async_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_fence_async_in_HAUBERK_1_8'>
+   <parameter type-id='9855497b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_force_half_in_HAUBERK_1_8' mangled-name='hauberk_force_half_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_force_half_in_HAUBERK_1_8'>
+   <parameter type-id='a293bef0' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_force_primary_in_HAUBERK_1' mangled-name='hauberk_force_primary_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_force_primary_in_HAUBERK_1'>
    <parameter type-id='a293bef0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_force_waiting_in_HAUBERK_1_8' mangled-name='hauberk_force_waiting_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_force_waiting_in_HAUBERK_1_8'>
+   <parameter type-id='7bf53bcc' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_free_in_HAUBERK_1' mangled-name='hauberk_free_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_free_in_HAUBERK_1'>
@@ -1401,6 +1676,10 @@
    <parameter type-id='fb00e6f2' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_get_options_in_HAUBERK_1_8' mangled-name='hauberk_get_options_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_get_options_in_HAUBERK_1_8'>
+   <parameter type-id='ef2631e0' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_get_options_now_in_HAUBERK_1_1' mangled-name='hauberk_get_options_now_in_HAUBERK_1_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_get_options_now_in_HAUBERK_1_1'>
    <parameter type-id='65a541cf' />
    <return type-id='48b5725f' />
@@ -1433,6 +1712,10 @@
    <parameter type-id='2d366e44' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_known_option_in_HAUBERK_1_8' mangled-name='hauberk_known_option_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_known_option_in_HAUBERK_1_8'>
+   <parameter type-id='f87b1790' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_leave_in_HAUBERK_1' mangled-name='hauberk_leave_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_leave_in_HAUBERK_1'>
    <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
@@ -1443,6 +1726,18 @@
   </function-decl>
   <function-decl name='hauberk_open_stream_in_HAUBERK_1' mangled-name='hauberk_open_stream_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_open_stream_in_HAUBERK_1'>
    <parameter type-id='c9f93f3c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_open_stream_async_in_HAUBERK_1_8' mangled-name='hauberk_open_stream_async_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_open_stream_async_in_HAUBERK_1_8'>
+   <parameter type-id='7b10462b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_read_in_HAUBERK_1_8' mangled-name='hauberk_read_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_read_in_HAUBERK_1_8'>
+   <parameter type-id='52f940ef' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_read_history_in_HAUBERK_1_8' mangled-name='hauberk_read_history_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_read_history_in_HAUBERK_1_8'>
+   <parameter type-id='4012c664' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_receive_in_HAUBERK_1' mangled-name='hauberk_receive_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_receive_in_HAUBERK_1'>
@@ -1461,6 +1756,50 @@
    <parameter type-id='8609aaec' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_close_in_HAUBERK_1_8' mangled-name='hauberk_service_close_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_close_in_HAUBERK_1_8'>
+   <parameter type-id='e9d73b83' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_get_prometheus_in_HAUBERK_1_8' mangled-name='hauberk_service_get_prometheus_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_prometheus_in_HAUBERK_1_8'>
+   <parameter type-id='80765123' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_get_view_in_HAUBERK_1_8' mangled-name='hauberk_service_get_view_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_view_in_HAUBERK_1_8'>
+   <parameter type-id='58e7ee0f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_open_session_in_HAUBERK_1_8' mangled-name='hauberk_service_open_session_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_open_session_in_HAUBERK_1_8'>
+   <parameter type-id='972e4cf0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_read_in_HAUBERK_1_8' mangled-name='hauberk_service_read_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_in_HAUBERK_1_8'>
+   <parameter type-id='8c672a3e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_set_options_in_HAUBERK_1_8' mangled-name='hauberk_service_set_options_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_set_options_in_HAUBERK_1_8'>
+   <parameter type-id='25d76ee0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_start_in_HAUBERK_1_8' mangled-name='hauberk_service_start_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_start_in_HAUBERK_1_8'>
+   <parameter type-id='3d8df656' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_stop_in_HAUBERK_1_8' mangled-name='hauberk_service_stop_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_stop_in_HAUBERK_1_8'>
+   <parameter type-id='3e3c7623' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_submit_in_HAUBERK_1_8' mangled-name='hauberk_service_submit_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_submit_in_HAUBERK_1_8'>
+   <parameter type-id='e047479d' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_submit_async_in_HAUBERK_1_8' mangled-name='hauberk_service_submit_async_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_submit_async_in_HAUBERK_1_8'>
+   <parameter type-id='f803e0ef' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_wait_in_HAUBERK_1_8' mangled-name='hauberk_service_wait_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_wait_in_HAUBERK_1_8'>
+   <parameter type-id='30077d7e' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_set_desynced_in_HAUBERK_1_5' mangled-name='hauberk_set_desynced_in_HAUBERK_1_5' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_desynced_in_HAUBERK_1_5'>
    <parameter type-id='a293beef' />
    <return type-id='48b5725f' />
@@ -1477,6 +1816,10 @@
    <parameter type-id='ab9bf67e' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_stream_call_when_in_HAUBERK_1_8' mangled-name='hauberk_stream_call_when_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_call_when_in_HAUBERK_1_8'>
+   <parameter type-id='750a70fd' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_stream_close_in_HAUBERK_1' mangled-name='hauberk_stream_close_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_close_in_HAUBERK_1'>
    <parameter type-id='ac6725ff' />
    <return type-id='48b5725f' />
@@ -1486,6 +1829,10 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_stream_get_peer_in_HAUBERK_1_2' mangled-name='hauberk_stream_get_peer_in_HAUBERK_1_2' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_get_peer_in_HAUBERK_1_2'>
+   <parameter type-id='377c2d28' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_stream_get_purpose_in_HAUBERK_1_8' mangled-name='hauberk_stream_get_purpose_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_get_purpose_in_HAUBERK_1_8'>
    <parameter type-id='377c2d28' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -1501,6 +1848,10 @@
    <parameter type-id='70c128fa' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_stream_write_some_in_HAUBERK_1_8' mangled-name='hauberk_stream_write_some_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_write_some_in_HAUBERK_1_8'>
+   <parameter type-id='81c062f7' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_version_in_HAUBERK_1' mangled-name='hauberk_version_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_version_in_HAUBERK_1'>
    <parameter type-id='e5f872ed' />
    <return type-id='48b5725f' />
@@ -1513,12 +1864,24 @@
    <parameter type-id='9ec03431' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_watch_progress_in_HAUBERK_1_8' mangled-name='hauberk_watch_progress_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_watch_progress_in_HAUBERK_1_8'>
+   <parameter type-id='9e666951' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_write_in_HAUBERK_1_8' mangled-name='hauberk_write_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_write_in_HAUBERK_1_8'>
+   <parameter type-id='a0327933' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-type size-in-bits='64' id='403dbc71'>
    <return type-id='80f4b756' />
   </function-type>
   <function-type size-in-bits='64' id='cacf0f16'>
    <parameter type-id='95e97e5e' />
    <return type-id='80f4b756' />
+  </function-type>
+  <function-type size-in-bits='64' id='fff00366'>
+   <parameter type-id='b59d7dce' />
+   <return type-id='e826c2d1' />
   </function-type>
   <function-type size-in-bits='64' id='5c938b2e'>
    <parameter type-id='80f4b756' />
@@ -1538,6 +1901,14 @@
    <parameter type-id='3adaa2f8' />
    <parameter type-id='7d9ef387' />
    <parameter type-id='67fdd74b' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='ec5d255c'>
+   <parameter type-id='80f4b756' />
+   <parameter type-id='c574043e' />
+   <parameter type-id='7d9ef387' />
+   <parameter type-id='eae75fdb' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -1572,6 +1943,16 @@
    <parameter type-id='80f4b756' />
    <parameter type-id='9da381c4' />
    <parameter type-id='93239b44' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='c89c1617'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='16154b15' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -1721,6 +2102,20 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='a359eb2d'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='df55c5ec' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='b04e6d6f'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='dd8842d8' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='f9578e1a'>
    <parameter type-id='1c954643' />
    <parameter type-id='63e171df' />
@@ -1732,6 +2127,109 @@
    <parameter type-id='eaa32e2f' />
    <parameter type-id='b59d7dce' />
    <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='e7668987'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='9c313c2d' />
+   <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='ac40aa6c'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='a84a21bc' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='212c4aa2'>
+   <parameter type-id='2e5d975e' />
+   <parameter type-id='9c313c2d' />
+   <parameter type-id='56c90630' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='3b3695f3'>
+   <parameter type-id='d4c0cd63' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='78c01427' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='3dc76f1f'>
+   <parameter type-id='700135b3' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='d3a34fef'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='7d3cd834' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='8336d6d6'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='dad68f11'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='f6f32ff8' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='f62b4cc8' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='e54d45b3'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='f6f32ff8' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='435497f9' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='10fb7353'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='ab1090cc' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='72aa36e4'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='7bfcc5af'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='d886cc96'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='0e718dfc'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9da381c4' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -1749,6 +2247,14 @@
   <function-type size-in-bits='64' id='4b0bcf60'>
    <parameter type-id='3d3d1206' />
    <parameter type-id='9da381c4' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='6e910ca9'>
+   <parameter type-id='3d3d1206' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -1774,6 +2280,20 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='c324ee9b'>
+   <parameter type-id='3d3d1206' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='78c01427' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='0fe0c7c7'>
+   <parameter type-id='c006e7bf' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='9b634486'>
    <parameter type-id='95e97e5e' />
    <return type-id='95e97e5e' />
@@ -1796,11 +2316,37 @@
    <parameter type-id='b59d7dce' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='9d4bf892'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='c2c49f58'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='2e5d975e' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='247acb65'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='d4c0cd63' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='b9c0c02f'>
    <parameter type-id='eaa32e2f' />
    <parameter type-id='3d3d1206' />
    <parameter type-id='1a88f653' />
    <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='cc181815'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='c006e7bf' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='b51e73b9'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='c006e7bf' />
    <return type-id='95e97e5e' />
   </function-type>
   <function-type size-in-bits='64' id='ca4f66ef'>
@@ -1809,16 +2355,47 @@
    <parameter type-id='b59d7dce' />
    <return type-id='9da381c4' />
   </function-type>
+  <function-type size-in-bits='64' id='9a69e267'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='c006e7bf' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='ae2eaa42'>
    <return type-id='8f92235e' />
+  </function-type>
+  <function-type size-in-bits='64' id='ed912ee7'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='13956559' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='6f87368c' />
+   <parameter type-id='b59d7dce' />
+   <return type-id='b59d7dce' />
   </function-type>
   <function-type size-in-bits='64' id='c5c76c9c'>
    <parameter type-id='eaa32e2f' />
    <return type-id='48b5725f' />
   </function-type>
+  <function-type size-in-bits='64' id='cbfeef0d'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='be7c9d32' />
+   <parameter type-id='413146e9' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='eb6ee11e'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='1b776417' />
+   <return type-id='48b5725f' />
+  </function-type>
   <function-type size-in-bits='64' id='0ecf5ba1'>
    <parameter type-id='eaa32e2f' />
    <parameter type-id='5754002e' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='392c0f7a'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='f8bec743' />
    <return type-id='48b5725f' />
   </function-type>
   <function-type size-in-bits='64' id='c9f9ffea'>
@@ -1827,11 +2404,43 @@
    <parameter type-id='80f4b756' />
    <return type-id='48b5725f' />
   </function-type>
+  <function-type size-in-bits='64' id='469ce3c2'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='cd1bf5f3' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='1df336f9'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='3d3d1206' />
+   <parameter type-id='413146e9' />
+   <return type-id='48b5725f' />
+  </function-type>
   <function-type size-in-bits='64' id='60d93f92'>
    <parameter type-id='eaa32e2f' />
    <parameter type-id='95e97e5e' />
    <parameter type-id='80f4b756' />
    <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='ce754d06'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9c313c2d' />
+   <parameter type-id='413146e9' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='80a0d3f5'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='eaa32e2f' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='c039af2e'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='eaa32e2f' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='cd5d79f4'>
+   <parameter type-id='eaa32e2f' />
+   <return type-id='eaa32e2f' />
   </function-type>
  </abi-instr>
 </abi-corpus>

@@ -17,6 +17,8 @@
   <elf-symbol name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group16broadcast_urgentESt4spanIKSt4byteLm18446744073709551615EEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -61,6 +63,23 @@
   <elf-symbol name='symbol_ZN7hauberk6streamD1Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamD2Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service4waitEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceC1EOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceC1ESt10shared_ptrINS0_4implEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceC2EOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceC2ESt10shared_ptrINS0_4implEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceD1Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceD2Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7serviceaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group10get_optionB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk5group10prometheusB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -80,9 +99,13 @@
   <elf-symbol name='symbol_ZNK7hauberk6stream4peerB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk6stream7purposeB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk7metrics10prometheusB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZNK7hauberk7service10prometheusB5cxx11Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZNK7hauberk7service12current_viewEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk9histogram5countEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZNK7hauberk9histogram8quantileEd' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_application_progress' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_certificate' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_command_id' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_condition' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_config' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_donor_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -113,6 +136,8 @@
   <elf-symbol name='type_policy_step' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_recovered_position' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_refusals' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_service' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_stream' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_stream_wait' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -149,6 +174,7 @@
   <pointer-type-def type-id='e67e5faf' size-in-bits='64' id='2a39a1ab' />
   <pointer-type-def type-id='a4d41e8d' size-in-bits='64' id='b2a50389' />
   <pointer-type-def type-id='ffe75410' size-in-bits='64' id='4941c962' />
+  <pointer-type-def type-id='4914c1cc' size-in-bits='64' id='09ecad46' />
   <pointer-type-def type-id='dc3a1004' size-in-bits='64' id='a5c294ce' />
   <pointer-type-def type-id='4ab8f77c' size-in-bits='64' id='98894bbe' />
   <pointer-type-def type-id='54e904a7' size-in-bits='64' id='479e4afb' />
@@ -167,6 +193,8 @@
   <qualified-type-def type-id='a0eb0f08' const='yes' id='c80c3491' />
   <reference-type-def kind='lvalue' type-id='c80c3491' size-in-bits='64' id='a236fc15' />
   <pointer-type-def type-id='c80c3491' size-in-bits='64' id='a6370261' />
+  <qualified-type-def type-id='f9e9ceec' const='yes' id='58aa8c03' />
+  <reference-type-def kind='lvalue' type-id='58aa8c03' size-in-bits='64' id='b97a9e3f' />
   <qualified-type-def type-id='8ae1361d' const='yes' id='9f32bf8a' />
   <reference-type-def kind='lvalue' type-id='9f32bf8a' size-in-bits='64' id='48e3bbc4' />
   <pointer-type-def type-id='9f32bf8a' size-in-bits='64' id='3ce3a8e0' />
@@ -196,6 +224,8 @@
   <pointer-type-def type-id='00b093f3' size-in-bits='64' id='eef8be9b' />
   <qualified-type-def type-id='e325c15d' const='yes' id='9cc03bde' />
   <pointer-type-def type-id='9cc03bde' size-in-bits='64' id='b69e611c' />
+  <qualified-type-def type-id='e77f78f1' const='yes' id='d7bdf296' />
+  <pointer-type-def type-id='d7bdf296' size-in-bits='64' id='5c051df4' />
   <qualified-type-def type-id='2557d7a0' const='yes' id='f4f040d9' />
   <pointer-type-def type-id='f4f040d9' size-in-bits='64' id='89363e89' />
   <qualified-type-def type-id='69208bd0' const='yes' id='948fde15' />
@@ -204,6 +234,11 @@
   <pointer-type-def type-id='54d22738' size-in-bits='64' id='98d38156' />
   <qualified-type-def type-id='41cd164a' const='yes' id='dd3c91f1' />
   <pointer-type-def type-id='dd3c91f1' size-in-bits='64' id='21599bc1' />
+  <qualified-type-def type-id='8e09d4d2' const='yes' id='3cb6da4f' />
+  <reference-type-def kind='lvalue' type-id='3cb6da4f' size-in-bits='64' id='fcd9d34b' />
+  <pointer-type-def type-id='3cb6da4f' size-in-bits='64' id='f8d9ccff' />
+  <qualified-type-def type-id='67c88986' const='yes' id='2df33173' />
+  <pointer-type-def type-id='2df33173' size-in-bits='64' id='aed6af1b' />
   <qualified-type-def type-id='e685bccf' const='yes' id='96e9f904' />
   <reference-type-def kind='lvalue' type-id='96e9f904' size-in-bits='64' id='b4533086' />
   <pointer-type-def type-id='96e9f904' size-in-bits='64' id='c053436a' />
@@ -228,6 +263,8 @@
   <qualified-type-def type-id='7560c2ae' const='yes' id='6f501f77' />
   <reference-type-def kind='lvalue' type-id='6f501f77' size-in-bits='64' id='8c214c83' />
   <pointer-type-def type-id='6f501f77' size-in-bits='64' id='98215f67' />
+  <qualified-type-def type-id='6554d85b' const='yes' id='8b1c0c20' />
+  <reference-type-def kind='lvalue' type-id='8b1c0c20' size-in-bits='64' id='0326ed72' />
   <qualified-type-def type-id='7a51dc7f' const='yes' id='ce1751af' />
   <qualified-type-def type-id='7f2cb86e' const='yes' id='467d7dcb' />
   <reference-type-def kind='lvalue' type-id='467d7dcb' size-in-bits='64' id='e48d3c17' />
@@ -258,7 +295,9 @@
   <reference-type-def kind='lvalue' type-id='a0eb0f08' size-in-bits='64' id='8008e56a' />
   <reference-type-def kind='rvalue' type-id='a0eb0f08' size-in-bits='64' id='da00f6a4' />
   <pointer-type-def type-id='a0eb0f08' size-in-bits='64' id='7408d286' />
+  <pointer-type-def type-id='294eeedb' size-in-bits='64' id='87a0a83b' />
   <pointer-type-def type-id='3343e7fe' size-in-bits='64' id='04a63134' />
+  <pointer-type-def type-id='f9e9ceec' size-in-bits='64' id='4a2c8cda' />
   <pointer-type-def type-id='819e940d' size-in-bits='64' id='f6a91cae' />
   <reference-type-def kind='lvalue' type-id='8ae1361d' size-in-bits='64' id='85d6be29' />
   <reference-type-def kind='rvalue' type-id='8ae1361d' size-in-bits='64' id='c00d319d' />
@@ -297,10 +336,17 @@
   <pointer-type-def type-id='fa9b3a87' size-in-bits='64' id='509e730f' />
   <pointer-type-def type-id='223e4362' size-in-bits='64' id='6caad450' />
   <pointer-type-def type-id='e325c15d' size-in-bits='64' id='873f6a7d' />
+  <pointer-type-def type-id='e77f78f1' size-in-bits='64' id='6009b209' />
   <pointer-type-def type-id='2557d7a0' size-in-bits='64' id='8eb9bd76' />
   <pointer-type-def type-id='69208bd0' size-in-bits='64' id='5b88fb96' />
   <pointer-type-def type-id='b4537c97' size-in-bits='64' id='01162e9f' />
   <pointer-type-def type-id='41cd164a' size-in-bits='64' id='e7d43738' />
+  <reference-type-def kind='lvalue' type-id='8e09d4d2' size-in-bits='64' id='9b898ed4' />
+  <pointer-type-def type-id='7dbc7d40' size-in-bits='64' id='3f47ce4a' />
+  <reference-type-def kind='rvalue' type-id='8e09d4d2' size-in-bits='64' id='cb8c06f6' />
+  <pointer-type-def type-id='8e09d4d2' size-in-bits='64' id='8f897bf0' />
+  <reference-type-def kind='lvalue' type-id='67c88986' size-in-bits='64' id='7716c3d8' />
+  <pointer-type-def type-id='67c88986' size-in-bits='64' id='7316bd8c' />
   <pointer-type-def type-id='e9bf74ca' size-in-bits='64' id='34830ac8' />
   <reference-type-def kind='lvalue' type-id='e685bccf' size-in-bits='64' id='d2a6e513' />
   <pointer-type-def type-id='8d51b663' size-in-bits='64' id='a204f4df' />
@@ -321,7 +367,9 @@
   <pointer-type-def type-id='86de309b' size-in-bits='64' id='f9aaf66b' />
   <pointer-type-def type-id='f9c62964' size-in-bits='64' id='1a9cd802' />
   <pointer-type-def type-id='7560c2ae' size-in-bits='64' id='a76f04e4' />
+  <reference-type-def kind='lvalue' type-id='9c92b264' size-in-bits='64' id='13008611' />
   <pointer-type-def type-id='54598885' size-in-bits='64' id='b8c8a835' />
+  <reference-type-def kind='lvalue' type-id='a8e08226' size-in-bits='64' id='d19833bf' />
   <pointer-type-def type-id='7ce07458' size-in-bits='64' id='cd05fbfe' />
   <reference-type-def kind='lvalue' type-id='7f2cb86e' size-in-bits='64' id='f7a94e70' />
   <reference-type-def kind='rvalue' type-id='7f2cb86e' size-in-bits='64' id='35865162' />
@@ -482,6 +530,18 @@
    <parameter type-id='f7bc0736' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='type_state_machine' mangled-name='type_state_machine' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_machine'>
+   <parameter type-id='7316bd8c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_command_id' mangled-name='type_command_id' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_command_id'>
+   <parameter type-id='4a2c8cda' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_service' mangled-name='type_service' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_service'>
+   <parameter type-id='8f897bf0' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
    <parameter type-id='dea6f7f7' />
    <return type-id='48b5725f' />
@@ -496,6 +556,10 @@
   </function-decl>
   <function-decl name='type_recovered_position' mangled-name='type_recovered_position' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_recovered_position'>
    <parameter type-id='fc5ddcd4' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_application_progress' mangled-name='type_application_progress' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_application_progress'>
+   <parameter type-id='87a0a83b' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
@@ -563,6 +627,14 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' mangled-name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group16broadcast_urgentESt4spanIKSt4byteLm18446744073709551615EEm' mangled-name='symbol_ZN7hauberk5group16broadcast_urgentESt4spanIKSt4byteLm18446744073709551615EEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group16broadcast_urgentESt4spanIKSt4byteLm18446744073709551615EEm'>
    <parameter type-id='98894bbe' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -730,6 +802,68 @@
    <parameter type-id='a204f4df' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service4waitEv' mangled-name='symbol_ZN7hauberk7service4waitEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4waitEv'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' mangled-name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE'>
+   <parameter type-id='09ecad46' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceC1EOS0_' mangled-name='symbol_ZN7hauberk7serviceC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceC1EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceC1ESt10shared_ptrINS0_4implEE' mangled-name='symbol_ZN7hauberk7serviceC1ESt10shared_ptrINS0_4implEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceC1ESt10shared_ptrINS0_4implEE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceC2EOS0_' mangled-name='symbol_ZN7hauberk7serviceC2EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceC2EOS0_'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceC2ESt10shared_ptrINS0_4implEE' mangled-name='symbol_ZN7hauberk7serviceC2ESt10shared_ptrINS0_4implEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceC2ESt10shared_ptrINS0_4implEE'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceD1Ev' mangled-name='symbol_ZN7hauberk7serviceD1Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceD1Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceD2Ev' mangled-name='symbol_ZN7hauberk7serviceD2Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceD2Ev'>
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7serviceaSEOS0_' mangled-name='symbol_ZN7hauberk7serviceaSEOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceaSEOS0_'>
+   <parameter type-id='3f47ce4a' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' mangled-name='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk9to_stringB5cxx11ERKNS_4uuidE'>
    <parameter type-id='3dda1a5b' />
    <return type-id='48b5725f' />
@@ -806,6 +940,14 @@
    <parameter type-id='c626191e' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZNK7hauberk7service10prometheusB5cxx11Ev' mangled-name='symbol_ZNK7hauberk7service10prometheusB5cxx11Ev' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7service10prometheusB5cxx11Ev'>
+   <parameter type-id='c626191e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZNK7hauberk7service12current_viewEv' mangled-name='symbol_ZNK7hauberk7service12current_viewEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk7service12current_viewEv'>
+   <parameter type-id='5dfbdda7' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZNK7hauberk9histogram5countEv' mangled-name='symbol_ZNK7hauberk9histogram5countEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZNK7hauberk9histogram5countEv'>
    <parameter type-id='0ced1757' />
    <return type-id='48b5725f' />
@@ -814,6 +956,294 @@
    <parameter type-id='12065316' />
    <return type-id='48b5725f' />
   </function-decl>
+  <namespace-decl name='std'>
+   <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
+    </data-member>
+    <data-member access='private' layout-offset-in-bits='64'>
+     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='error_condition' size-in-bits='128' visibility='default' id='7560c2ae'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
+    </data-member>
+    <data-member access='private' layout-offset-in-bits='64'>
+     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='partial_ordering' size-in-bits='8' visibility='default' id='7ce07458'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='stop_source' size-in-bits='64' visibility='default' id='7f2cb86e'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='stop_token' size-in-bits='64' visibility='default' id='fb5eaf68'>
+    <member-type access='private'>
+     <class-decl name='_Stop_cb' size-in-bits='320' is-struct='yes' visibility='default' id='f41f111b'>
+      <member-type access='public'>
+       <typedef-decl name='__cb_type' type-id='c00ac390' id='6260f960' />
+      </member-type>
+      <data-member access='public' layout-offset-in-bits='0'>
+       <var-decl name='_M_callback' type-id='90c27af1' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+       <var-decl name='_M_prev' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+       <var-decl name='_M_next' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+       <var-decl name='_M_destroyed' type-id='d8e6b335' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+       <var-decl name='_M_done' type-id='d947f8d1' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='private'>
+     <class-decl name='_Stop_state_ref' size-in-bits='64' is-struct='yes' visibility='default' id='b2bc210d'>
+      <data-member access='private' layout-offset-in-bits='0'>
+       <var-decl name='_M_ptr' type-id='5d63be3a' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='private'>
+     <class-decl name='_Stop_state_t' size-in-bits='192' is-struct='yes' visibility='default' id='5866098c'>
+      <member-type access='public'>
+       <typedef-decl name='value_type' type-id='8f92235e' id='67481abb' />
+      </member-type>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_stop_requested_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t21_S_stop_requested_bitE' visibility='default' />
+      </data-member>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_locked_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t13_S_locked_bitE' visibility='default' />
+      </data-member>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_ssrc_counter_inc' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t19_S_ssrc_counter_incE' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='0'>
+       <var-decl name='_M_owners' type-id='86de309b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+       <var-decl name='_M_value' type-id='86de309b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+       <var-decl name='_M_head' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+       <var-decl name='_M_requester' type-id='960769c3' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='strong_ordering' size-in-bits='8' visibility='default' id='7896f56e'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='thread' size-in-bits='64' visibility='default' id='b7e6cf2a'>
+    <member-type access='public'>
+     <class-decl name='id' size-in-bits='64' visibility='default' id='960769c3'>
+      <data-member access='private' layout-offset-in-bits='0'>
+       <var-decl name='_M_thread' type-id='cbced2fe' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='_State_ptr' type-id='a90654e6' id='356cf502' />
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='native_handle_type' type-id='8836a4cc' id='cbced2fe' />
+    </member-type>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_id' type-id='960769c3' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='weak_ordering' size-in-bits='8' visibility='default' id='f668db9b'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <enum-decl name='memory_order' id='2c6d7c89'>
+    <underlying-type type-id='9cac1fee' />
+    <enumerator name='relaxed' value='0' />
+    <enumerator name='consume' value='1' />
+    <enumerator name='acquire' value='2' />
+    <enumerator name='release' value='3' />
+    <enumerator name='acq_rel' value='4' />
+    <enumerator name='seq_cst' value='5' />
+   </enum-decl>
+   <class-decl name='__cow_string' size-in-bits='64' is-struct='yes' visibility='default' id='936000dd'>
+    <member-type access='public'>
+     <union-decl name='__anonymous_union__' size-in-bits='64' is-anonymous='yes' visibility='default' id='ac5ab595'>
+      <data-member access='public'>
+       <var-decl name='_M_p' type-id='80f4b756' visibility='default' />
+      </data-member>
+      <data-member access='public'>
+       <var-decl name='_M_bytes' type-id='8e100159' visibility='default' />
+      </data-member>
+     </union-decl>
+    </member-type>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='' type-id='ac5ab595' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='atomic&lt;unsigned int&gt;' size-in-bits='32' is-struct='yes' visibility='default' id='86de309b'>
+    <base-class access='public' layout-offset-in-bits='0' type-id='671ca727' />
+    <member-type access='public'>
+     <typedef-decl name='__integral_type' type-id='f0981eed' id='34e6b0ab' />
+    </member-type>
+    <data-member access='public' static='yes'>
+     <var-decl name='is_always_lock_free' type-id='4ab96a04' mangled-name='_ZNSt6atomicIjE19is_always_lock_freeE' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='nostopstate_t' size-in-bits='8' is-struct='yes' visibility='default' id='54598885' />
+   <typedef-decl name='binary_semaphore' type-id='ab5c7009' id='d947f8d1' />
+   <typedef-decl name='istream' type-id='e743ea37' id='9c92b264' />
+   <typedef-decl name='ostream' type-id='774b367d' id='a8e08226' />
+   <typedef-decl name='size_t' type-id='f0981eeb' id='7a51dc7f' />
+   <typedef-decl name='string' type-id='78905d30' id='4a30a7f0' />
+   <typedef-decl name='string_view' type-id='f4620fdb' id='edda6ac0' />
+   <class-decl name='basic_istream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='e743ea37' />
+   <class-decl name='basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='774b367d' />
+   <class-decl name='basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='f4620fdb' />
+   <class-decl name='counting_semaphore&lt;1&gt;' visibility='default' is-declaration-only='yes' id='ab5c7009' />
+   <class-decl name='function&lt;bool(const std::function&lt;hauberk::result&lt;void&gt;(long unsigned int, const std::function&lt;void(const std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt;&amp;)&gt;&amp;)&gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2448cf7f' />
+   <class-decl name='function&lt;hauberk::application_progress()&gt;' visibility='default' is-declaration-only='yes' id='f26e7b8d' />
+   <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
+   <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
+   <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
+   <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
+   <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
+   <class-decl name='function&lt;void()&gt;' visibility='default' is-declaration-only='yes' id='6554d85b' />
+   <class-decl name='function&lt;void(const hauberk::log_line&amp;)&gt;' visibility='default' is-declaration-only='yes' id='9bbee553' />
+   <class-decl name='function&lt;void(const hauberk::outcome&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2584a5f2' />
+   <class-decl name='function&lt;void(const hauberk::view&amp;, const std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='66be8489' />
+   <class-decl name='function&lt;void(hauberk::log_level, std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='f0c6c81a' />
+   <class-decl name='function&lt;void(hauberk::result&lt;hauberk::stream&gt;)&gt;' visibility='default' is-declaration-only='yes' id='656b26c2' />
+   <class-decl name='function&lt;void(hauberk::result&lt;long unsigned int&gt;)&gt;' visibility='default' is-declaration-only='yes' id='0a5175e6' />
+   <class-decl name='function&lt;void(hauberk::result&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='926ecabf' />
+   <class-decl name='function&lt;void(std::basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='26df205f' />
+   <class-decl name='function&lt;void(std::function&lt;hauberk::result&lt;void&gt;()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='f1e33e9c' />
+   <class-decl name='function&lt;void(std::function&lt;void()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='dae125b7' />
+   <class-decl name='optional&lt;hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='1718649a' />
+   <class-decl name='optional&lt;hauberk::fragment&gt;' visibility='default' is-declaration-only='yes' id='da9fc1c8' />
+   <class-decl name='optional&lt;hauberk::recovered_position&gt;' visibility='default' is-declaration-only='yes' id='e2dbef5b' />
+   <class-decl name='optional&lt;hauberk::uuid&gt;' visibility='default' is-declaration-only='yes' id='8f69b515' />
+   <class-decl name='optional&lt;hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='b7f8c73b' />
+   <class-decl name='optional&lt;long unsigned int&gt;' visibility='default' is-declaration-only='yes' id='b314a688' />
+   <class-decl name='optional&lt;std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt; &gt;' visibility='default' is-declaration-only='yes' id='d1968006' />
+   <class-decl name='shared_ptr&lt;const hauberk::config::values&gt;' visibility='default' is-declaration-only='yes' id='8069eca5' />
+   <class-decl name='shared_ptr&lt;const hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='e56ddf66' />
+   <class-decl name='shared_ptr&lt;hauberk::service::impl&gt;' visibility='default' is-declaration-only='yes' id='793d17f3' />
+   <class-decl name='shared_ptr&lt;void const&gt;' visibility='default' is-declaration-only='yes' id='66b095cf' />
+   <class-decl name='span&lt;const hauberk::log_field, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='ed6c9b93' />
+   <class-decl name='span&lt;const std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='5111082b' />
+   <class-decl name='span&lt;const std::span&lt;const std::byte, 18446744073709551615&gt;, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='59982c8a' />
+   <class-decl name='span&lt;std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='89124fba' />
+   <class-decl name='unique_ptr&lt;hauberk::group::impl, std::default_delete&lt;hauberk::group::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='b44d2d90' />
+   <class-decl name='unique_ptr&lt;hauberk::stream::impl, std::default_delete&lt;hauberk::stream::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='76459134' />
+   <class-decl name='unique_ptr&lt;std::thread::_State, std::default_delete&lt;std::thread::_State&gt; &gt;' visibility='default' is-declaration-only='yes' id='a90654e6' />
+   <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
+   <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
+   <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
+   <class-decl name='variant&lt;hauberk::service, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bd95e7fe' />
+   <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
+   <class-decl name='variant&lt;long unsigned int, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='f3901209' />
+   <class-decl name='variant&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='29b075f8' />
+   <class-decl name='vector&lt;hauberk::link_row, std::allocator&lt;hauberk::link_row&gt; &gt;' visibility='default' is-declaration-only='yes' id='18aa01d1' />
+   <class-decl name='vector&lt;hauberk::member, std::allocator&lt;hauberk::member&gt; &gt;' visibility='default' is-declaration-only='yes' id='17473751' />
+   <class-decl name='vector&lt;hauberk::option_info, std::allocator&lt;hauberk::option_info&gt; &gt;' visibility='default' is-declaration-only='yes' id='817de4dd' />
+   <class-decl name='vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;' visibility='default' is-declaration-only='yes' id='d2fbbdeb' />
+   <class-decl name='__atomic_base&lt;unsigned int&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='671ca727' />
+   <class-decl name='array&lt;long unsigned int, 21&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='581f079c' />
+   <class-decl name='array&lt;unsigned char, 16&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='192ef395' />
+   <namespace-decl name='chrono'>
+    <typedef-decl name='milliseconds' type-id='5f3c4d5a' id='4b67e424' />
+    <typedef-decl name='nanoseconds' type-id='7efc69aa' id='c682eaa9' />
+    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000000000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='7efc69aa' />
+    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='5f3c4d5a' />
+   </namespace-decl>
+   <namespace-decl name='__cmp_cat'>
+    <enum-decl name='_Ncmp' id='aac12c75'>
+     <underlying-type type-id='4aba8549' />
+     <enumerator name='_Unordered' value='2' />
+    </enum-decl>
+    <enum-decl name='_Ord' id='915f6976'>
+     <underlying-type type-id='4aba8549' />
+     <enumerator name='equivalent' value='0' />
+     <enumerator name='less' value='-1' />
+     <enumerator name='greater' value='1' />
+    </enum-decl>
+    <typedef-decl name='type' type-id='28577a57' id='c483ef3e' />
+   </namespace-decl>
+   <namespace-decl name='_V2'>
+    <class-decl name='error_category' size-in-bits='64' visibility='default' id='494bb0a0'>
+     <member-function access='public' destructor='yes' vtable-offset='-1'>
+      <function-decl name='~error_category' mangled-name='_ZNSt3_V214error_categoryD4Ev' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='77b20e86' is-artificial='yes' />
+       <parameter type-id='95e97e5e' is-artificial='yes' />
+       <return type-id='48b5725f' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='2'>
+      <function-decl name='name' mangled-name='_ZNKSt3_V214error_category4nameEv' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <return type-id='80f4b756' />
+      </function-decl>
+     </member-function>
+     <member-function access='private' const='yes' vtable-offset='3'>
+      <function-decl name='_M_message' mangled-name='_ZNKSt3_V214error_category10_M_messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='936000dd' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='4'>
+      <function-decl name='message' mangled-name='_ZNKSt3_V214error_category7messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='4a30a7f0' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='5'>
+      <function-decl name='default_error_condition' mangled-name='_ZNKSt3_V214error_category23default_error_conditionEi' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='7560c2ae' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='6'>
+      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentEiRKSt15error_condition' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <parameter type-id='8c214c83' />
+       <return type-id='c894953d' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='7'>
+      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentERKSt10error_codei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='42ca06bb' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='c894953d' />
+      </function-decl>
+     </member-function>
+    </class-decl>
+   </namespace-decl>
+   <namespace-decl name='__cxx11'>
+    <class-decl name='basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='78905d30' />
+   </namespace-decl>
+  </namespace-decl>
   <namespace-decl name='hauberk'>
    <class-decl name='config' size-in-bits='128' visibility='default' id='8ae1361d'>
     <member-type access='private'>
@@ -846,6 +1276,11 @@
      <var-decl name='state_' type-id='d58e945a' visibility='default' />
     </data-member>
    </class-decl>
+   <class-decl name='result&lt;hauberk::service&gt;' size-in-bits='448' visibility='default' id='e77f78f1'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='state_' type-id='bd95e7fe' visibility='default' />
+    </data-member>
+   </class-decl>
    <class-decl name='result&lt;hauberk::stream&gt;' size-in-bits='448' visibility='default' id='2557d7a0'>
     <data-member access='private' layout-offset-in-bits='0'>
      <var-decl name='state_' type-id='862e7d59' visibility='default' />
@@ -865,6 +1300,59 @@
     <data-member access='private' layout-offset-in-bits='0'>
      <var-decl name='problem_' type-id='1718649a' visibility='default' />
     </data-member>
+   </class-decl>
+   <class-decl name='service' size-in-bits='128' visibility='default' id='8e09d4d2'>
+    <member-type access='public'>
+     <typedef-decl name='answer' type-id='926ecabf' id='97b7d309' />
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='milliseconds' type-id='4b67e424' id='16508c11' />
+    </member-type>
+    <member-type access='private'>
+     <class-decl name='impl' visibility='default' is-declaration-only='yes' id='a309e624' />
+    </member-type>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='impl_' type-id='793d17f3' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='state_machine' size-in-bits='64' visibility='default' id='67c88986'>
+    <member-type access='public'>
+     <typedef-decl name='frozen_state' type-id='26df205f' id='b363f8a3' />
+    </member-type>
+    <member-function access='public' destructor='yes' vtable-offset='-1'>
+     <function-decl name='~state_machine' mangled-name='_ZN7hauberk13state_machineD4Ev' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <parameter type-id='95e97e5e' is-artificial='yes' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='2'>
+     <function-decl name='apply' mangled-name='_ZN7hauberk13state_machine5applyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <parameter type-id='edda6ac0' />
+      <return type-id='4a30a7f0' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' const='yes' vtable-offset='3'>
+     <function-decl name='snapshot' mangled-name='_ZNK7hauberk13state_machine8snapshotERSo' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='aed6af1b' is-artificial='yes' />
+      <parameter type-id='d19833bf' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='4'>
+     <function-decl name='restore' mangled-name='_ZN7hauberk13state_machine7restoreERSi' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <parameter type-id='13008611' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='5'>
+     <function-decl name='freeze' mangled-name='_ZN7hauberk13state_machine6freezeEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <return type-id='b363f8a3' />
+     </function-decl>
+    </member-function>
    </class-decl>
    <class-decl name='stream' size-in-bits='64' visibility='default' id='e685bccf'>
     <member-type access='public'>
@@ -945,6 +1433,17 @@
     <enumerator name='activated' value='1' />
     <enumerator name='aborted' value='2' />
    </enum-decl>
+   <class-decl name='application_progress' size-in-bits='128' is-struct='yes' visibility='default' id='294eeedb'>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='applied' type-id='e0f1fa4c' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='64'>
+     <var-decl name='takes_clients' type-id='c894953d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='72'>
+     <var-decl name='paces_senders' type-id='c894953d' visibility='default' />
+    </data-member>
+   </class-decl>
    <class-decl name='certificate' size-in-bits='768' is-struct='yes' visibility='default' id='3343e7fe'>
     <data-member access='public' layout-offset-in-bits='0'>
      <var-decl name='subject' type-id='4a30a7f0' visibility='default' />
@@ -957,6 +1456,14 @@
     </data-member>
     <data-member access='public' layout-offset-in-bits='704'>
      <var-decl name='not_after' type-id='9da381c4' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='command_id' size-in-bits='128' is-struct='yes' visibility='default' id='f9e9ceec'>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='session' type-id='9c313c2d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='64'>
+     <var-decl name='number' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='donor_request' size-in-bits='576' is-struct='yes' visibility='default' id='893a2537'>
@@ -1563,285 +2070,6 @@
    <typedef-decl name='position_t' type-id='9c313c2d' id='e0f1fa4c' />
    <typedef-decl name='ticket_t' type-id='9c313c2d' id='ad3630b3' />
   </namespace-decl>
-  <namespace-decl name='std'>
-   <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
-    </data-member>
-    <data-member access='private' layout-offset-in-bits='64'>
-     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='error_condition' size-in-bits='128' visibility='default' id='7560c2ae'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
-    </data-member>
-    <data-member access='private' layout-offset-in-bits='64'>
-     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='partial_ordering' size-in-bits='8' visibility='default' id='7ce07458'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='stop_source' size-in-bits='64' visibility='default' id='7f2cb86e'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='stop_token' size-in-bits='64' visibility='default' id='fb5eaf68'>
-    <member-type access='private'>
-     <class-decl name='_Stop_cb' size-in-bits='320' is-struct='yes' visibility='default' id='f41f111b'>
-      <member-type access='public'>
-       <typedef-decl name='__cb_type' type-id='c00ac390' id='6260f960' />
-      </member-type>
-      <data-member access='public' layout-offset-in-bits='0'>
-       <var-decl name='_M_callback' type-id='90c27af1' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='64'>
-       <var-decl name='_M_prev' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='128'>
-       <var-decl name='_M_next' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='192'>
-       <var-decl name='_M_destroyed' type-id='d8e6b335' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='256'>
-       <var-decl name='_M_done' type-id='d947f8d1' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='private'>
-     <class-decl name='_Stop_state_ref' size-in-bits='64' is-struct='yes' visibility='default' id='b2bc210d'>
-      <data-member access='private' layout-offset-in-bits='0'>
-       <var-decl name='_M_ptr' type-id='5d63be3a' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='private'>
-     <class-decl name='_Stop_state_t' size-in-bits='192' is-struct='yes' visibility='default' id='5866098c'>
-      <member-type access='public'>
-       <typedef-decl name='value_type' type-id='8f92235e' id='67481abb' />
-      </member-type>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_stop_requested_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t21_S_stop_requested_bitE' visibility='default' />
-      </data-member>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_locked_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t13_S_locked_bitE' visibility='default' />
-      </data-member>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_ssrc_counter_inc' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t19_S_ssrc_counter_incE' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='0'>
-       <var-decl name='_M_owners' type-id='86de309b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='32'>
-       <var-decl name='_M_value' type-id='86de309b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='64'>
-       <var-decl name='_M_head' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='128'>
-       <var-decl name='_M_requester' type-id='960769c3' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='strong_ordering' size-in-bits='8' visibility='default' id='7896f56e'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='thread' size-in-bits='64' visibility='default' id='b7e6cf2a'>
-    <member-type access='public'>
-     <class-decl name='id' size-in-bits='64' visibility='default' id='960769c3'>
-      <data-member access='private' layout-offset-in-bits='0'>
-       <var-decl name='_M_thread' type-id='cbced2fe' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='public'>
-     <typedef-decl name='_State_ptr' type-id='a90654e6' id='356cf502' />
-    </member-type>
-    <member-type access='public'>
-     <typedef-decl name='native_handle_type' type-id='8836a4cc' id='cbced2fe' />
-    </member-type>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_id' type-id='960769c3' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='weak_ordering' size-in-bits='8' visibility='default' id='f668db9b'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <enum-decl name='memory_order' id='2c6d7c89'>
-    <underlying-type type-id='9cac1fee' />
-    <enumerator name='relaxed' value='0' />
-    <enumerator name='consume' value='1' />
-    <enumerator name='acquire' value='2' />
-    <enumerator name='release' value='3' />
-    <enumerator name='acq_rel' value='4' />
-    <enumerator name='seq_cst' value='5' />
-   </enum-decl>
-   <class-decl name='__cow_string' size-in-bits='64' is-struct='yes' visibility='default' id='936000dd'>
-    <member-type access='public'>
-     <union-decl name='__anonymous_union__' size-in-bits='64' is-anonymous='yes' visibility='default' id='ac5ab595'>
-      <data-member access='public'>
-       <var-decl name='_M_p' type-id='80f4b756' visibility='default' />
-      </data-member>
-      <data-member access='public'>
-       <var-decl name='_M_bytes' type-id='8e100159' visibility='default' />
-      </data-member>
-     </union-decl>
-    </member-type>
-    <data-member access='public' layout-offset-in-bits='0'>
-     <var-decl name='' type-id='ac5ab595' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='atomic&lt;unsigned int&gt;' size-in-bits='32' is-struct='yes' visibility='default' id='86de309b'>
-    <base-class access='public' layout-offset-in-bits='0' type-id='671ca727' />
-    <member-type access='public'>
-     <typedef-decl name='__integral_type' type-id='f0981eed' id='34e6b0ab' />
-    </member-type>
-    <data-member access='public' static='yes'>
-     <var-decl name='is_always_lock_free' type-id='4ab96a04' mangled-name='_ZNSt6atomicIjE19is_always_lock_freeE' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='nostopstate_t' size-in-bits='8' is-struct='yes' visibility='default' id='54598885' />
-   <typedef-decl name='binary_semaphore' type-id='ab5c7009' id='d947f8d1' />
-   <typedef-decl name='size_t' type-id='f0981eeb' id='7a51dc7f' />
-   <typedef-decl name='string' type-id='78905d30' id='4a30a7f0' />
-   <typedef-decl name='string_view' type-id='f4620fdb' id='edda6ac0' />
-   <class-decl name='basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='f4620fdb' />
-   <class-decl name='counting_semaphore&lt;1&gt;' visibility='default' is-declaration-only='yes' id='ab5c7009' />
-   <class-decl name='function&lt;bool(const std::function&lt;hauberk::result&lt;void&gt;(long unsigned int, const std::function&lt;void(const std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt;&amp;)&gt;&amp;)&gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2448cf7f' />
-   <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
-   <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
-   <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
-   <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
-   <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
-   <class-decl name='function&lt;void()&gt;' visibility='default' is-declaration-only='yes' id='6554d85b' />
-   <class-decl name='function&lt;void(const hauberk::log_line&amp;)&gt;' visibility='default' is-declaration-only='yes' id='9bbee553' />
-   <class-decl name='function&lt;void(const hauberk::outcome&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2584a5f2' />
-   <class-decl name='function&lt;void(const hauberk::view&amp;, const std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='66be8489' />
-   <class-decl name='function&lt;void(hauberk::log_level, std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='f0c6c81a' />
-   <class-decl name='function&lt;void(hauberk::result&lt;hauberk::stream&gt;)&gt;' visibility='default' is-declaration-only='yes' id='656b26c2' />
-   <class-decl name='function&lt;void(hauberk::result&lt;long unsigned int&gt;)&gt;' visibility='default' is-declaration-only='yes' id='0a5175e6' />
-   <class-decl name='function&lt;void(std::function&lt;hauberk::result&lt;void&gt;()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='f1e33e9c' />
-   <class-decl name='function&lt;void(std::function&lt;void()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='dae125b7' />
-   <class-decl name='optional&lt;hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='1718649a' />
-   <class-decl name='optional&lt;hauberk::fragment&gt;' visibility='default' is-declaration-only='yes' id='da9fc1c8' />
-   <class-decl name='optional&lt;hauberk::recovered_position&gt;' visibility='default' is-declaration-only='yes' id='e2dbef5b' />
-   <class-decl name='optional&lt;hauberk::uuid&gt;' visibility='default' is-declaration-only='yes' id='8f69b515' />
-   <class-decl name='optional&lt;hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='b7f8c73b' />
-   <class-decl name='optional&lt;long unsigned int&gt;' visibility='default' is-declaration-only='yes' id='b314a688' />
-   <class-decl name='optional&lt;std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt; &gt;' visibility='default' is-declaration-only='yes' id='d1968006' />
-   <class-decl name='shared_ptr&lt;const hauberk::config::values&gt;' visibility='default' is-declaration-only='yes' id='8069eca5' />
-   <class-decl name='shared_ptr&lt;const hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='e56ddf66' />
-   <class-decl name='shared_ptr&lt;void const&gt;' visibility='default' is-declaration-only='yes' id='66b095cf' />
-   <class-decl name='span&lt;const hauberk::log_field, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='ed6c9b93' />
-   <class-decl name='span&lt;const std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='5111082b' />
-   <class-decl name='span&lt;const std::span&lt;const std::byte, 18446744073709551615&gt;, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='59982c8a' />
-   <class-decl name='span&lt;std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='89124fba' />
-   <class-decl name='unique_ptr&lt;hauberk::group::impl, std::default_delete&lt;hauberk::group::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='b44d2d90' />
-   <class-decl name='unique_ptr&lt;hauberk::stream::impl, std::default_delete&lt;hauberk::stream::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='76459134' />
-   <class-decl name='unique_ptr&lt;std::thread::_State, std::default_delete&lt;std::thread::_State&gt; &gt;' visibility='default' is-declaration-only='yes' id='a90654e6' />
-   <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
-   <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
-   <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
-   <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
-   <class-decl name='variant&lt;long unsigned int, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='f3901209' />
-   <class-decl name='variant&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='29b075f8' />
-   <class-decl name='vector&lt;hauberk::link_row, std::allocator&lt;hauberk::link_row&gt; &gt;' visibility='default' is-declaration-only='yes' id='18aa01d1' />
-   <class-decl name='vector&lt;hauberk::member, std::allocator&lt;hauberk::member&gt; &gt;' visibility='default' is-declaration-only='yes' id='17473751' />
-   <class-decl name='vector&lt;hauberk::option_info, std::allocator&lt;hauberk::option_info&gt; &gt;' visibility='default' is-declaration-only='yes' id='817de4dd' />
-   <class-decl name='vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;' visibility='default' is-declaration-only='yes' id='d2fbbdeb' />
-   <class-decl name='__atomic_base&lt;unsigned int&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='671ca727' />
-   <class-decl name='array&lt;long unsigned int, 21&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='581f079c' />
-   <class-decl name='array&lt;unsigned char, 16&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='192ef395' />
-   <namespace-decl name='chrono'>
-    <typedef-decl name='milliseconds' type-id='5f3c4d5a' id='4b67e424' />
-    <typedef-decl name='nanoseconds' type-id='7efc69aa' id='c682eaa9' />
-    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000000000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='7efc69aa' />
-    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='5f3c4d5a' />
-   </namespace-decl>
-   <namespace-decl name='__cmp_cat'>
-    <enum-decl name='_Ncmp' id='aac12c75'>
-     <underlying-type type-id='4aba8549' />
-     <enumerator name='_Unordered' value='2' />
-    </enum-decl>
-    <enum-decl name='_Ord' id='915f6976'>
-     <underlying-type type-id='4aba8549' />
-     <enumerator name='equivalent' value='0' />
-     <enumerator name='less' value='-1' />
-     <enumerator name='greater' value='1' />
-    </enum-decl>
-    <typedef-decl name='type' type-id='28577a57' id='c483ef3e' />
-   </namespace-decl>
-   <namespace-decl name='_V2'>
-    <class-decl name='error_category' size-in-bits='64' visibility='default' id='494bb0a0'>
-     <member-function access='public' destructor='yes' vtable-offset='-1'>
-      <function-decl name='~error_category' mangled-name='_ZNSt3_V214error_categoryD4Ev' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='77b20e86' is-artificial='yes' />
-       <parameter type-id='95e97e5e' is-artificial='yes' />
-       <return type-id='48b5725f' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='2'>
-      <function-decl name='name' mangled-name='_ZNKSt3_V214error_category4nameEv' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <return type-id='80f4b756' />
-      </function-decl>
-     </member-function>
-     <member-function access='private' const='yes' vtable-offset='3'>
-      <function-decl name='_M_message' mangled-name='_ZNKSt3_V214error_category10_M_messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='936000dd' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='4'>
-      <function-decl name='message' mangled-name='_ZNKSt3_V214error_category7messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='4a30a7f0' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='5'>
-      <function-decl name='default_error_condition' mangled-name='_ZNKSt3_V214error_category23default_error_conditionEi' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='7560c2ae' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='6'>
-      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentEiRKSt15error_condition' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <parameter type-id='8c214c83' />
-       <return type-id='c894953d' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='7'>
-      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentERKSt10error_codei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='42ca06bb' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='c894953d' />
-      </function-decl>
-     </member-function>
-    </class-decl>
-   </namespace-decl>
-   <namespace-decl name='__cxx11'>
-    <class-decl name='basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='78905d30' />
-   </namespace-decl>
-  </namespace-decl>
   <function-type size-in-bits='64' id='650ab529'>
    <parameter type-id='95e97e5e' />
    <return type-id='c894953d' />
@@ -1863,6 +2091,9 @@
   </function-type>
   <function-type size-in-bits='64' id='ffe75410'>
    <return type-id='e325c15d' />
+  </function-type>
+  <function-type size-in-bits='64' id='4914c1cc'>
+   <return type-id='e77f78f1' />
   </function-type>
   <function-type size-in-bits='64' id='dc3a1004'>
    <parameter type-id='95e97e5e' />
@@ -1927,6 +2158,10 @@
   <function-type size-in-bits='64' id='8352b434'>
    <parameter type-id='95e97e5e' />
    <return type-id='362b5de8' />
+  </function-type>
+  <function-type size-in-bits='64' id='7dbc7d40'>
+   <parameter type-id='95e97e5e' />
+   <return type-id='9b898ed4' />
   </function-type>
   <function-type size-in-bits='64' id='8d51b663'>
    <parameter type-id='95e97e5e' />
