@@ -142,14 +142,22 @@ TEST_F(CAnswers, AJoinerChoosesItsDonor) {
 }
 
 TEST_F(CAnswers, AJoinReplaysItsFileAndIsForcedWhileItWaits) {
-  const temp_dir folder;
-  const std::string kept = "node.state_dir=" + (folder / "") + "; ";
-  hauberk_group* one = nullptr;
+  // Only in a durable group is a delivered message sure to be in the file after a crash.
+  const temp_dir folder, of_other;
+  const std::string kept = "pc.durable=yes; node.state_dir=" + (folder / "") + "; ";
+  hauberk_group *one = nullptr, *other = nullptr;
   ASSERT_EQ(hauberk_join(options("db1", kept + "pc.bootstrap=yes").c_str(), nullptr, nullptr, &one, &why_),
             HAUBERK_OK);
   peers_ = next(one, HAUBERK_EVENT_VIEW)->view->members[0]->address;
-  hauberk_group* const other = c_start("db2");
-  wait_voters(one, 2);
+  ASSERT_EQ(hauberk_join(options("db2", "pc.durable=yes; node.state_dir=" + (of_other / "")).c_str(), nullptr,
+                         nullptr, &other, &why_),
+            HAUBERK_OK);
+  EXPECT_TRUE(eventually([&] {
+    double keepers = 0, changing = 1;
+    hauberk_get_metric(one, "hauberk_keepers", &keepers, nullptr);
+    hauberk_get_metric(one, "hauberk_durable_changing", &changing, nullptr);
+    return keepers == 2 && changing == 0;
+  }));
   hauberk_broadcast(one, "kept", 4, nullptr, nullptr);
   next(one, HAUBERK_EVENT_MESSAGE);
   hauberk_position applied{};

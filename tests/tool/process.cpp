@@ -6,13 +6,15 @@
 #include <signal.h>
 #include <spawn.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <fstream>
-#include <set>
+#include <random>
 #include <sstream>
+#include <system_error>
 
 extern char** environ;
 
@@ -114,19 +116,23 @@ std::vector<std::string> process::lines() const {
   return all;
 }
 
+// Nobody listens there yet, so it lies below the ports that the kernel gives out. An abstract socket with its
+// number keeps other tests away for as long as this process lives.
 unsigned free_port() {
-  static std::set<unsigned> given;  // nobody listens there yet, so the kernel may offer it again
+  std::random_device chance;
   for (;;) {
+    const auto port = std::uniform_int_distribution<std::uint16_t>(5000, 8999)(chance);
+    sockaddr_un name{AF_UNIX, {}};
+    ("hauberk test port " + std::to_string(port)).copy(&name.sun_path[1], sizeof name.sun_path - 1);
+    const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+    const int claim = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     const int file = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    const bool is_bound = ::bind(file, reinterpret_cast<sockaddr*>(&address), size) == 0 &&
-                          ::getsockname(file, reinterpret_cast<sockaddr*>(&address), &size) == 0;
-    EXPECT_TRUE(is_bound);
+    if (claim < 0 || file < 0) throw std::system_error(errno, std::generic_category(), "no socket");
+    const bool is_free = ::bind(claim, reinterpret_cast<const sockaddr*>(&name), sizeof name) == 0 &&
+                         ::bind(file, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
     ::close(file);
-    if (given.insert(ntohs(address.sin_port)).second) return ntohs(address.sin_port);
+    if (is_free) return port;
+    ::close(claim);
   }
 }
 

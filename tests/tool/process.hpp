@@ -49,7 +49,7 @@ class process {
   int code_ = -1;
 };
 
-/// A port of 127.0.0.1 that was free a moment ago.
+/// A port of 127.0.0.1 that was free a moment ago, and that no other test gets.
 unsigned free_port();
 
 }  // namespace hauberk::test
