@@ -44,8 +44,9 @@ using history_replay = std::function<bool(const history_reader& read)>;
 /// itself within seconds. With `host::thread_begins`, `thread_ends` or `execute` it waits for that one, too.
 ///
 /// After `fork` the group stays with the parent process. In the child the handle is closed, and destroying it
-/// does nothing. A group that is still open when the process ends (`exit`, a return from `main`) is closed
-/// before any object is destroyed that existed when the group was joined.
+/// does nothing. The child keeps no lock, port or link. A group that is still open when the process ends
+/// (`exit`, a return from `main`) is closed before any object is destroyed that existed when the group was
+/// joined.
 class HAUBERK_API group {
  public:
   /// Opens the listening port and joins the group. `receive` then returns first the events that this node
@@ -166,6 +167,14 @@ class HAUBERK_API group {
   /// would be left), not_primary, timed_out (the change may still happen), closed.
   result<void> set_weight(std::string_view name, unsigned weight,
                           std::chrono::milliseconds timeout = std::chrono::seconds(10));
+
+  /// Makes the member called `name` the leader, as before maintenance of the one that leads now. Commits
+  /// pause for the election, and no broadcast is lost. For ten minutes no member takes over because it sends
+  /// more. Blocks until that member leads, at most `timeout`. Errors: bad_option (no such member), refused
+  /// (it cannot lead, or a member has an older version: the text says which), not_primary, timed_out (it may
+  /// still happen), closed.
+  result<void> transfer_leadership(std::string_view name,
+                                   std::chrono::milliseconds timeout = std::chrono::seconds(10));
 
   /// Removes the member called `name` at once. No node with that name can join until `allow`. A member that
   /// still answers is told first. Its application gets a farewell with errc::evicted, this node's name and

@@ -319,6 +319,9 @@ HAUBERK_C_API int hauberk_force_half(hauberk_group* group, int64_t timeout, haub
 /** Changes the weight of the member called `name` to 0 to 255. */
 HAUBERK_C_API int hauberk_set_weight(hauberk_group* group, const char* name, uint32_t weight, int64_t timeout,
                                      hauberk_error* error);
+/** Makes the member called `name` the leader. Errors: also REFUSED (it cannot lead). Since HAUBERK_ABI 12. */
+HAUBERK_C_API int hauberk_transfer_leadership(hauberk_group* group, const char* name, int64_t timeout,
+                                              hauberk_error* error);
 /** Removes the member called `name` at once, and bans that name until hauberk_allow. */
 HAUBERK_C_API int hauberk_evict(hauberk_group* group, const char* name, const char* why, int64_t timeout,
                                 hauberk_error* error);

@@ -43,7 +43,8 @@ struct donor_request {
 };
 
 /// What a program gives to `group::join`. The library calls these functions from its own threads, several at
-/// the same time, unless said otherwise. They must not block.
+/// the same time, unless said otherwise. They must not block. docs/programming.md ("Callbacks") says what
+/// follows if one throws, or waits for the group.
 struct host {
   /// Gets each line of the log. Default: lines go to standard error.
   std::function<void(log_level, std::string_view)> log{};

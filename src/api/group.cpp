@@ -6,15 +6,16 @@
 #include <cstdio>
 #include <ctime>
 #include <mutex>
+#include <thread>
 #include <utility>
 
+#include "api/callbacks.hpp"
 #include "api/entering.hpp"
 #include "api/events.hpp"
 #include "api/fragments.hpp"
 #include "api/group_impl.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
-#include "api/host_hooks.hpp"
 #include "api/metrics/metrics.hpp"
 #include "api/options/live_options.hpp"
 #include "api/options/server_profile.hpp"
@@ -26,6 +27,7 @@
 #include "engine/calls/waiting.hpp"
 #include "engine/draw_uuid.hpp"
 #include "engine/engine.hpp"
+#include "net/signals.hpp"
 #include "net/standard_files.hpp"
 
 namespace hauberk {
@@ -35,6 +37,22 @@ error too_long() { return {errc::bad_option, "a member's name and a purpose have
 
 result<void> without_words(const result<std::string>& answer) {
   return answer ? result<void>() : result<void>(answer.error());
+}
+
+/// Runs a call that waits for the library's threads.
+template <typename Inside, typename Call>
+auto blocking(const std::unique_ptr<Inside>& of, const char* name, Call call) -> decltype(call()) {
+  if (!is_usable(of)) return closed_handle(of);
+  if (net::needed_thread::is_this()) return would_deadlock(name);
+  return guarded(call);
+}
+
+/// A closed handle calls the function, too. It has no log but standard error.
+template <typename Inside, typename Function>
+Function guard(const std::unique_ptr<Inside>& of, const char* name, Function function) {
+  if (is_usable(of)) return of->program->guard(name, std::move(function));
+  host none;
+  return callbacks::adopt(none)->guard(name, std::move(function));
 }
 
 }  // namespace
@@ -47,6 +65,17 @@ group& group::operator=(group&& other) noexcept {
 }
 group::~group() {
   if (impl_ && !impl_->is_here()) held_engine::forget(impl_.release());
+  if (!impl_ || !net::needed_thread::is_this()) return;
+  // The end waits for this thread, so another one carries it out.
+  impl_->program->silence();
+  impl* const inside = impl_.release();
+  try {
+    const net::signals_left_to_host while_it_starts;
+    std::thread([inside] { const group ends{std::unique_ptr<impl>(inside)}; }).detach();
+  } catch (const std::exception&) {
+    inside->inside().isolate();
+    held_engine::forget(inside);
+  }
 }
 
 result<group> group::join(const config& options, std::optional<recovered_position> recovered, host hooks) {
@@ -59,7 +88,9 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     if (hooks.card.size() > base::limits::card_bytes_max)
       return error(errc::bad_option, "host::card has more than 512 bytes");
     net::keep_standard_files();
-    const base::logger words = logger_of(hooks);
+    const std::shared_ptr<callbacks> program = callbacks::adopt(hooks);
+    const base::logger words(hooks.write);
+    const history_replay named_replay = named("the function `replay` of join", replay);
     const config::values& values = options.inside();
     values.tell(words);
     uuid own_id = engine::draw_uuid();  // of the next try to enter
@@ -68,11 +99,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       engine::settings how = settings_of(values, from, words, hooks);
       how.meshing.self = std::exchange(own_id, engine::draw_uuid());
       how.copied_in = copied_in;
-      if (replay && !copied_in) how.replay = replay_of(replay);
+      if (replay && !copied_in) how.replay = replay_of(named_replay);
       auto started = engine::engine::start(std::move(how));
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
-                                        from.value_or(recovered_position{})));
+                                        from.value_or(recovered_position{}), program));
       if (!values.wait_prim) return made;
       const auto timeout = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
       const waiting_node waits(hooks, made.impl_->inside());
@@ -81,7 +112,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       // Galera's timeout does not count in these cases, and people bring its value.
       const auto rest = options::server_patience - timeout;
       if (!ready && ready.error().code == errc::timed_out && values.is_server && rest > rest.zero() &&
-          (values.bootstrap || inside.has_crashed() || inside.counted().links_up != 0))
+          (values.bootstrap || !values.expected_members.empty() || inside.has_crashed() ||
+           inside.counted().links_up != 0))
         ready = inside.wait_primary(rest);
       if (!ready) return ready.error();
       return made;
@@ -163,37 +195,52 @@ result<ticket_t> group::broadcast_urgent(std::span<const std::byte> payload, coo
 }
 
 result<position_t> group::broadcast_from(const payload_source& source, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&]() -> result<position_t> {
+  return blocking(impl_, "broadcast_from", [&]() -> result<position_t> {
     const std::unique_lock alone(impl_->one_source, engine::bounded(timeout));
     if (!alone)
       return error(errc::timed_out, "another payload from a source took longer than " +
                                         std::to_string(timeout.count()) + " ms");
-    return send_fragments(impl_->inside(), source, timeout);
+    const auto read = [&source](std::span<std::byte> into) -> result<std::size_t> {
+      try {
+        return source(into);
+      } catch (...) {
+        return error(errc::internal, thrown_by("the source of broadcast_from"));
+      }
+    };
+    return send_fragments(impl_->inside(), read, timeout);
   });
 }
 
 result<void> group::wait_writable(std::size_t bytes, std::chrono::milliseconds timeout) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().wait_writable(bytes, timeout); });
+  return wait_if_allowed("wait_writable", timeout, [&](std::chrono::milliseconds most) {
+    return guarded([&] { return impl_->inside().wait_writable(bytes, most); });
+  });
 }
 
 result<void> group::wait_primary(std::chrono::milliseconds timeout) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().wait_quorum(timeout); });
+  return wait_if_allowed("wait_primary", timeout, [&](std::chrono::milliseconds most) {
+    return guarded([&] { return impl_->inside().wait_quorum(most); });
+  });
 }
 
 std::optional<event> group::receive() {
   for (;;) {
     auto one = receive(std::chrono::milliseconds::max());
-    if (one || closed()) return one;
+    if (one || closed() || net::needed_thread::is_this()) return one;
   }
 }
 
 std::optional<event> group::receive(std::chrono::milliseconds timeout) {
   if (!is_usable(impl_)) return std::nullopt;
   // Without the memory for one event nothing could be answered, and skipping it would be a gap: stop.
-  return [&]() noexcept { return impl_->receive(timeout); }();
+  return [&]() noexcept {
+    if (timeout.count() <= 0 || !net::needed_thread::is_this()) return impl_->receive(timeout);
+    auto one = impl_->receive({});
+    if (!one && !closed()) impl_->program->fail(would_deadlock("receive").text);
+    return one;
+  }();
 }
 
 std::shared_ptr<const void> group::hold() const { return is_usable(impl_) ? impl_->hold() : nullptr; }
@@ -202,15 +249,13 @@ std::shared_ptr<const void> group::hold() const { return is_usable(impl_) ? impl
 recovered_position group::applied() const { return impl_ ? impl_->applied() : recovered_position{}; }
 
 result<void> group::leave(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().leave(timeout); });
+  return blocking(impl_, "leave", [&] { return impl_->inside().leave(timeout); });
 }
 
 result<stream> group::open_stream(std::string_view member, std::string_view purpose,
                                   std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
   if (std::max(member.size(), purpose.size()) > base::limits::name_bytes_max) return too_long();
-  return guarded([&]() -> result<stream> {
+  return blocking(impl_, "open_stream", [&]() -> result<stream> {
     auto made = impl_->inside().open_stream(std::string(member), std::string(purpose), timeout);
     if (!made) return made.error();
     return stream(std::make_unique<stream::impl>(std::move(*made)));
@@ -218,25 +263,21 @@ result<stream> group::open_stream(std::string_view member, std::string_view purp
 }
 
 result<void> group::force_primary(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().force_primary(timeout); });
+  return blocking(impl_, "force_primary", [&] { return impl_->inside().force_primary(timeout); });
 }
 
 result<void> group::force_half(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().force_primary(timeout, true); });
+  return blocking(impl_, "force_half", [&] { return impl_->inside().force_primary(timeout, true); });
 }
 
 result<position_t> group::fence(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().fence(timeout); });
+  return blocking(impl_, "fence", [&] { return impl_->inside().fence(timeout); });
 }
 
 result<void> group::set_weight(std::string_view name, unsigned weight, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
   if (weight > 255)
     return error(errc::bad_option, "weight " + std::to_string(weight) + " is not allowed: expected 0 to 255");
-  return guarded([&] {
+  return blocking(impl_, "set_weight", [&] {
     const auto make = [name = std::string(name), weight](const replica::view& in) {
       return engine::weigh(in, name, static_cast<std::uint8_t>(weight));
     };
@@ -244,9 +285,15 @@ result<void> group::set_weight(std::string_view name, unsigned weight, std::chro
   });
 }
 
+result<void> group::transfer_leadership(std::string_view name, std::chrono::milliseconds timeout) {
+  return blocking(impl_, "transfer_leadership", [&] {
+    const auto make = [name = std::string(name)](const replica::view& in) { return engine::lead(in, name); };
+    return without_words(impl_->inside().change(make, timeout));
+  });
+}
+
 result<void> group::evict(std::string_view name, std::string_view why, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
+  return blocking(impl_, "evict", [&] {
     const auto make = [name = std::string(name), why = std::string(why)](const replica::view& in) {
       return engine::evict(in, name, why);
     };
@@ -255,10 +302,9 @@ result<void> group::evict(std::string_view name, std::string_view why, std::chro
 }
 
 result<void> group::allow(std::string_view name, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
   if (name.size() > base::limits::name_bytes_max)
     return error(errc::bad_option, "a name has at most 255 bytes, got " + std::to_string(name.size()));
-  return guarded([&] {
+  return blocking(impl_, "allow", [&] {
     const auto make = [name = std::string(name)](const replica::view&) -> result<replica::change> {
       return replica::change(replica::permission{name});
     };
@@ -268,15 +314,13 @@ result<void> group::allow(std::string_view name, std::chrono::milliseconds timeo
 
 result<void> group::set_option(std::string_view key, std::string_view value,
                                std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
+  return blocking(impl_, "set_option", [&] {
     return impl_->settled.change({{std::string(key), std::string(value)}}, impl_->inside(), timeout);
   });
 }
 
 result<void> group::set_options(std::string_view options, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&]() -> result<void> {
+  return blocking(impl_, "set_options", [&]() -> result<void> {
     const auto wanted = impl_->settled.changes_in(options, impl_->inside());
     return wanted ? impl_->settled.change(*wanted, impl_->inside(), timeout) : wanted.error();
   });
@@ -295,7 +339,10 @@ void group::isolate() noexcept {
   if (is_usable(impl_)) impl_->inside().isolate();
 }
 
-result<void> group::reconnect() { return set_option("gmcast.isolate", "0"); }
+result<void> group::reconnect() {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->settled.change({{"gmcast.isolate", "0"}}, impl_->inside(), {}); });
+}
 
 result<void> group::saved(position_t position) {
   if (!is_usable(impl_)) return closed_handle(impl_);
@@ -305,7 +352,9 @@ result<void> group::saved(position_t position) {
 
 result<void> group::watch_progress(std::function<application_progress()> ask) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().watch_progress(std::move(ask)); });
+  return guarded([&] {
+    return impl_->inside().watch_progress(guard(impl_, "the function for watch_progress", std::move(ask)));
+  });
 }
 
 result<void> group::set_desynced(bool is_desynced) {
@@ -319,8 +368,7 @@ result<void> group::reload(std::chrono::milliseconds timeout) {
 
 result<std::string> group::change_policy(std::string_view options, bool is_trial,
                                          std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&]() -> result<std::string> {
+  return blocking(impl_, "change_policy", [&]() -> result<std::string> {
     const auto wanted = engine::read_wish(options);
     if (!wanted) return wanted.error();
     return impl_->inside().change_policy(*wanted, is_trial, timeout);
@@ -328,14 +376,17 @@ result<std::string> group::change_policy(std::string_view options, bool is_trial
 }
 
 void group::call_when_receivable(std::function<void()> then) noexcept {
+  then = guard(impl_, "the function for call_when_receivable", std::move(then));
   is_usable(impl_) ? impl_->call_when_receivable(std::move(then)) : then();
 }
 
 void group::call_when_writable(std::size_t bytes, std::function<void()> then) noexcept {
+  then = guard(impl_, "the function for call_when_writable", std::move(then));
   is_usable(impl_) ? impl_->inside().call_when_writable(bytes, std::move(then)) : then();
 }
 
 void group::call_when_primary(std::function<void()> then) noexcept {
+  then = guard(impl_, "the function for call_when_primary", std::move(then));
   is_usable(impl_) ? impl_->inside().call_when_quorum(std::move(then)) : then();
 }
 
@@ -345,19 +396,21 @@ result<ticket_t> group::broadcast(std::span<const std::byte> payload,
   return guarded([&] {
     const bool is_ours = payload.size() <= impl_->inside().payload_bytes_max() && needs_head(payload);
     const std::vector<std::byte> headed = is_ours ? with_head(payload) : std::vector<std::byte>();
-    return impl_->inside().broadcast(headed.empty() ? payload : std::span<const std::byte>(headed),
-                                     [ended = std::move(ended)](const engine::outcome_item& how) {
-                                       ended(std::get<outcome>(event_of(how)));
-                                     });
+    return impl_->inside().broadcast(
+        headed.empty() ? payload : std::span<const std::byte>(headed),
+        [ended = guard(impl_, "the function for the end of a broadcast", std::move(ended))](
+            const engine::outcome_item& how) { ended(std::get<outcome>(event_of(how))); });
   });
 }
 
 void group::fence(std::function<void(result<position_t>)> answer) noexcept {
+  answer = guard(impl_, "the function for the answer to a fence", std::move(answer));
   is_usable(impl_) ? impl_->inside().fence(std::move(answer)) : answer(closed_handle(impl_));
 }
 
 void group::open_stream(std::string_view member, std::string_view purpose, std::chrono::milliseconds timeout,
                         std::function<void(result<stream>)> answer) noexcept {
+  answer = guard(impl_, "the function for the answer to open_stream", std::move(answer));
   if (!is_usable(impl_)) return answer(closed_handle(impl_));
   if (std::max(member.size(), purpose.size()) > base::limits::name_bytes_max) return answer(too_long());
   impl_->inside().open_stream(

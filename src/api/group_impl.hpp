@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "api/applied_position.hpp"
+#include "api/callbacks.hpp"
 #include "api/cookies.hpp"
 #include "api/events.hpp"
 #include "api/fragments.hpp"
@@ -21,12 +22,20 @@ namespace hauberk {
 class group::impl {
  public:
   impl(std::unique_ptr<engine::engine> inside, const config& at_start, const base::logger& words,
-       const recovered_position& begins)
-      : settled(at_start, words), applied_(begins), engine_(std::move(inside)) {
+       const recovered_position& begins, std::shared_ptr<callbacks> of_program)
+      : settled(at_start, words),
+        program(std::move(of_program)),
+        applied_(begins),
+        engine_(std::move(inside)) {
     static_cast<void>(engine_->watch_progress([this] { return application_progress{applied_.position()}; }));
+    program->attach(&*engine_);
   }
+  impl(const impl&) = delete;
+  impl& operator=(const impl&) = delete;
+  ~impl() { program->attach(nullptr); }
 
   options::live_options settled;
+  const std::shared_ptr<callbacks> program;
   timed_turn one_source;  // held by the thread that broadcasts from one
   hauberk::cookies cookies;
 

@@ -27,16 +27,16 @@ void to_stderr(const log_line& line) {
 }  // namespace
 
 // A host's log function that throws must not end our threads.
-base::logger logger_of(host& hooks) {
+base::logger::sink log_of(host& hooks) {
   base::logger::sink words = to_stderr;
   if (hooks.log) words = [log = std::move(hooks.log)](const log_line& line) { log(line.level, line.text); };
   if (hooks.write) words = std::move(hooks.write);
-  return base::logger([words = std::move(words)](const log_line& line) {
+  return [words = std::move(words)](const log_line& line) {
     try {
       words(line);
     } catch (...) {  // NOLINT(bugprone-empty-catch): there is nobody to tell
     }
-  });
+  };
 }
 
 decltype(engine::settings::admit) admission_of(host& hooks) {

@@ -9,7 +9,7 @@
 namespace hauberk {
 
 /// Takes the host's function out of `hooks`; without one, lines go to standard error.
-[[nodiscard]] base::logger logger_of(host& hooks);
+[[nodiscard]] base::logger::sink log_of(host& hooks);
 /// The host's allow list; one that throws is no welcome.
 [[nodiscard]] decltype(engine::settings::admit) admission_of(host& hooks);
 

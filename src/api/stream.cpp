@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "api/callbacks.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
 
@@ -29,17 +30,23 @@ const std::string& stream::purpose() const noexcept {
 
 result<std::size_t> stream::read(std::span<std::byte> into, milliseconds patience) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->one->read(into, patience); });
+  return wait_if_allowed("stream::read", patience, [&](milliseconds most) {
+    return guarded([&] { return impl_->one->read(into, most); });
+  });
 }
 
 result<void> stream::write(std::span<const std::byte> bytes, milliseconds patience) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->one->write(bytes, patience); });
+  return wait_if_allowed("stream::write", patience, [&](milliseconds most) {
+    return guarded([&] { return impl_->one->write(bytes, most); });
+  });
 }
 
 result<void> stream::finish(milliseconds patience) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->one->finish(patience); });
+  return wait_if_allowed("stream::finish", patience, [&](milliseconds most) {
+    return guarded([&] { return impl_->one->finish(most); });
+  });
 }
 
 result<std::size_t> stream::write_some(std::span<const std::byte> bytes) {
@@ -51,8 +58,17 @@ void stream::call_when(wait is_over, std::function<void()> then) noexcept {
   using inside = engine::byte_stream::wait;
   static_assert(static_cast<int>(wait::read) == static_cast<int>(inside::read) &&
                 static_cast<int>(wait::finish) == static_cast<int>(inside::finish));
-  if (!is_usable(impl_)) return then();
-  impl_->one->call_when(static_cast<inside>(is_over), std::move(then));
+  const std::weak_ptr<engine::byte_stream> of = is_usable(impl_) ? impl_->one : nullptr;
+  auto safely = [of, then = std::move(then)] {
+    try {
+      then();
+    } catch (...) {
+      const std::string why = thrown_by("the function for stream::call_when");
+      if (const auto one = of.lock()) one->close(why);
+    }
+  };
+  if (!is_usable(impl_)) return safely();
+  impl_->one->call_when(static_cast<inside>(is_over), std::move(safely));
 }
 
 void stream::set_rate(std::uint64_t bytes_per_second) noexcept {

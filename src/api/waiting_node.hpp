@@ -6,6 +6,7 @@
 #include <memory>
 #include <mutex>
 
+#include "api/callbacks.hpp"
 #include "engine/engine.hpp"
 #include "hauberk/host.hpp"
 
@@ -30,6 +31,7 @@ class waiting_node {
     engine::engine* node = nullptr;
 
     result<void> force() {
+      if (net::needed_thread::is_this()) return would_deadlock("`force`");
       const std::lock_guard hold(mutex);
       if (node == nullptr) return error(errc::closed, "this node no longer waits for its group");
       return node->force_primary(std::chrono::seconds(10));

@@ -277,6 +277,13 @@ int hauberk_set_weight(hauberk_group* group, const char* name, uint32_t weight, 
   });
 }
 
+int hauberk_transfer_leadership(hauberk_group* group, const char* name, int64_t timeout,
+                                hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) {
+    return here->transfer_leadership(text(name, "name"), patience(timeout));
+  });
+}
+
 int hauberk_evict(hauberk_group* group, const char* name, const char* why, int64_t timeout,
                   hauberk_error* error) {
   return on_group(group, error, [&](stay& here) {

@@ -84,7 +84,8 @@ class core final : private net::handler {
   /// The node leaves, once what was broadcast has been ordered.
   void leave();
   /// As if by a crash: no word to the others, and what they make of our broadcasts stays unknown here.
-  void abandon();
+  void abandon(errc reason = errc::timed_out,
+               std::string why = "the group did not let this node leave in time");
   /// Goes by those of these settings that a node may change for itself; on the strand.
   void use(const settings& wanted);
   /// See `changes::ask`.

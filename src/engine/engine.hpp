@@ -103,6 +103,8 @@ class engine {
   void open_stream(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
                    const stream_answer& answer);
   result<void> begin_leaving();
+  /// It is out at once, as if by a crash, with this farewell.
+  void abandon(errc reason, std::string why) { core_.abandon(reason, std::move(why)); }
   /// After `timeout` as if by a crash; also where leaving has begun before.
   result<void> begin_leaving(std::chrono::milliseconds timeout);
 

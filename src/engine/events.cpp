@@ -181,6 +181,7 @@ void core::deliver(replica::policy_event& one) {
 void core::deliver(replica::fence_event& one) { fences_.answer(one.id, one.position); }
 
 void core::deliver(replica::change_event& one) {
+  numbers_.count.group.leader = strand_.replica->current().leader;
   numbers_.publish_weight();
   changes_.deliver(one);
 }

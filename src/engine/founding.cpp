@@ -6,6 +6,7 @@
 
 #include "base/format.hpp"
 #include "engine/draw_uuid.hpp"
+#include "engine/reminders.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -14,7 +15,7 @@ constexpr base::duration hint_after = std::chrono::seconds(5);
 
 }  // namespace
 
-void founding::begin(const uuid& self, base::duration suspect_timeout) {
+void founding::begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file) {
   const saved_state& saved = kept_.saved();
   // An arbitrator has no newer data, but its file may be needed for a quorum of keepers.
   const replica::view_ptr last = saved.known.newest();
@@ -23,7 +24,16 @@ void founding::begin(const uuid& self, base::duration suspect_timeout) {
   may_found_ = settings_.may_found && (needs_arbitrator || !obstacle().empty());
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   if (!settings_.bootstrap) {
-    if (saved.known.is_empty() && recovered.history.is_nil()) hint_at_ = strand_.now + hint_after;
+    const bool is_new = saved.known.is_empty() && recovered.history.is_nil();
+    if (is_new) hint_at_ = strand_.now + hint_after;
+    const std::vector<std::string>& names = settings_.expected_members;
+    const bool is_first = !names.empty() && names.front() == settings_.name && !settings_.is_guest;
+    if (is_first && is_new && !saved.known.given_up && !settings_.has_unplaced_state &&
+        !file.knows_its_past()) {
+      expected_.emplace(settings_, strand_);
+      founds_from_ = strand_.now + 2 * suspect_timeout;
+      return;
+    }
     return strand_.replica->join_group(strand_.now, recovered);
   }
   // Who waits for its group says so after a suspect timeout. Where the state file has no say, the others have
@@ -54,6 +64,7 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
     if ((beat != nullptr && !beat->history.is_nil()) || (claim != nullptr && !claim->known.is_empty()))
       hint_at_ = base::never;
   }
+  if (expected_) expected_->hear(process, said);
   if (!probe_) return;
   if (const auto* beat = std::get_if<replica::beat>(&said.what)) {
     probe_->handle_answer(process, beat->history);
@@ -66,16 +77,43 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
 void founding::tell_waiting() {
   hint_at_ = base::never;
   if (strand_.replica->newest_view()) return;
+  if (expected_) {
+    hint_at_ = strand_.now + reminders::period;
+    if (const std::string names = expected_->missing(); !names.empty())
+      settings_.log(base::level::warning,
+                    "pc.bootstrap_expect: a new group begins here once all its members "
+                    "are there. This node waits for " +
+                        names);
+    return;
+  }
   const std::string peers = base::join(settings_.meshing.seeds, ", ");
   settings_.log(base::level::warning,
                 "this node has found no running member of group " + settings_.group + " and waits for one" +
                     (peers.empty() ? "; no gmcast.peers are configured" : ", at one of " + peers) +
-                    ". If the group is new, start its first node with pc.bootstrap=yes (hauberk node "
-                    "--bootstrap, galera_new_cluster)");
+                    (settings_.expected_members.empty()
+                         ? ". If the group is new, start its first node with pc.bootstrap=yes (hauberk node "
+                           "--bootstrap, galera_new_cluster)"
+                         : ". A new group begins at " + settings_.expected_members.front() +
+                               " (pc.bootstrap_expect), if no node has a history: see the log there"));
+}
+
+void founding::await_expected() {
+  if (expected_->has_seen_history()) {
+    settings_.log(base::level::info,
+                  "pc.bootstrap_expect begins no new group: another node has a history, and this one joins");
+    strand_.replica->join_group(strand_.now, {});
+  } else if (strand_.now >= founds_from_ && expected_->missing().empty()) {
+    start_history();
+  } else {
+    return;
+  }
+  expected_.reset();
+  hint_at_ = base::never;
 }
 
 // Told to bootstrap, but not into a second history beside a living one (PROTOCOL 17).
 void founding::decide() {
+  if (expected_) await_expected();
   if (strand_.now >= hint_at_) tell_waiting();
   if (!probe_) return;
   switch (probe_->decide(strand_.now)) {

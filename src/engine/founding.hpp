@@ -1,5 +1,6 @@
 // How a node starts. Without pc.bootstrap it joins its group. With it, it asks around first, and then
-// starts a group, joins one, or refuses. For the strand only.
+// starts a group, joins one, or refuses. A new node that pc.bootstrap_expect names first waits for the others
+// instead. For the strand only.
 #pragma once
 
 #include <algorithm>
@@ -8,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/expected_members.hpp"
 #include "engine/probe.hpp"
 #include "engine/state_file/kept_state.hpp"
 #include "engine/strand.hpp"
@@ -27,17 +29,19 @@ class founding {
     on_file_ = end;
     deliver_file_ = std::move(deliver);
   }
-  /// Joins, or asks around first. `self` is this process.
-  void begin(const uuid& self, base::duration suspect_timeout);
+  /// Joins, or asks around first. `self` is this process, and `file` its history file.
+  void begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file);
   /// This node leaves, perhaps before it has begun.
   void stop() {
     probe_.reset();
+    expected_.reset();
     hint_at_ = base::never;
   }
   /// Starts a group, joins one or gives up, once it is clear which.
   void decide();
   [[nodiscard]] base::time_point next_deadline() const {
-    return std::min(hint_at_, probe_ ? probe_->deadline(strand_.now) : base::never);
+    return std::min({hint_at_, probe_ ? probe_->deadline(strand_.now) : base::never,
+                     expected_ && strand_.now < founds_from_ ? founds_from_ : base::never});
   }
 
   // What the addresses answer that it has asked.
@@ -57,6 +61,7 @@ class founding {
 
  private:
   void start_history();
+  void await_expected();
   void tell_waiting();
   [[nodiscard]] std::string obstacle() const;
   [[nodiscard]] recovered_position departure_in(const uuid& history) const;
@@ -67,8 +72,10 @@ class founding {
   const std::function<void(errc, const std::string&)> give_up_;
   std::optional<recovered_position> on_file_;
   std::function<position_t()> deliver_file_;
-  std::optional<probe> probe_;              // while it asks around
-  base::time_point hint_at_ = base::never;  // when a new node that has found no group says so
+  std::optional<probe> probe_;                // while it asks around
+  std::optional<expected_members> expected_;  // while it waits for them
+  base::time_point founds_from_{};            // by then a live group at gmcast.peers has answered
+  base::time_point hint_at_ = base::never;    // when a new node that has found no group says so
   bool may_found_ = false;  // `settings::may_found`, where the state file does not know better
 };
 

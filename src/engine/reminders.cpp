@@ -87,7 +87,7 @@ std::string reminders::why_no_group() const {
                 "(gmcast.listen_addr), and that no firewall is in the way";
   // At a node with data this advice could lose newer data of others.
   const bool is_new = kept_.saved().known.is_empty() && !settings_.recovered && !settings_.arbitrator;
-  if (is_new && !settings_.bootstrap)
+  if (is_new && !settings_.bootstrap && settings_.expected_members.empty())
     text += ". If the group is new, start its first node with pc.bootstrap=yes";
   return text;
 }

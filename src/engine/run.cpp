@@ -52,8 +52,8 @@ void core::leave() {
   strand_.post([this] { is_leaving_ = !strand_.is_out; });
 }
 
-void core::abandon() {
-  strand_.post([this] { give_up(errc::timed_out, "the group did not let this node leave in time"); });
+void core::abandon(errc reason, std::string why) {
+  strand_.post([this, reason, why = std::move(why)] { give_up(reason, why); });
 }
 
 void core::set_desynced(bool is_desynced) {

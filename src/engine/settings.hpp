@@ -7,6 +7,7 @@
 #include <stop_token>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/log.hpp"
 #include "engine/policy/policy.hpp"
@@ -44,9 +45,10 @@ struct node_options {
   bool arbitrator = false;
   bool bootstrap = false;         ///< start a new history, unless a configured peer is in one already
   bool bootstrap_forced = false;  ///< even where the state file says that others may be ahead
-  bool is_restored = false;       ///< with `bootstrap`: the history file may have more than the state should
-  uuid accepted_history;          ///< see `replica::record::acceptable`
-  std::string state_dir;          ///< empty = memory only
+  std::vector<std::string> expected_members;  ///< of a new group, which the first one begins
+  bool is_restored = false;  ///< with `bootstrap`: the history file may have more than the state should
+  uuid accepted_history;     ///< see `replica::record::acceptable`
+  std::string state_dir;     ///< empty = memory only
   std::string state_file{default_state_file};  ///< in that folder
   std::uint64_t history_bytes = 0;             ///< of the history file
   std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare

@@ -87,6 +87,11 @@ result<void> runner::join() {
     const bool has_left = line.level == log_level::info && stop_.stop_requested();
     if (has_left || !line.text.starts_with("out of the group: ")) around.write(line);
   };
+  if (hooks.admit)
+    hooks.admit = [this](const peer& who) {
+      const surroundings::inside from_now_on(around);
+      return around.hooks().admit(who);
+    };
   std::exception_ptr fatal;
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     try {

@@ -1,5 +1,6 @@
 #include "machine/sessions.hpp"
 
+#include <algorithm>
 #include <iterator>
 #include <stdexcept>
 
@@ -20,13 +21,15 @@ verdict sessions::apply(const envelope& head, std::string_view command, state_ma
   session* const of = use(head.session);
   if (of == nullptr) return {verdict::no_session};
   if (head.number <= of->last) {
-    const auto found = of->results.find(head.number);
-    return found == of->results.end() ? verdict{verdict::too_late} : verdict{verdict::done, found->second};
+    const auto found =
+        std::ranges::lower_bound(of->results, head.number, {}, [](const auto& one) { return one.first; });
+    const bool is_kept = found != of->results.end() && found->first == head.number;
+    return is_kept ? verdict{verdict::done, found->second} : verdict{verdict::too_late};
   }
   if (of->last < head.follows) return {verdict::too_early};
   verdict made{verdict::done, state.apply(command)};
   of->last = head.number;
-  while (!of->results.empty() && of->results.begin()->first < head.oldest) drop_oldest_result(*of);
+  while (!of->results.empty() && of->results.front().first < head.oldest) drop_oldest_result(*of);
   keep(*of, head.number, made.result);
   return made;
 }
@@ -53,7 +56,8 @@ sessions::session* sessions::use(std::uint64_t id) {
 }
 
 void sessions::keep(session& in, std::uint64_t number, std::string_view result) {
-  if (result.size() > result_bytes_max || !in.results.emplace(number, result).second) return;
+  if (result.size() > result_bytes_max || (!in.results.empty() && number <= in.results.back().first)) return;
+  in.results.emplace_back(number, result);
   bytes_ += result.size() + result_overhead;
   while (bytes_ > bytes_max) {
     if (recent_.front().results.empty()) {
@@ -66,8 +70,8 @@ void sessions::keep(session& in, std::uint64_t number, std::string_view result) 
 }
 
 void sessions::drop_oldest_result(session& of) {
-  bytes_ -= of.results.begin()->second.size() + result_overhead;
-  of.results.erase(of.results.begin());
+  bytes_ -= of.results.front().second.size() + result_overhead;
+  of.results.pop_front();
 }
 
 std::string sessions::encode() const {

@@ -4,11 +4,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <list>
-#include <map>
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 
 #include "hauberk/service.hpp"
 #include "machine/envelope.hpp"
@@ -42,9 +43,9 @@ class sessions {
  private:
   struct session {
     std::uint64_t id = 0;
-    std::uint64_t last = 0;                          ///< number of the newest command that was applied
-    std::map<std::uint64_t, std::string> results{};  ///< by number
-    bool is_bare = false;                            ///< it is in `bare_`
+    std::uint64_t last = 0;  ///< number of the newest command that was applied
+    std::deque<std::pair<std::uint64_t, std::string>> results{};  ///< with rising numbers
+    bool is_bare = false;                                         ///< it is in `bare_`
   };
 
   session& open(std::uint64_t id);

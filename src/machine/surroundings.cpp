@@ -50,6 +50,7 @@ void surroundings::log(log_level level, const std::string& text) const noexcept 
 }
 
 void surroundings::write(const log_line& line) const {
+  const inside from_now_on(*this);
   if (hooks_.write)
     hooks_.write(line);
   else if (hooks_.log)

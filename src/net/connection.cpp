@@ -338,6 +338,7 @@ void connection::finish() {
     const std::lock_guard lock(inbox_mutex_);
     descriptor_ = -1;
   }
+  mark_.end();
   socket_.close(ignored);
   release_place(false);
   hub_.remove(id_);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "net/hub.hpp"
+#include "net/parent_only.hpp"
 
 namespace hauberk::net {
 
@@ -58,6 +59,7 @@ class connection : public std::enable_shared_from_this<connection> {
 
   hub& hub_;
   socket socket_;
+  parent_only mark_{socket_.native_handle()};
   timer timer_;
   const tcp::endpoint remote_;
   const connection_id id_;

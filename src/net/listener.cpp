@@ -35,11 +35,14 @@ result<void> listener::open(const tcp::endpoint& at, const std::string& written,
     return hauberk::error(code, "cannot listen on " + written + ": " + why);
   };
   if (const std::string flaw = flaw_of(at); !flaw.empty()) return failed(errc::bad_address, flaw);
-  const int fd = ::socket(at.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_TCP);
+  const int fd = mark_.open([&] {
+    return ::socket(at.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_TCP);
+  });
   if (fd < 0) return failed(errc::bad_address, std::system_category().message(errno));
   boost::system::error_code problem;
   acceptor_.assign(at.protocol(), fd, problem);
   if (problem) {
+    mark_.end();
     ::close(fd);
     return failed(errc::internal, problem.message());
   }
@@ -60,6 +63,7 @@ result<void> listener::open(const tcp::endpoint& at, const std::string& written,
     (void)hub_.cut.add(fd);
     return {};
   }
+  mark_.end();
   acceptor_.close(ignored);
   if (problem == asio::error::address_in_use) {
     return failed(errc::address_in_use,
@@ -80,7 +84,8 @@ void listener::stop() {
     self->is_stopped_ = true;
     boost::system::error_code ignored;
     self->hub_.cut.remove(self->acceptor_.native_handle());
-    (void)::shutdown(self->acceptor_.native_handle(), SHUT_RDWR);  // a forked child may have it open, too
+    (void)::shutdown(self->acceptor_.native_handle(), SHUT_RDWR);  // a new child may have it open, too
+    self->mark_.end();
     self->acceptor_.close(ignored);
     self->timer_.cancel();
   });

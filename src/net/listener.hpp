@@ -9,6 +9,7 @@
 
 #include "base/hourly.hpp"
 #include "net/hub.hpp"
+#include "net/parent_only.hpp"
 
 namespace hauberk::net {
 
@@ -39,6 +40,7 @@ class listener : public std::enable_shared_from_this<listener> {
   asio::io_context& context_;
   strand strand_;
   asio::basic_socket_acceptor<tcp, strand> acceptor_;
+  parent_only mark_;
   timer timer_;
   tcp::endpoint at_;
   bool is_stopped_ = false;

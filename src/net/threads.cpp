@@ -11,6 +11,14 @@
 
 namespace hauberk::net {
 
+namespace {
+thread_local unsigned needs_here = 0;
+}  // namespace
+
+needed_thread::needed_thread() noexcept { ++needs_here; }
+needed_thread::~needed_thread() { --needs_here; }
+bool needed_thread::is_this() noexcept { return needs_here != 0; }
+
 /// Work on a thread of the host, which may begin it late or never. Kept by both sides.
 struct thread::lent {
   explicit lent(std::function<void()> what) : work(std::move(what)) {}
@@ -18,10 +26,11 @@ struct thread::lent {
   void run() noexcept {
     {
       const std::lock_guard hold(mutex);
-      if (state == is_over) return;
+      if (state != waits) return;
       state = runs;
       runner = std::this_thread::get_id();
     }
+    const needed_thread from_now_on;
     std::exchange(work, nullptr)();
     const std::lock_guard hold(mutex);
     state = is_over;
@@ -50,6 +59,7 @@ thread::thread(const thread_source& from, const char* name, std::function<void()
   const signals_left_to_host while_it_starts;
   own_ = std::thread([name, begins = from.begins, ends = from.ends, work = std::move(work)] {
     (void)::pthread_setname_np(::pthread_self(), name);
+    const needed_thread from_now_on;
     if (begins) begins();
     work();
     if (ends) ends();

@@ -13,6 +13,17 @@ struct thread_source {
   std::function<void(std::function<void()> work)> execute{};
 };
 
+/// While it lives, a group may need this thread to go on: it works for one, or holds one of its locks.
+class needed_thread {
+ public:
+  needed_thread() noexcept;
+  needed_thread(const needed_thread&) = delete;
+  needed_thread& operator=(const needed_thread&) = delete;
+  ~needed_thread();
+
+  [[nodiscard]] static bool is_this() noexcept;
+};
+
 /// A thread for one piece of work.
 class thread {
  public:

@@ -64,7 +64,7 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       placement_(my_, out_, pledges_, flow_, leaving_, requests_),
       admission_(my_, out_, founding_, heartbeats_, requests_),
       evictions_(my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_),
-      changes_(my_, requests_, evictions_, leaving_),
+      changes_(my_, requests_, evictions_, leaving_, placement_),
       rollout_(my_, out_, requests_),
       keeper_changes_(my_, storing_, leaving_, requests_),
       membership_(my_, heartbeats_, roll_call_, flow_, admission_, changes_, rollout_, requests_, leaving_,

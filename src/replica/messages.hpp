@@ -322,8 +322,15 @@ struct policy_change {
 
   bool operator==(const policy_change&) const = default;
 };
-/// What any member may ask the leader to do by a view.
-using change = std::variant<weight_change, eviction, permission, policy_change>;
+/// Hand over to the member `seat`. It needs no view: that member answers it, once it leads.
+struct lead_change {
+  static constexpr std::uint32_t protocol = 4;  ///< the first version that knows it
+  seat_id seat;
+
+  bool operator==(const lead_change&) const = default;
+};
+/// What any member may ask the leader to do.
+using change = std::variant<weight_change, eviction, permission, policy_change, lead_change>;
 /// Asked again until it is answered: to be asked twice makes no difference.
 struct change_request {
   std::uint64_t id = 0;  ///< of the asking process

@@ -17,6 +17,7 @@
 #include "tool/bench/bench.hpp"
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/last_words.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/monitor.hpp"
 #include "tool/node/node.hpp"
@@ -286,6 +287,7 @@ void describe(CLI::App& command, member_request& member) {
       "evict   removes the member at once, and bans its name; VALUE is the reason, for it and for the logs\n"
       "allow   lifts the ban\n"
       "weight  changes its share in every quorum to VALUE (0 to 255); 0: an observer, without a vote\n"
+      "lead    makes it the leader, as before maintenance of the one that leads now\n"
       "Without --peer the command asks the node that the options belong to.\n"
       "Example: hauberk member evict db3 'its disk fails' --config db1.cnf\n");
   command.add_option("--options", member.options, "the node's options, as 'key=value; key=value'")
@@ -295,9 +297,9 @@ void describe(CLI::App& command, member_request& member) {
   command.add_option("--config", member.config_file, "read this option file first; a my.cnf is one, too")
       ->type_name("FILE");
   command.add_option("--peer", member.peer, "the member to ask")->type_name("HOST:PORT");
-  command.add_option("ACTION", member.action, "evict, allow or weight")
+  command.add_option("ACTION", member.action, "evict, allow, weight or lead")
       ->required()
-      ->check(CLI::IsMember({"evict", "allow", "weight"}));
+      ->check(CLI::IsMember({"evict", "allow", "weight", "lead"}));
   command.add_option("NAME", member.name, "the member's name")->required();
   command.add_option("VALUE", member.value, "evict: the reason; weight: 0 to 255");
 }
@@ -408,7 +410,7 @@ int run(int argc, char** argv) {
 
   member_request member;
   auto* member_command =
-      app.add_subcommand("member", "evict a member of a running group, lift a ban, or change a weight");
+      app.add_subcommand("member", "evict a member, lift a ban, change a weight, or choose the leader");
   describe(*member_command, member);
 
   history_request log;
@@ -477,9 +479,10 @@ int written(int code) {
 
 int main(int argc, char** argv) {
   hauberk::net::keep_standard_files();
+  hauberk::tool::end_on_exceptions();
   try {
     return written(run(argc, argv));
-  } catch (const std::exception& problem) {  // out of memory, mostly
-    return logger("info").said(broken, problem.what());
+  } catch (const std::exception&) {  // temporary files are removed by now
+    std::terminate();
   }
 }

@@ -276,13 +276,14 @@ replica::promise take(taker& with, const Promise& from) {
 
 replica::change take_change(taker& with, const ChangeRequest& from) {
   const int kinds = (from.has_weight() ? 1 : 0) + (from.has_evict() ? 1 : 0) + (from.has_allow() ? 1 : 0) +
-                    (from.has_policy() ? 1 : 0);
+                    (from.has_policy() ? 1 : 0) + (from.has_lead() ? 1 : 0);
   if (kinds != 1) with.fail("a change is of one kind, got " + std::to_string(kinds) + " that are known here");
   if (from.has_evict()) {
     return replica::eviction{with.seat(from.evict().seat()), with.name(from.evict().name()),
                              with.ban_text(from.evict().text())};
   }
   if (from.has_allow()) return replica::permission{with.name(from.allow().name())};
+  if (from.has_lead()) return replica::lead_change{with.seat(from.lead().seat())};
   if (from.has_policy())
     return replica::policy_change{with.policy(from.policy().text()), from.policy().base(),
                                   from.policy().is_trial()};

@@ -312,6 +312,10 @@ void put(ChangeRequest& into, const replica::permission& what) {
   put_name(into.mutable_allow()->mutable_name(), what.name);
 }
 
+void put(ChangeRequest& into, const replica::lead_change& what) {
+  put(into.mutable_lead()->mutable_seat(), what.seat);
+}
+
 void put(ChangeRequest& into, const replica::policy_change& what) {
   put_policy(into.mutable_policy()->mutable_text(), what.text);
   into.mutable_policy()->set_is_trial(what.is_trial);

@@ -136,6 +136,7 @@
   <elf-symbol name='hauberk_stream_set_rate_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_write_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_stream_write_some_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_transfer_leadership_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_version_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_wait_primary_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_wait_writable_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -1850,6 +1851,10 @@
   </function-decl>
   <function-decl name='hauberk_stream_write_some_in_HAUBERK_1_8' mangled-name='hauberk_stream_write_some_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_stream_write_some_in_HAUBERK_1_8'>
    <parameter type-id='81c062f7' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_transfer_leadership_in_HAUBERK_1_8' mangled-name='hauberk_transfer_leadership_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_transfer_leadership_in_HAUBERK_1_8'>
+   <parameter type-id='757b7d44' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_version_in_HAUBERK_1' mangled-name='hauberk_version_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_version_in_HAUBERK_1'>

@@ -22,6 +22,7 @@
   <elf-symbol name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group18broadcast_gatheredESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group4joinERKNS_6configESt8optionalINS_18recovered_positionEENS_4hostERKSt8functionIFbRKS8_IFNS_6resultIvEEmRKS8_IFvRKSt7variantIJNS_4viewENS_6policyENS_7messageENS_6fillerENS_7outcomeENS_6expiryENS_6streamENS_13state_requestENS_8farewellEEEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -648,6 +649,10 @@
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group18call_when_writableEmSt8functionIFvvEE'>
    <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group20call_when_receivableESt8functionIFvvEE'>

@@ -141,6 +141,7 @@ static void change(void) {
 static void evict_and_leave(void) {
   const hauberk_event* event;
   int i;
+  OK(hauberk_transfer_leadership(group[0], "db2", patience, &why));
   OK(hauberk_evict(group[0], "db3", "it was only a test", patience, &why));
   event = next(2, HAUBERK_EVENT_FAREWELL);
   CHECK(event->farewell->code == HAUBERK_EVICTED);

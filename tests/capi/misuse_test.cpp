@@ -54,6 +54,8 @@ std::vector<std::pair<const char*, call>> calls() {
       {"force_primary", [](group_t g, error_t e) { return hauberk_force_primary(g, 0, e); }},
       {"set_weight", [](group_t g, error_t e) { return hauberk_set_weight(g, "db1", 1, 0, e); }},
       {"evict", [](group_t g, error_t e) { return hauberk_evict(g, "db1", "why", 0, e); }},
+      {"transfer_leadership",
+       [](group_t g, error_t e) { return hauberk_transfer_leadership(g, "db1", 0, e); }},
       {"allow", [](group_t g, error_t e) { return hauberk_allow(g, "db1", 0, e); }},
       {"set_option",
        [](group_t g, error_t e) { return hauberk_set_option(g, "handshake.timeout", "PT3S", 0, e); }},

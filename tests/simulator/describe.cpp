@@ -39,6 +39,7 @@ std::string words(const replica::weight_change& c) {
 }
 
 std::string words(const replica::eviction& c) { return c.name + " shall go: " + c.text; }
+std::string words(const replica::lead_change& c) { return to_string(c.seat) + " shall lead"; }
 std::string words(const replica::permission& c) { return c.name + " may come back"; }
 
 std::string words(const replica::policy_change& c) {

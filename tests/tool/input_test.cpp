@@ -2,6 +2,9 @@
 // say that it is not.
 #include <gmock/gmock.h>
 #include <signal.h>
+#include <sys/resource.h>
+
+#include <fstream>
 
 #include "tool/running_group.hpp"
 
@@ -47,6 +50,23 @@ class Input : public RunningGroup {
 
   std::size_t written_ = 0;
 };
+
+TEST_F(Input, ThatIsTooLargeForTheMemoryEndsWithAMessage) {
+#if defined(HAUBERK_SANITIZED)
+  GTEST_SKIP() << "a sanitizer needs more addresses than the limit allows";
+#endif
+  process node(
+      {"node", "--options",
+       "group.name=g; node.name=a; socket.ssl=no; gmcast.listen_addr=127.0.0.1:0; pc.bootstrap=yes"});
+  ASSERT_TRUE(eventually([&] { return !node.lines().empty(); })) << node.err();
+  const rlimit nothing_more{1U << 20U, 1U << 20U};
+  ASSERT_EQ(::prlimit(node.id(), RLIMIT_AS, &nothing_more, nullptr), 0);
+  const std::string piece(1U << 20U, 'x');
+  std::ofstream input("/proc/" + std::to_string(node.id()) + "/fd/0");
+  for (int i = 0; i < 500 && input; ++i) input << piece;
+  EXPECT_EQ(node.wait_exit(), 7);
+  EXPECT_THAT(node.err(), HasSubstr("hauberk: out of memory"));
+}
 
 /// The others go on without it, and it comes back with lines of its former stay that were never ordered.
 TEST_F(Input, OutlivesBeingLost) {

@@ -35,6 +35,19 @@ class Member : public RunningGroup {
   }
 };
 
+TEST_F(Member, IsMadeTheLeader) {
+  start_all();
+  const auto done = member(1, {"lead", "n3"});
+  EXPECT_EQ(done.code, 0) << done.err;
+  EXPECT_EQ(done.out, "done: n3 leads\n");
+  EXPECT_THAT(nodes_[0]->err(), HasSubstr("hands over to n3, which is asked to lead"));
+
+  EXPECT_EQ(member(1, {"weight", "n1", "0"}).code, 0);
+  const auto refused = member(1, {"lead", "n1"});
+  EXPECT_EQ(refused.code, 5);
+  EXPECT_THAT(refused.err, HasSubstr("n1 cannot lead: it has the weight 0"));
+}
+
 TEST_F(Member, IsEvictedAndComesBackOnceItIsAllowed) {
   start_all();
   const auto evicted = member(0, {"evict", "n3", "its \"disk\" fails"});

@@ -198,6 +198,11 @@ class parser {
       to_.name = host.data();
       to_.in_force["node.name"] = to_.name;
     }
+    if (to_.expected_members.empty()) return {};
+    if (to_.arbitrator && to_.expected_members.front() == to_.name)
+      return bad("option pc.bootstrap_expect names this arbitrator first: name a node with data first");
+    if (!to_.replication.recovers)
+      return bad("option pc.bootstrap_expect is not allowed with pc.recovery=no");
     return {};
   }
 

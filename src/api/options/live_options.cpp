@@ -129,7 +129,7 @@ result<void> live_options::change(const engine::wish& wanted, engine::engine& of
   if (!all) return all.error();
   bool watches = false;
   if (!all->of_node.empty()) {
-    const std::lock_guard hold(mutex_);
+    const std::lock_guard hold(changing_);
     const auto checked = own_with(*all, of);
     if (!checked) return checked.error();
     watches = all->kinds.contains(change_kind::watch) && checked->inside().watches_files;
@@ -166,7 +166,7 @@ result<config> live_options::own_with(const sorted_changes& wanted, const engine
 
 result<void> live_options::change_own(const sorted_changes& wanted, engine::engine& of) {
   if (wanted.of_node.empty()) return {};
-  const std::lock_guard one_at_a_time(mutex_);
+  const std::lock_guard one_at_a_time(changing_);
   const auto made = own_with(wanted, of);
   if (!made) return made.error();
   const engine::settings to = settings_of(made->inside(), std::nullopt, {}, {});
@@ -178,6 +178,7 @@ result<void> live_options::change_own(const sorted_changes& wanted, engine::engi
     if (auto done = of.tune(to); !done) return done;
   if (wanted.kinds.contains(change_kind::entry)) of.set_entry(to.entry);
   made->inside().tell(words_, own_.notes());
+  const std::lock_guard hold(mutex_);
   own_ = *made;
   return {};
 }

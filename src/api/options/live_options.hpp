@@ -29,11 +29,12 @@ class live_options {
 
  private:
   [[nodiscard]] texts in_force(const engine::engine& of) const;
-  /// This node's own options with these changes: all are checked together, as at the start. With the mutex.
+  /// This node's own options with these changes: all are checked together, as at the start. With a mutex.
   [[nodiscard]] result<config> own_with(const sorted_changes& wanted, const engine::engine& of) const;
   result<void> change_own(const sorted_changes& wanted, engine::engine& of);
 
-  mutable std::mutex mutex_;
+  std::mutex changing_;       ///< held while the engine works on a change, and may call the program
+  mutable std::mutex mutex_;  ///< never that long. Either one suffices to read `own_`
   config own_;
   const base::logger words_;
 };

@@ -1,5 +1,6 @@
 // The table of options: identity, addresses, membership and quorum.
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "api/options/option_setters.hpp"
@@ -120,6 +121,16 @@ verdict set_bootstrap(draft& to, const std::string& text) {
   if (!read) return not_allowed();
   to.bootstrap = *read;
   return good();
+}
+
+verdict set_expected_members(draft& to, const std::string& text) {
+  to.expected_members = grammar::split_list(text);
+  const std::set<std::string> distinct(to.expected_members.begin(), to.expected_members.end());
+  if (distinct.size() != to.expected_members.size() || distinct.size() > base::limits::members_max)
+    return not_allowed();
+  // Consul's option of this name takes a count.
+  const bool is_count = distinct.size() == 1 && grammar::parse_number(*distinct.begin());
+  return is_count ? not_allowed() : good();
 }
 
 // The provider for MariaDB reads it. For a program it is safe to pass over: who wants more than there is
@@ -253,6 +264,14 @@ section membership_options() {
        .manual = "At startup, it starts a new group, and `force` does so even if other nodes may have newer "
                  "data. At a running node, it "
                  "[forces a primary](../operating.md#most-nodes-are-gone-for-good)."},
+      {.key = "pc.bootstrap_expect",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "the names of the members, each once, such as db1,db2,db3",
+       .apply = set_expected_members,
+       .meaning = "a new group begins at the first of these nodes, once all are there and none has a history",
+       .manual = "The first of these nodes [starts a new group](../operating.md#start-a-group) once all of "
+                 "them run and none has a history. The option can stay set at all nodes."},
       {.key = "pc.restored",
        .type = option_type::boolean,
        .fallback = "no",

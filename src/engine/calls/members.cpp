@@ -23,6 +23,12 @@ result<replica::change> weigh(const replica::view& in, const std::string& name, 
   return replica::change(replica::weight_change{*seat, weight});
 }
 
+result<replica::change> lead(const replica::view& in, const std::string& name) {
+  const auto seat = seat_of(in, name);
+  if (!seat) return seat.error();
+  return replica::change(replica::lead_change{*seat});
+}
+
 result<replica::change> evict(const replica::view& in, const std::string& name, const std::string& why) {
   auto seat = seat_of(in, name);
   // A keeper that is away has no seat. The id of its file makes one that no member has.
@@ -41,13 +47,15 @@ result<replica::change> change_of_member(const replica::view& in, const wish& wa
     const auto& [what, value] = wanted.back();
     const auto number = base::options::parse_number(value);
     if (what == "evict") return evict(in, name, value);
+    if (what == "lead") return lead(in, name);
     if (what == "allow" && in.find_ban(name) == nullptr)
       return error(errc::bad_option, "'" + name + "' is not banned");
     if (what == "allow") return replica::change(replica::permission{name});
     if (what == "weight" && number && *number <= 255)
       return weigh(in, name, static_cast<std::uint8_t>(*number));
   }
-  return error(errc::bad_option, "of a member can be asked evict=WHY, allow=yes, or weight=0 to 255");
+  return error(errc::bad_option,
+               "of a member can be asked evict=WHY, allow=yes, lead=yes, or weight=0 to 255");
 }
 
 }  // namespace hauberk::engine

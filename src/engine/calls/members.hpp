@@ -13,12 +13,14 @@ namespace hauberk::engine {
 /// Errors: bad_option (nobody in `in` is called so).
 [[nodiscard]] result<replica::change> weigh(const replica::view& in, const std::string& name,
                                             std::uint8_t weight);
+/// The same.
+[[nodiscard]] result<replica::change> lead(const replica::view& in, const std::string& name);
 /// The same. Of `why` as much counts as a ban can keep.
 [[nodiscard]] result<replica::change> evict(const replica::view& in, const std::string& name,
                                             const std::string& why);
 
 /// A visitor's wish is about the group's policy, or begins with `member=NAME`. Then comes what is to be done:
-/// `evict=WHY`, `allow=yes` or `weight=NUMBER`.
+/// `evict=WHY`, `allow=yes`, `lead=yes` or `weight=NUMBER`.
 [[nodiscard]] bool is_about_member(const wish& wanted);
 /// Errors: bad_option.
 [[nodiscard]] result<replica::change> change_of_member(const replica::view& in, const wish& wanted);

@@ -37,7 +37,7 @@ result<std::uint64_t> spool_file::append(std::span<const std::span<const std::by
 result<void> spool_file::open() {
   if (file_ >= 0) return {};
   std::string path = space_.history_file + ".XXXXXX";
-  file_ = ::mkostemp(path.data(), O_CLOEXEC);
+  file_ = mark_.open([&] { return ::mkostemp(path.data(), O_CLOEXEC); });
   if (file_ < 0) return failure("create");
   ::unlink(path.c_str());
   return {};
@@ -45,6 +45,7 @@ result<void> spool_file::open() {
 
 void spool_file::close() {
   if (file_ < 0) return;
+  mark_.end();
   ::close(file_);
   file_ = -1;
   space_.used -= end_ - begin_;

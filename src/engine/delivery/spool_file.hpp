@@ -8,6 +8,7 @@
 #include <string>
 
 #include "history/spool.hpp"
+#include "net/parent_only.hpp"
 
 namespace hauberk::engine {
 
@@ -36,6 +37,7 @@ class spool_file final : public history::spool {
   [[nodiscard]] error failure(const char* doing) const;
 
   spool_space& space_;
+  net::parent_only mark_;
   int file_ = -1;                      ///< open while it has bytes
   std::uint64_t begin_ = 0, end_ = 0;  ///< the part that takes room on the disk
 };

@@ -47,11 +47,14 @@ bool is_deleted(int file) {
 }  // namespace
 
 result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path, std::uint64_t bytes) {
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+  net::parent_only mark;
+  const int file = mark.open(
+      [&] { return ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600); });
   if (file < 0)
     return error(errc::bad_file,
                  "cannot open the history file " + path + ": " + std::string(std::strerror(errno)));
   std::unique_ptr<history_disk> made(new history_disk(file, path));
+  made->mark_ = std::move(mark);
   if (::flock(file, LOCK_EX | LOCK_NB) != 0)
     return error(errc::bad_file, errno == EWOULDBLOCK
                                      ? "the history file " + path + " is that of another process"
@@ -97,7 +100,9 @@ bool history_disk::has_damaged_first_page(const std::string& path) {
 }
 
 history_disk::~history_disk() {
-  if (::getpid() == owner_) (void)::flock(file_, LOCK_UN);  // a child that was forked has the file open, too
+  if (::getpid() != owner_) return;  // the fork has closed it
+  mark_.end();
+  (void)::flock(file_, LOCK_UN);  // a child that is just being started has the file open, too
   ::close(file_);
 }
 
@@ -339,7 +344,9 @@ bool history_disk::put_back() {
   const auto free = room(last_bytes);
   if (!free || *free < 2 * size_) return false;
   const std::string draft = path_ + ".new";
-  const int copy = ::open(draft.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+  net::parent_only mark;
+  const int copy = mark.open(
+      [&] { return ::open(draft.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600); });
   if (copy < 0) return false;
   off_t copied = 0;
   while (copied<about.st_size&& ::sendfile(copy, file_, &copied, 1U << 30U)> 0) continue;
@@ -347,6 +354,7 @@ bool history_disk::put_back() {
                        ::fsync(copy) == 0 &&
                        ::renameat2(AT_FDCWD, draft.c_str(), AT_FDCWD, path_.c_str(), RENAME_NOREPLACE) == 0 &&
                        ::dup3(copy, file_, O_CLOEXEC) >= 0 && sync_folder();
+  mark.end();
   ::close(copy);
   ::unlink(draft.c_str());
   if (is_back && on_put_back) on_put_back();

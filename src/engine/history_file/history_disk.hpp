@@ -14,6 +14,7 @@
 
 #include "engine/history_file/file_cipher.hpp"
 #include "history/disk.hpp"
+#include "net/parent_only.hpp"
 
 namespace hauberk::engine {
 
@@ -77,6 +78,7 @@ class history_disk final : public history::disk {
   [[nodiscard]] result<std::uint64_t> room(std::uint64_t spared) const;
 
   const int file_;
+  net::parent_only mark_;
   bool is_to_read_ = false, is_in_use_ = false;
   const pid_t owner_ = ::getpid();
   std::string path_;

@@ -95,9 +95,10 @@ result<std::optional<saved_state>> state_file::look(const std::string& path, con
 result<state_file> state_file::open(const std::string& path, const base::logger& log) {
   struct stat about {};
   const bool is_new = ::lstat(path.c_str(), &about) != 0 && errno == ENOENT;
-  const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600);
+  state_file made(path);
+  const int file = made.file_ = made.mark_.open(
+      [&] { return ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600); });
   if (file < 0) return trouble(path, "open", hint_for(errno));
-  state_file made(file, path);
   if (::fstat(file, &about) != 0 || !S_ISREG(about.st_mode))
     return error(errc::bad_file, "the state file " + path + " is no regular file: move it away");
   if (::flock(file, LOCK_EX | LOCK_NB) != 0)
@@ -176,7 +177,8 @@ result<void> state_file::set_aside(const std::string& why, const base::logger& l
   found_.reset();
   newest_ = 0;
   if (!is_kept) return clear();
-  const int file = ::open(path_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  const int file =
+      mark_.open([&] { return ::open(path_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600); });
   if (file < 0) return trouble(path_, "make", hint_for(errno));
   ::close(std::exchange(file_, file));
   if (::flock(file, LOCK_EX | LOCK_NB) != 0) return trouble(path_, "lock", "start this node again");
@@ -206,12 +208,14 @@ result<void> state_file::save(const saved_state& what) {
 
 state_file::state_file(state_file&& other) noexcept
     : file_(std::exchange(other.file_, -1)),
+      mark_(std::move(other.mark_)),
       path_(std::move(other.path_)),
       found_(std::move(other.found_)),
       newest_(other.newest_) {}
 
 state_file& state_file::operator=(state_file&& other) noexcept {
   std::swap(file_, other.file_);
+  std::swap(mark_, other.mark_);
   path_ = std::move(other.path_);
   found_ = std::move(other.found_);
   newest_ = other.newest_;
@@ -220,8 +224,9 @@ state_file& state_file::operator=(state_file&& other) noexcept {
 
 state_file::~state_file() {
   if (file_ < 0) return;
-  // A child that was forked meanwhile has the file open, too, and would keep the lock; ours it must not take.
-  if (::getpid() == owner_) (void)::flock(file_, LOCK_UN);
+  if (::getpid() != owner_) return;  // the fork has closed it
+  mark_.end();
+  (void)::flock(file_, LOCK_UN);  // a child that is just being started has the file open, too
   ::close(file_);
 }
 

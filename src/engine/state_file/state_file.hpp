@@ -17,6 +17,7 @@
 #include "base/ids.hpp"
 #include "base/log.hpp"
 #include "hauberk/result.hpp"
+#include "net/parent_only.hpp"
 #include "replica/view.hpp"
 
 namespace hauberk::engine {
@@ -65,13 +66,14 @@ class state_file {
   result<void> save(const saved_state& what);
 
  private:
-  state_file(int file, std::string path) : file_(file), path_(std::move(path)) {}
+  explicit state_file(std::string path) : path_(std::move(path)) {}
   result<void> load(bool is_new, const base::logger& log);
   /// Keeps what is in the file beside it, as `path().old`, and begins an empty one; `why` is for people.
   result<void> set_aside(const std::string& why, const base::logger& log);
   result<void> clear();
 
   int file_ = -1;
+  net::parent_only mark_;
   pid_t owner_ = ::getpid();
   std::string path_;
   std::optional<saved_state> found_;

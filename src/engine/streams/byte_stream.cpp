@@ -104,11 +104,14 @@ void byte_stream::send(const wire::message& what) {
   out_->send(id_, std::move(frame));
 }
 
-/// Says how much may come, when that has grown by enough to be worth a frame; and that all was read.
+/// Says how much may come, when that is worth a frame or the writer needs a sign of life; and that all was
+/// read.
 void byte_stream::tell_room() {
   if (broken_) return;  // the other side hears it when it goes on
   const bool has_all = has_end_ && came_.empty();
-  if (!has_all && read_ + window_bytes < granted_ + window_bytes / 4) return;
+  const auto now = std::chrono::steady_clock::now();
+  if (!has_all && read_ + window_bytes < granted_ + window_bytes / 4 && now < tells_room_at_) return;
+  tells_room_at_ = now + std::chrono::milliseconds(100);
   granted_ = read_ + window_bytes;
   send(room());
 }

@@ -178,7 +178,8 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
 
   byte_queue came_;
   std::uint64_t received_ = 0, read_ = 0, granted_ = 0;
-  bool has_end_ = false;  // theirs: nothing more comes
+  std::chrono::steady_clock::time_point tells_room_at_{};  // however little there is
+  bool has_end_ = false;                                   // theirs: nothing more comes
 
   std::uint64_t sent_ = 0, room_ = 0;
   std::deque<base::buffer> unheard_;  // the last that was sent, while it is not known to have come

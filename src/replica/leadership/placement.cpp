@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <utility>
 
 namespace hauberk::replica {
 
@@ -16,6 +17,9 @@ constexpr std::uint64_t busy_bytes =
     64 * 1024;  ///< ordered in that span; below it nobody is worth moving for
 /// The same for a member in another segment, which gains more, and may manage only a few commits a second.
 constexpr std::uint64_t far_busy_bytes = 512;
+/// Time for an operator to move the clients, or to begin with the maintenance.
+constexpr auto asked_leader_stays = std::chrono::minutes(10);
+constexpr unsigned transfer_tries_max = 3;
 
 }  // namespace
 
@@ -43,10 +47,45 @@ void placement::consider() {
   const choice found = choose_heir(*me);
   time_point& next = found.is_required ? next_required_ : next_;
   if (found.heir == nullptr || my_.now < next) return;
-  epoch_.heir = found.heir->seat;
-  epoch_.heir_until = my_.now + my_.settings.handover_max();
   next = my_.now + (found.is_required ? my_.settings.suspect_timeout : placement_period);
-  out_.say(base::level::info, "hands over to " + found.heir->name + ", which " + found.why);
+  begin_handover(*found.heir, found.why);
+}
+
+void placement::begin_handover(const member& heir, const std::string& why) {
+  epoch_.heir = heir.seat;
+  epoch_.heir_until = my_.now + my_.settings.handover_max();
+  out_.say(base::level::info, "hands over to " + heir.name + ", which " + why);
+}
+
+// Nothing is ordered during a try, so there are few, with pauses between them.
+std::optional<error> placement::transfer_to(const seat_id& seat) {
+  const bool rests =
+      epoch_.transfer_tries != 0 && my_.now < epoch_.heir_until + my_.settings.suspect_timeout / 2;
+  if (has_heir() || rests) return std::nullopt;
+  const unsigned tries = std::exchange(epoch_.transfer_tries, 0);
+  if (seat == my_.self && !my_.is_leaving) {
+    epoch_.stays_until = my_.now + asked_leader_stays;
+    return error(errc::ok, {});
+  }
+  const member* heir = my_.views.newest->find(seat);
+  if (std::string why = objection_to(heir); !why.empty()) return error(errc::refused, std::move(why));
+  if (tries == transfer_tries_max)
+    return error(errc::timed_out, heir->name + " has not taken over in time: it may be overloaded");
+  epoch_.transfer_tries = tries + 1;
+  begin_handover(*heir, "is asked to lead");
+  return std::nullopt;
+}
+
+std::string placement::objection_to(const member* heir) const {
+  if (heir == nullptr) return "the member that should lead is not in the group any more";
+  const auto because = [heir](const char* why) { return heir->name + " cannot lead: " + why; };
+  if (heir->arbitrator) return because("it is an arbitrator");
+  if (heir->catching_up) return because("it is still catching up");
+  if (heir->weight == 0) return because("it has the weight 0");
+  if (!is_fit_to_lead(*heir)) return because("it does not answer, or is leaving");
+  if (!is_eligible(*heir)) return because("its disk is slow");
+  if (!my_.is_linked_with_quorum(*heir)) return because("it has no links with a quorum");
+  return flow_.is_behind(heir->seat) ? because("its application is behind") : std::string();
 }
 
 void placement::ask_heir() {
@@ -166,7 +205,7 @@ const member* placement::busiest_heir() {
     return is_busy ? share(m.seat) : 0;
   });
   begin_measuring();
-  return heir;
+  return my_.now < epoch_.stays_until ? nullptr : heir;
 }
 
 }  // namespace hauberk::replica

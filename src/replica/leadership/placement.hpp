@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
+#include <string>
 
 #include "replica/delivery/flow.hpp"
 #include "replica/leadership/pledges.hpp"
@@ -24,6 +26,8 @@ class placement {
   void begin_leading();
   /// With each of this member's beats: looks for a member that would do better.
   void consider();
+  /// Works on a request that `seat` shall lead. Returns its end, or nothing while it is under way.
+  [[nodiscard]] std::optional<error> transfer_to(const seat_id& seat);
   /// Asks the chosen member to stand for election, once it holds the whole log.
   void ask_heir();
   /// The same for a leader that leaves, which takes any member that is ready.
@@ -48,6 +52,9 @@ class placement {
   [[nodiscard]] bool is_fit_to_lead(const member& m) const;
   [[nodiscard]] bool is_eligible(const member& m) const;
   [[nodiscard]] bool holds_all(const seat_id& seat) const;
+  /// Why that member cannot be asked to lead, for people; empty if it can.
+  [[nodiscard]] std::string objection_to(const member* heir) const;
+  void begin_handover(const member& heir, const std::string& why);
   void offer_to(const seat_id& heir);
   void begin_measuring();
 
@@ -63,6 +70,8 @@ class placement {
     seat_id heir;  ///< nil = nobody
     time_point heir_until{}, handed_over_at{};
     time_point badly_linked_since{}, measured_since{};
+    time_point stays_until{};  ///< it was asked to lead, so no busier sender takes over
+    unsigned transfer_tries = 0;
     std::map<seat_id, std::uint64_t> ordered_before;  ///< `sender::ordered_bytes` at `measured_since`
   } epoch_;
 };

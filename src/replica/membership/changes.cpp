@@ -5,7 +5,9 @@ namespace hauberk::replica {
 // Judged only when the newest view is committed: a pending one may still be cut.
 void changes::conclude_settled() {
   while (!requests_.changes().empty() && my_.views.newest_at <= my_.progress.released()) {
-    const std::optional<error> end = end_of(requests_.changes().front().what);
+    const change& first = requests_.changes().front().what;
+    const auto* lead = std::get_if<lead_change>(&first);
+    const std::optional<error> end = lead != nullptr ? placement_.transfer_to(lead->seat) : end_of(first);
     if (!end) break;
     requests_.conclude_change(*end);
   }

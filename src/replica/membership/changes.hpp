@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "replica/leadership/placement.hpp"
 #include "replica/membership/evictions.hpp"
 #include "replica/membership/leaving.hpp"
 #include "replica/membership/requests.hpp"
@@ -12,8 +13,9 @@ namespace hauberk::replica {
 
 class changes {
  public:
-  changes(const member_state& my, requests& requests, evictions& evictions, const leaving& leaving)
-      : my_(my), requests_(requests), evictions_(evictions), leaving_(leaving) {}
+  changes(const member_state& my, requests& requests, evictions& evictions, const leaving& leaving,
+          placement& placement)
+      : my_(my), requests_(requests), evictions_(evictions), leaving_(leaving), placement_(placement) {}
 
   /// Answers the requests that are done, or impossible.
   void conclude_settled();
@@ -30,6 +32,7 @@ class changes {
   requests& requests_;
   evictions& evictions_;
   const leaving& leaving_;
+  placement& placement_;
 };
 
 }  // namespace hauberk::replica

@@ -38,7 +38,7 @@ void requests::ask(std::uint64_t id, change what) {
              policy != nullptr && objection_to(*policy)) {
     out_.tell(change_event{id, errc::refused, objection_to(*policy)->text});
   } else {
-    asked_[id] = {std::move(what), time_point{}};
+    asked_[id] = {std::move(what), time_point{}, my_.epoch()};
   }
 }
 
@@ -46,7 +46,25 @@ void requests::ask_again() {
   for (auto& [id, one] : asked_) one.asked_at = time_point{};
 }
 
+// An older member would close the link, and may have joined since the question was asked. And only one leader
+// is asked to hand over: else two requests could send the lead back and forth for ever.
+void requests::refuse_transfers() {
+  std::erase_if(asked_, [this](const auto& each) {
+    const auto& [id, one] = each;
+    const auto* lead = std::get_if<lead_change>(&one.what);
+    if (lead == nullptr || my_.leader().is_nil()) return false;
+    const bool is_known = my_.views.newest && my_.views.newest->protocol >= lead_change::protocol;
+    if (is_known && (one.epoch == my_.epoch() || my_.leader() == lead->seat.process)) return false;
+    out_.tell(change_event{id, errc::refused,
+                           is_known ? "another member has become the leader meanwhile: ask again"
+                                    : "a member has an older version, which cannot transfer the leadership: "
+                                      "upgrade all members first"});
+    return true;
+  });
+}
+
 void requests::send_due() {
+  refuse_transfers();
   std::vector<change_request> own;
   for (auto& [id, one] : asked_) {
     if (one.asked_at != time_point{} && my_.now < one.asked_at + my_.settings.ask_again_after()) continue;

@@ -57,8 +57,10 @@ class requests {
   struct asked_change {
     change what;
     time_point asked_at{};  ///< last
+    epoch_t epoch = 0;      ///< in which the application has asked
   };
 
+  void refuse_transfers();
   void note_change(const uuid& requester, const change_request& m);
   void conclude(wanted_change what, errc end, std::string text);
   void answer(const wanted_change& what);

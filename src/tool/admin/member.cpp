@@ -19,6 +19,7 @@ std::string success_of(const member_request& what) {
   if (what.action == "evict")
     return what.name + " is out, and no node with that name can join before 'hauberk member allow'";
   if (what.action == "allow") return what.name + " may join";
+  if (what.action == "lead") return what.name + " leads";
   return what.name + " has the weight " + what.value;
 }
 
@@ -30,8 +31,8 @@ int run_member(const member_request& what) {
   const auto with = asking_with(what.config_file, what.options, what.peer);
   if (!with) return failed(with.error());
   mesh::visitor_request wish;
-  wish.options =
-      assignment("member", what.name) + assignment(what.action, what.action == "allow" ? "yes" : what.value);
+  const bool has_value = what.action == "evict" || what.action == "weight";
+  wish.options = assignment("member", what.name) + assignment(what.action, has_value ? what.value : "yes");
   const auto said = ask(*with, wish, change_patience);
   if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
   if (const errc reason = reason_of(said->last); reason != errc::ok)

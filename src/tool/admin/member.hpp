@@ -1,4 +1,5 @@
-// `hauberk member`: a running member is asked to have the group evict a member, let it in again, or weigh it.
+// `hauberk member`: a running member is asked to have the group evict a member, let it in again, weigh it, or
+// make it the leader.
 #pragma once
 
 #include <string>
@@ -10,7 +11,7 @@ struct member_request {
   std::vector<std::string> options;
   std::string config_file;
   std::string peer;    ///< host:port of the one that is asked; empty = the node that these options are of
-  std::string action;  ///< evict, allow or weight
+  std::string action;  ///< evict, allow, weight or lead
   std::string name;
   std::string value;  ///< evict: why; weight: the number
 };

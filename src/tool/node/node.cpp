@@ -105,7 +105,8 @@ class node {
   node(const node_request& what, shared& state, logger& log)
       : what_(what), state_(state), log_(log), out_(STDOUT_FILENO), print_(what.json) {}
 
-  int run(group& seat, source& input) {
+  /// An exception cannot pass the sender's thread: see `end_on_exceptions`.
+  int run(group& seat, source& input) noexcept {  // NOLINT(bugprone-exception-escape)
     std::thread sender([&] { send_and_leave(seat, input); });
     const int code = receive(seat);
     state_.leave.request();

@@ -1,10 +1,13 @@
 // A process that forks, or ends, while it has groups: as a child of the test, so that it can end as programs
 // do.
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <filesystem>
 #include <functional>
 #include <future>
 
@@ -77,6 +80,40 @@ class Process : public GroupTest {
     return false;
   }
 };
+
+TEST_F(Process, AChildKeepsNoLockPortOrLinkOfAParentThatCrashes) {
+  const temp_dir folder;
+  const std::string own = options("db1", "node.state_dir=" + (folder / ""));
+  std::array<int, 2> port_pipe{}, stays{};
+  ASSERT_TRUE(::pipe(port_pipe.data()) == 0 && ::pipe(stays.data()) == 0);
+  const int code = code_of_child([&] {
+    auto first = join(own + "; pc.bootstrap=yes");
+    const std::uint16_t port = first->port();
+    peers_ = "127.0.0.1:" + std::to_string(port);
+    const auto second = join(options("db2", "pc.weight=0"));
+    if (::fork() == 0) {
+      ::close(stays[1]);
+      std::uint16_t told = port;
+      for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+        int domain = 0;
+        socklen_t size = sizeof domain;
+        ::getsockopt(std::stoi(entry.path().filename()), SOL_SOCKET, SO_DOMAIN, &domain, &size);
+        if (domain == AF_INET) told = 0;
+      }
+      if (::write(port_pipe[1], &told, sizeof told) > 0)
+        ::_exit(static_cast<int>(::read(stays[0], &told, 1)));
+    }
+    ::raise(SIGKILL);
+  });
+  EXPECT_EQ(code, 128 + SIGKILL);
+  std::uint16_t port = 0;
+  ASSERT_EQ(::read(port_pipe[0], &port, sizeof port), 2);
+  EXPECT_NE(port, 0) << "the child has a socket";
+  const auto again = join(own + "; pc.wait_prim=no; gmcast.listen_addr=127.0.0.1:" + std::to_string(port));
+  EXPECT_TRUE(again) << again.error().text;
+  EXPECT_EQ(words_.said().find("another process"), std::string::npos);
+  for (const int end : {port_pipe[0], port_pipe[1], stays[0], stays[1]}) ::close(end);
+}
 
 TEST_F(Process, AChildThatEndsNormallyLeavesTheGroupAlone) {
   std::optional<group> first = join_next("db1");

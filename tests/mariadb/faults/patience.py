@@ -73,3 +73,43 @@ def lost_arbitrator(cluster, _):
         second.restart("--wsrep-new-cluster")
         second.wait_synced(1)
         demand("it has the row", second.value("SELECT COUNT(*) FROM hauberk.hot WHERE id = 1000") == "1")
+
+
+@fault("expected-servers", "with pc.bootstrap_expect every start of every server is the same",
+       options="pc.durable=yes;pc.bootstrap_expect=n1,n2,n3")
+def expected_servers(cluster, _):
+    first, second, third = cluster.servers
+
+    def databases():
+        return {row[0] for one in cluster.servers for row in one.query("SHOW DATABASES LIKE 'of\\_%'")}
+
+    with step("three servers have data of their own, and have never been in a cluster"):
+        for one in cluster.servers:
+            one.stop()
+        for one in cluster.servers:
+            one.wipe()
+            cluster.install(one)
+            one.start("--wsrep-on=OFF", "--wsrep-provider=none")
+            wait(f"{one.name} answers", lambda server=one: server.status())
+            one.query(f"CREATE DATABASE of_{one.name}")
+            one.stop()
+    with step("two of them wait for the third"):
+        second.start()
+        first.start()
+        wait("n1 says so", lambda: lines_with(first, "waits for n3 (no link)"))
+    with step("all three form a cluster with the data of the first"):
+        third.start()
+        cluster.wait_synced(120)
+        demand(f"only n1's database is left: {databases()}", databases() == {"of_n1"})
+        second.query("CREATE DATABASE of_all")
+    with step("after a crash of all, the first comes back with a new disk and takes a copy"):
+        for one in cluster.servers:
+            one.kill()
+        first.wipe()
+        first.start()
+        wait("n1 waits", lambda: lines_with(first, "waits for n2 (no link), n3 (no link)"))
+        for one in (second, third):
+            one.restart()
+        cluster.wait_synced(120)
+        demand(f"nothing is lost: {databases()}", databases() == {"of_n1", "of_all"})
+        cluster.check_equal()

@@ -33,7 +33,88 @@ void come_back_slow(stage& s) {
   }
 }
 
+void start_speaking(stage& s, machine_index which, std::uint32_t protocol, bool is_first = false) {
+  start_mode how;
+  how.is_bootstrap = is_first;
+  how.recovered = s.at(which).durable();
+  how.protocol_max = protocol;
+  s.at(which).start(how);
+}
+
+/// The last member speaks that protocol, and the others know transfers.
+void form_with(stage& s, std::uint32_t protocol) {
+  for (machine_index i = 0; i < s.count(); ++i)
+    start_speaking(s, i, i + 1 == s.count() ? protocol : replica::lead_change::protocol, i == 0);
+  for (machine_index i = 0; i < s.count(); ++i)
+    s.expect([&] { return s.weight(i, 0) == 1 && s.status(i).primary; });
+  s.wait(s.suspect() / 2);
+}
+
+void ask_to_lead(stage& s, machine_index by, machine_index heir) {
+  if (!s.at(by).is_running() || !s.at(heir).is_running()) return;
+  const auto view = s.at(by).core()->current_view();
+  if (const replica::member* it = view ? view->find_process(s.at(heir).who()->id) : nullptr)
+    s.at(by).ask(replica::lead_change{it->seat});
+}
+
 }  // namespace
+
+// The old leader is then the only sender for longer than a busy one usually needs to take over.
+void leadership_is_transferred(stage& s) {
+  form_with(s, replica::lead_change::protocol);
+  s.expect([&] { return s.leads(0); });
+  const auto heir = static_cast<machine_index>(1 + s.chance().below(s.count() - 1));
+  const machine_index by = shuffled(s).front();
+  load(s, 20ms, 100);
+  ask_to_lead(s, by, heir);
+  s.arrive();
+  load(s, 20ms, 100);
+  s.demand([&] { return s.leads(heir) && s.at(by).who()->changes.empty(); }, "the named member leads",
+           s.suspect());
+  for (int i = 0; i < 100; ++i) {
+    s.broadcast(0, 8000);
+    s.wait(250ms);
+  }
+  s.demand([&] { return s.leads(heir); }, "the named member keeps the lead", 1ms);
+  s.settle();
+}
+
+// Several members ask at once, while links stall and one member dies. Each request gets an answer.
+void transfers_meet_faults(stage& s) {
+  form_with(s, replica::lead_change::protocol);
+  s.arrive();
+  const std::uint64_t dies_in = s.chance().below(12);
+  for (std::uint64_t round = 0; round < 8; ++round) {
+    const std::vector<machine_index> some = shuffled(s);
+    ask_to_lead(s, shuffled(s).front(), some[0]);
+    if (s.chance().percent(40)) ask_to_lead(s, shuffled(s).front(), some[1]);
+    load(s, s.chance().below(10ms), 100);
+    const machine_index victim = s.chance().percent(50) || s.leader() == s.count() ? some[0] : s.leader();
+    if (round == dies_in) s.crash(victim, s.chance().percent(50));
+    s.hold({victim}, {some[1], some[2]}, s.chance().percent(50));
+    for (const machine_index one : some)
+      if (s.at(one).is_running()) s.at(one).fence();
+    const auto before = s.status(some[2]).epoch + s.status(some[1]).epoch;
+    const auto is_restless = [&] { return s.status(some[2]).epoch + s.status(some[1]).epoch > before + 60; };
+    if (s.until(is_restless, s.chance().below(s.suspect() * 2)))
+      throw violation("progress", "the lead never rests");
+    s.release({victim}, some);
+  }
+  s.settle();
+  for (machine_index i = 0; i < s.count(); ++i)
+    s.demand([&] { return !s.at(i).is_running() || s.at(i).who()->changes.empty(); },
+             "a transfer is answered");
+}
+
+void transfer_beside_an_older_member(stage& s) {
+  form_with(s, replica::lead_change::protocol - 1);
+  s.expect([&] { return s.leads(0); });
+  s.arrive();
+  ask_to_lead(s, 1, 1);
+  s.wait(s.suspect());
+  s.demand([&] { return s.leads(0) && s.at(1).who()->changes.empty(); }, "the transfer is refused", 1ms);
+  s.settle();
+}
 
 // A is in the old view, X and Y are with it, but know the next one, where Z outweighs them all; L, M and Z
 // then remove A without asking X or Y.

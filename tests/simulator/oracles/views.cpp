@@ -121,6 +121,10 @@ class views final : public oracle {
     const auto makes_it = [&](const replica::view& v) { return v.find_ban(made.name) == nullptr; };
     if (!some_view(makes_it)) fail("a ban was told to be lifted, but every view has it: " + made.name);
   }
+  void check_made(const replica::lead_change& made) const {
+    const auto has_it = [&](const replica::view& v) { return v.find(made.seat) != nullptr; };
+    if (!some_view(has_it)) fail("a member was told to lead, but no view has it");
+  }
   void check_made(const replica::policy_change& made) const {
     const auto makes_it = [&](const replica::view& v) { return v.policy.text == made.text; };
     if (!made.is_trial && !some_view(makes_it))

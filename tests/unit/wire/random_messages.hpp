@@ -179,7 +179,9 @@ class message_maker {
   }
 
   replica::change change() {
-    switch (random_.below(4)) {
+    switch (random_.below(5)) {
+      case 4:
+        return replica::lead_change{seat()};
       case 0:
         return replica::weight_change{seat(), weight()};
       case 1:
