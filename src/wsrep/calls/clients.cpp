@@ -343,6 +343,8 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
 
 abi::status clients::roll_back(std::uint64_t id) {
   of_.voided.add(id, true);
+  if (of_.schema.is_changing())
+    of_.keep([&](folder_state& data) { return data.note_abort({of_.host.card.server, id}); });
   return abi::ok;
 }
 

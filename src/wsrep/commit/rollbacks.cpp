@@ -68,9 +68,9 @@ std::optional<std::set<std::uint64_t>> rollbacks::take_unapplied() {
   return std::exchange(unapplied_, {});
 }
 
-bool rollbacks::has_unapplied() {
+std::set<std::uint64_t> rollbacks::unapplied() {
   const std::lock_guard hold(mutex_);
-  return !unapplied_.empty();
+  return unapplied_;
 }
 
 void rollbacks::note_applied(std::uint64_t transaction) {

@@ -34,7 +34,7 @@ class rollbacks {
   /// Those whose parts this server may still have, once: it is about to drop them. Nothing if one of them may
   /// yet commit.
   [[nodiscard]] std::optional<std::set<std::uint64_t>> take_unapplied();
-  [[nodiscard]] bool has_unapplied();
+  [[nodiscard]] std::set<std::uint64_t> unapplied();
   void note_applied(std::uint64_t transaction);
   /// Waits until those that are on their way now have come back. False: one has not by that time.
   [[nodiscard]] bool await(os::instant until);

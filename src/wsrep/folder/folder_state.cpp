@@ -185,6 +185,7 @@ bool folder_state::end_aftermath() {
 // Where changes follow each other closely the doubt never ends. The oldest were then rolled back long ago.
 bool folder_state::note_abort(const aborted_stream& one) {
   constexpr std::size_t aborted_max = 4096;
+  if (std::ranges::find(now_.aborted, one) != now_.aborted.end()) return true;
   if (now_.aborted.size() >= aborted_max) now_.aborted.erase(now_.aborted.begin());
   now_.aborted.push_back(one);
   return save();

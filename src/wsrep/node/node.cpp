@@ -179,13 +179,20 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
     std::unique_lock hold(mutex_);
     decided_.wait(hold, [&] { return core_.handle(&votes::is_decided, at); });
   }
-  return decide(&votes::conclude, at) == votes::tally::failed && keep(&folder_state::end_change);
+  // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.
+  return decide(&votes::conclude, at) == votes::tally::failed &&
+         (schema.is_changing() || keep(&folder_state::end_change));
 }
 
 bool node::begin_change(position_t at, bool is_of_source) {
   schema.begin_change();
   schema.keep_turn(at);
-  if (!has_failed() && keep([=](folder_state& data) { return data.begin_change(at, is_of_source); })) {
+  const auto note = [&, void_parts = voided.unapplied()](folder_state& data) {
+    return data.begin_change(at, is_of_source) && std::ranges::all_of(void_parts, [&](std::uint64_t one) {
+             return data.note_abort({host.card.server, one});
+           });
+  };
+  if (!has_failed() && keep(note)) {
     watch_for_machine_errors(host.names);
     return true;
   }

@@ -54,7 +54,8 @@ struct tables {
   std::uint64_t followed = 0;         ///< so many transactions of the source are in the rows
   std::uint64_t source_position = 0;  ///< `mysql.gtid_slave_pos`
   std::map<transaction_id, fragments> parts;
-  uuid view_history;  ///< of the last primary view
+  std::map<transaction_id, transaction_id> ended_elsewhere;  ///< parts that this DDL has ended at the others
+  uuid view_history;                                         ///< of the last primary view
   std::set<uuid> view_members;
   bool ends_with_commit = false;  ///< that recovery may have had to complete
   bool is_mixed = false;          ///< files of a copy and older ones

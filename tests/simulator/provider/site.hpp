@@ -21,7 +21,8 @@ namespace hauberk::simulator::provider {
 // clang-format off
 #define HAUBERK_PROVIDER_MOMENTS(M) \
   M(acknowledged) M(refused) M(fresh_read) M(part_stored) M(parts_committed) M(parts_rolled_back) \
-  M(outcome_unknown) M(replayed_own) M(parts_orphaned) M(parts_recovered) M(change_half_done) \
+  M(outcome_unknown) M(replayed_own) M(parts_orphaned) M(parts_recovered) M(change_half_done) M(parts_outlive_change) \
+  \
   M(table_created) M(vote_begun) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \

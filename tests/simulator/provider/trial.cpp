@@ -329,7 +329,8 @@ class trial {
     time().mix(static_cast<std::uint64_t>(what) + 64 * where);
     time().say(group_.at(where).name(), moment_names.at(static_cast<std::size_t>(what)));
     if (site_.has_keepers && site_.is_stormy &&
-        (what == moment::change_half_done || what == moment::copy_begun))
+        (what == moment::change_half_done || what == moment::parts_outlive_change ||
+         what == moment::copy_begun))
       black_out(where);
     const bool is_common = what <= moment::parts_rolled_back;
     if (!site_.is_stormy || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5)))

@@ -122,7 +122,7 @@ void storage::commit(transaction_id which, const abi::meta& about) {
   home.around.group.time().mix(which + at.position);
   if (at.history == data.at.history && at.position <= data.at.position)
     fail("sequence", home.home.name() + " commits at position " + std::to_string(at.position) + " again");
-  for (const auto& [other, by] : ended_elsewhere_)
+  for (const auto& [other, by] : data.ended_elsewhere)
     if (by != which && data.parts.contains(other))
       fail("parts", home.home.name() + " goes on with parts of transaction " + std::to_string(other) +
                         " that DDL has ended");
@@ -147,7 +147,7 @@ std::string storage::change_schema(transaction_id which, const abi::meta& about)
   for (const auto& [other, has] : data.parts)
     if (taken_back_.contains(other) && streams_.contains(other) &&
         std::ranges::count(one.rows, home.around.book[other].rows.front()) != 0)
-      ended_elsewhere_[other] = which;
+      data.ended_elsewhere[other] = which;
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
   work();
   std::string error;
@@ -167,6 +167,9 @@ std::string storage::change_schema(transaction_id which, const abi::meta& about)
 }
 
 int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffer& bytes, bool is_replay) {
+  if ((flags & abi::rolls_back) != 0 && wsrep::from_abi(set.about.at) == data.at &&
+      data.parts.contains(static_cast<transaction_id>(set.about.from.transaction)))
+    home.reach(moment::parts_outlive_change);
   wait([] { return false; }, stalled_until);
   if ((flags & abi::rolls_back) != 0) {
     const auto which = static_cast<transaction_id>(set.about.from.transaction);
@@ -238,7 +241,6 @@ void storage::recover_streams() {
 void storage::drop_streams() {
   for (const auto& [which, one] : std::exchange(streams_, {})) unlock_all(*one);
   has_recovered_streams_ = false;
-  ended_elsewhere_.clear();
 }
 
 void storage::end_orphans(const abi::view& now, const std::set<uuid>& members, bool is_reborn) {

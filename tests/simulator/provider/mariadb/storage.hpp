@@ -121,7 +121,6 @@ class storage {
   std::array<std::shared_ptr<holder>, rows_max> locks_;
   std::map<transaction_id, std::shared_ptr<holder>> streams_;
   std::set<transaction_id> taken_back_;
-  std::map<transaction_id, transaction_id> ended_elsewhere_;  // of those, by which DDL
   bool has_recovered_streams_ = false;
   transaction_id unseen_ = 0;  // committed, and its position not written yet
 };
