@@ -17,18 +17,26 @@ bool has_history(const replica::claim& of) {
 }  // namespace
 
 void expected_members::hear(const uuid& process, const replica::envelope& said) {
+  const uuid& author = said.by.is_set() ? said.by.origin : process;
   const auto is_gone = [this](const uuid& one) { return !strand_.mesh->connection_of(one); };
   std::erase_if(new_, is_gone);
   std::erase_if(undecided_, is_gone);
   if (const auto* beat = std::get_if<replica::beat>(&said.what)) {
-    has_seen_history_ = has_seen_history_ || !beat->history.is_nil();
+    if (!beat->history.is_nil()) with_history_ = name_of(author);
     if (!said.by.is_set() && !new_.contains(process)) undecided_.insert(process);
   } else if (const auto* claim = std::get_if<replica::claim>(&said.what)) {
-    has_seen_history_ = has_seen_history_ || (claim->is_open && has_history(*claim));
+    if (claim->is_open && has_history(*claim)) with_history_ = name_of(author);
     if (said.by.is_set()) return;
     (claim->is_open ? new_ : undecided_).insert(process);
     (claim->is_open ? undecided_ : new_).erase(process);
   }
+}
+
+std::string expected_members::name_of(const uuid& process) const {
+  for (const std::string& name : strand_.mesh->names())
+    if (const auto linked = strand_.mesh->find(name); linked && linked->process == process)
+      return link::printable(name);
+  return "another node";
 }
 
 std::string expected_members::missing() const {

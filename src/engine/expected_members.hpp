@@ -2,6 +2,7 @@
 // that waits for a group says what it has in its claim. For the strand only.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 
@@ -15,17 +16,19 @@ class expected_members {
   expected_members(const settings& settings, const strand& strand) : settings_(settings), strand_(strand) {}
 
   void hear(const uuid& process, const replica::envelope& said);
-  /// A node was heard that is in a group, or has been in one.
-  [[nodiscard]] bool has_seen_history() const { return has_seen_history_; }
+  /// The name of a node that is in a group, or has been in one; nothing if none was heard.
+  [[nodiscard]] const std::optional<std::string>& with_history() const { return with_history_; }
   /// Whom a new group waits for, for people; empty if for nobody.
   [[nodiscard]] std::string missing() const;
 
  private:
+  [[nodiscard]] std::string name_of(const uuid& process) const;
+
   const settings& settings_;
   const strand& strand_;
   std::set<uuid> undecided_,
       new_;  ///< processes that want to join: before their claim, and with an empty one
-  bool has_seen_history_ = false;
+  std::optional<std::string> with_history_;
 };
 
 }  // namespace hauberk::engine

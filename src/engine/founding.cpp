@@ -24,12 +24,14 @@ void founding::begin(const uuid& self, base::duration suspect_timeout, const rep
   may_found_ = settings_.may_found && (needs_arbitrator || !obstacle().empty());
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   if (!settings_.bootstrap) {
-    const bool is_new = saved.known.is_empty() && recovered.history.is_nil();
-    if (is_new) hint_at_ = strand_.now + hint_after;
     const std::vector<std::string>& names = settings_.expected_members;
+    const bool has_data =
+        !recovered.history.is_nil() || settings_.has_unplaced_state || file.knows_its_past();
+    if (has_data) with_history_ = "this node";
+    if (saved.known.is_empty() && (recovered.history.is_nil() || !names.empty()))
+      hint_at_ = strand_.now + hint_after;
     const bool is_first = !names.empty() && names.front() == settings_.name && !settings_.is_guest;
-    if (is_first && is_new && !saved.known.given_up && !settings_.has_unplaced_state &&
-        !file.knows_its_past()) {
+    if (is_first && !has_data && saved.known.is_empty() && !saved.known.given_up) {
       expected_.emplace(settings_, strand_);
       founds_from_ = strand_.now + 2 * suspect_timeout;
       return;
@@ -61,8 +63,10 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
       base::never) {  // there is a group, or one that re-forms: it says itself why it keeps us out
     const auto* beat = std::get_if<replica::beat>(&said.what);
     const auto* claim = std::get_if<replica::claim>(&said.what);
-    if ((beat != nullptr && !beat->history.is_nil()) || (claim != nullptr && !claim->known.is_empty()))
+    if ((beat != nullptr && !beat->history.is_nil()) || (claim != nullptr && !claim->known.is_empty())) {
       hint_at_ = base::never;
+      trouble_.clear();
+    }
   }
   if (expected_) expected_->hear(process, said);
   if (!probe_) return;
@@ -77,30 +81,45 @@ void founding::hear(const uuid& process, const replica::envelope& said) {
 void founding::tell_waiting() {
   hint_at_ = base::never;
   if (strand_.replica->newest_view()) return;
-  if (expected_) {
+  if (!settings_.expected_members.empty()) {
     hint_at_ = strand_.now + reminders::period;
-    if (const std::string names = expected_->missing(); !names.empty())
-      settings_.log(base::level::warning,
-                    "pc.bootstrap_expect: a new group begins here once all its members "
-                    "are there. This node waits for " +
-                        names);
+    trouble_ = why_no_new_group();
+    if (!trouble_.empty()) settings_.log(base::level::warning, trouble_);
     return;
   }
   const std::string peers = base::join(settings_.meshing.seeds, ", ");
   settings_.log(base::level::warning,
                 "this node has found no running member of group " + settings_.group + " and waits for one" +
                     (peers.empty() ? "; no gmcast.peers are configured" : ", at one of " + peers) +
-                    (settings_.expected_members.empty()
-                         ? ". If the group is new, start its first node with pc.bootstrap=yes (hauberk node "
-                           "--bootstrap, galera_new_cluster)"
-                         : ". A new group begins at " + settings_.expected_members.front() +
-                               " (pc.bootstrap_expect), if no node has a history: see the log there"));
+                    ". If the group is new, start its first node with pc.bootstrap=yes (hauberk node "
+                    "--bootstrap, galera_new_cluster)");
+}
+
+std::string founding::why_no_new_group() const {
+  if (!with_history_.empty())
+    return "no running member was found, and pc.bootstrap_expect begins no new group, since " +
+           with_history_ +
+           " has data of an earlier one. If that is a restored backup, start it with pc.bootstrap=yes "
+           "(MariaDB: galera_new_cluster)";
+  if (expected_) {
+    const std::string names = expected_->missing();
+    return names.empty()
+               ? names
+               : "pc.bootstrap_expect: a new group begins here once all its members are there. This "
+                 "node waits for " +
+                     names;
+  }
+  const std::string& first = settings_.expected_members.front();
+  return "no running member was found. A new group begins at " + first + " (pc.bootstrap_expect)" +
+         (strand_.mesh->find(first)
+              ? ": its log says what it waits for"
+              : ", and no node of that name has a link with this one, " + settings_.name);
 }
 
 void founding::await_expected() {
-  if (expected_->has_seen_history()) {
-    settings_.log(base::level::info,
-                  "pc.bootstrap_expect begins no new group: another node has a history, and this one joins");
+  if (const auto& name = expected_->with_history()) {
+    with_history_ = *name;
+    settings_.log(base::level::info, "pc.bootstrap_expect begins no new group: " + *name + " has a history");
     strand_.replica->join_group(strand_.now, {});
   } else if (strand_.now >= founds_from_ && expected_->missing().empty()) {
     start_history();
@@ -108,7 +127,7 @@ void founding::await_expected() {
     return;
   }
   expected_.reset();
-  hint_at_ = base::never;
+  trouble_.clear();
 }
 
 // Told to bootstrap, but not into a second history beside a living one (PROTOCOL 17).

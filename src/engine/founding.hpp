@@ -44,6 +44,9 @@ class founding {
                      expected_ && strand_.now < founds_from_ ? founds_from_ : base::never});
   }
 
+  /// Why pc.bootstrap_expect has begun no group, as it was logged last; mostly empty.
+  [[nodiscard]] const std::string& trouble() const { return trouble_; }
+
   // What the addresses answer that it has asked.
 
   void note_dial(std::uint64_t dial, const std::string& address) {
@@ -63,6 +66,7 @@ class founding {
   void start_history();
   void await_expected();
   void tell_waiting();
+  [[nodiscard]] std::string why_no_new_group() const;
   [[nodiscard]] std::string obstacle() const;
   [[nodiscard]] recovered_position departure_in(const uuid& history) const;
 
@@ -75,6 +79,7 @@ class founding {
   std::optional<probe> probe_;                // while it asks around
   std::optional<expected_members> expected_;  // while it waits for them
   base::time_point founds_from_{};            // by then a live group at gmcast.peers has answered
+  std::string with_history_, trouble_;        // the node for whose sake no new group begins; see `trouble`
   base::time_point hint_at_ = base::never;    // when a new node that has found no group says so
   bool may_found_ = false;  // `settings::may_found`, where the state file does not know better
 };

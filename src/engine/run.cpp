@@ -348,8 +348,13 @@ void core::publish_state() {
   broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());
-  if (!waits_.was_primary() && std::exchange(has_new_troubles_, false))
+  if (waits_.was_primary()) return;
+  if (!founding_.trouble().empty()) {
+    waits_.note_troubles({founding_.trouble()});
+    has_new_troubles_ = true;
+  } else if (std::exchange(has_new_troubles_, false)) {
     waits_.note_troubles(strand_.mesh->troubles());
+  }
 }
 
 // An alarm that goes off early does no harm, so it is only ever moved forward: at full load that saves a

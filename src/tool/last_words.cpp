@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <exception>
 #include <new>
+#include <system_error>
 
 #include "tool/exit_codes.hpp"
 
@@ -26,6 +27,10 @@ void end_on_exceptions() {
           "hauberk: out of memory: the input is too large for this process. Make it smaller, or raise the "
           "limit (ulimit -v, MemoryMax)\n",
           stderr);
+    } catch (const std::system_error& problem) {
+      const bool lacks_thread = problem.code() == std::errc::resource_unavailable_try_again;
+      std::fprintf(stderr, "hauberk: %s%s\n", problem.what(),
+                   lacks_thread ? ": no thread can be started. Check ulimit -v and -u, or TasksMax" : "");
     } catch (const std::exception& problem) {
       std::fprintf(stderr, "hauberk: %s\n", problem.what());
     } catch (...) {

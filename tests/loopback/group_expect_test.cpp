@@ -55,8 +55,15 @@ TEST_F(GroupExpect, OneNodeWithAHistoryPreventsANewGroup) {
   start_all({"a", "b"});
   restart("d", {}, recovered_position{*parse_uuid("88ebb913-1be8-4fba-ac52-4f3da1e151d3"), 5});
   restart("c");
-  EXPECT_TRUE(has_said("pc.bootstrap_expect begins no new group: another node has a history"));
+  EXPECT_TRUE(has_said("pc.bootstrap_expect begins no new group, since d has data of an earlier one"));
+  EXPECT_TRUE(has_said("since this node has data of an earlier one"));
   EXPECT_EQ(foundings(), 0U);
+}
+
+TEST_F(GroupExpect, TheErrorOfAJoinNamesWhoIsMissing) {
+  const auto failed = join(options("a", "pc.bootstrap_expect=A,b; pc.wait_prim_timeout=PT9S"));
+  EXPECT_THAT(failed.error().text,
+              testing::HasSubstr("begins at A (pc.bootstrap_expect), and no node of that name"));
 }
 
 TEST_F(GroupExpect, ListsThatDifferFoundNoTwoGroups) {
