@@ -12,7 +12,7 @@ namespace hauberk {
 
 std::string thrown_by(const char* function) {
   if (!std::current_exception()) throw;
-  std::string what = "an exception that is no std::exception";
+  std::string what = "an exception of an unknown type";
   try {
     throw;
   } catch (const std::exception& thrown) {

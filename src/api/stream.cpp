@@ -63,7 +63,7 @@ void stream::call_when(wait is_over, std::function<void()> then) noexcept {
     try {
       then();
     } catch (...) {
-      const std::string why = thrown_by("the function for stream::call_when");
+      const std::string why = thrown_by("the function for call_when");
       if (const auto one = of.lock()) one->close(why);
     }
   };

@@ -154,7 +154,7 @@ TEST_F(CAnswers, AJoinReplaysItsFileAndIsForcedWhileItWaits) {
             HAUBERK_OK);
   EXPECT_TRUE(eventually([&] {
     double keepers = 0, changing = 1;
-    hauberk_get_metric(one, "hauberk_keepers", &keepers, nullptr);
+    hauberk_get_metric(one, "hauberk_keepers_present", &keepers, nullptr);
     hauberk_get_metric(one, "hauberk_durable_changing", &changing, nullptr);
     return keepers == 2 && changing == 0;
   }));

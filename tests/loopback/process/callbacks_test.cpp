@@ -75,7 +75,7 @@ TEST_F(Callbacks, AnExceptionInAnAnswerEndsTheStayAndIsNamed) {
   }
   group in = alone();
   in.fence([](const result<position_t>& /*at*/) { throw 7; });
-  EXPECT_THAT(end_of(std::move(in)), HasSubstr("a fence has thrown: an exception that is no std::exception"));
+  EXPECT_THAT(end_of(std::move(in)), HasSubstr("a fence has thrown: an exception of an unknown type"));
 }
 
 TEST_F(Callbacks, AnExceptionInAFunctionOfTheHostIsNamed) {
@@ -217,8 +217,7 @@ TEST_F(Callbacks, OneOfAStreamEndsThatStreamOnly) {
   within(**one, [&] { EXPECT_THAT(to->read(byte).error().text, HasSubstr("may not wait in stream::read")); });
   from->call_when(stream::wait::read, throws);
   EXPECT_TRUE(to->write_some(byte));
-  EXPECT_THAT(to->read(byte).error().text,
-              AllOf(HasSubstr("stream::call_when has thrown"), HasSubstr("my bug")));
+  EXPECT_THAT(to->read(byte).error().text, AllOf(HasSubstr("call_when has thrown"), HasSubstr("my bug")));
   EXPECT_TRUE((*other)->fence());
 }
 

@@ -73,7 +73,7 @@ std::string library_word_in(const std::string& text) {
   static const std::regex words(
       R"(node\.(name|address|state_dir|state_file)|group\.name|gmcast\.peers|\b[a-z_]{2,}::[a-z_]{2,})"
       R"(|wait_writable|\bHUP\b|USR[12]|hauberk node --bootstrap|[:,] (then )?join again|and reload\b)"
-      R"(|\b(empty|wipe|clear) (its|the|this|that) [a-z. ]*(folder|dir)|(^|[^'])pc\.bootstrap(?! is refused))");
+      R"(|\b(empty|wipe|clear) (its|the|this|that) [a-z. ]*(folder|dir)|(^|[^'])pc\.bootstrap(?! is refused|_expect))");
   std::smatch match;
   return std::regex_search(text, match, words) ? match.str() : "";
 }
@@ -88,6 +88,7 @@ constexpr auto never_logged = std::to_array<std::string_view>({
     "node.state_dir is not set",                           // the provider sets it
     "pc.durable=yes needs a history file",                 // likewise
     "option pc.arbitrator=yes is not allowed with",        // a server is no arbitrator
+    "host::execute has run the work",                      // the provider has no such function
     "host::card has more than",                            // the provider's is shorter
     " was copied, but host::take_state returned another",  // the provider returns an error instead
     ": wait_writable, then try again",                     // the provider waits
