@@ -69,9 +69,8 @@ TEST_F(Callbacks, AnExceptionInAnAnswerEndsTheStayAndIsNamed) {
     call(in);
     const group closed = std::move(in);
     call(in);  // NOLINT(bugprone-use-after-move): a closed handle calls the function, too
-    EXPECT_TRUE(eventually([&] {
-      return words_.said().find(name + " has thrown: my bug") != std::string::npos;
-    })) << name;
+    const std::string line = name + " has thrown: my bug";
+    EXPECT_TRUE(eventually([&] { return words_.said().find(line) != std::string::npos; })) << name;
   }
   group in = alone();
   in.fence([](const result<position_t>& /*at*/) { throw 7; });

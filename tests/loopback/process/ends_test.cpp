@@ -1,13 +1,13 @@
 // A process that forks, or ends, while it has groups: as a child of the test, so that it can end as programs
 // do.
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <functional>
 #include <future>
 
@@ -64,6 +64,15 @@ int code_of_child(const std::function<void()>& body) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
+/// The inode of the TCP socket with that descriptor, or 0.
+ino_t socket_at(std::size_t descriptor) {
+  int domain = 0;
+  socklen_t size = sizeof domain;
+  struct stat about {};
+  ::getsockopt(static_cast<int>(descriptor), SOL_SOCKET, SO_DOMAIN, &domain, &size);
+  return domain == AF_INET && ::fstat(static_cast<int>(descriptor), &about) == 0 ? about.st_ino : 0;
+}
+
 class Process : public GroupTest {
  protected:
   std::optional<group> join_next(const std::string& name) {
@@ -90,16 +99,15 @@ TEST_F(Process, AChildKeepsNoLockPortOrLinkOfAParentThatCrashes) {
     auto first = join(own + "; pc.bootstrap=yes");
     const std::uint16_t port = first->port();
     peers_ = "127.0.0.1:" + std::to_string(port);
-    const auto second = join(options("db2", "pc.weight=0"));
-    if (::fork() == 0) {
+    auto second = join(options("db2", "pc.weight=0"));
+    std::array<ino_t, 256> sockets{};
+    for (std::size_t i = 0; i < sockets.size(); ++i) sockets[i] = socket_at(i);
+    (void)second->fence();  // those that were being connected are links by now
+    if (::fork() == 0) {    // it allocates nothing, since a sanitizer's locks may be held
       ::close(stays[1]);
       std::uint16_t told = port;
-      for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
-        int domain = 0;
-        socklen_t size = sizeof domain;
-        ::getsockopt(std::stoi(entry.path().filename()), SOL_SOCKET, SO_DOMAIN, &domain, &size);
-        if (domain == AF_INET) told = 0;
-      }
+      for (std::size_t i = 0; i < sockets.size(); ++i)
+        if (sockets[i] != 0 && sockets[i] == socket_at(i)) told = 0;
       if (::write(port_pipe[1], &told, sizeof told) > 0)
         ::_exit(static_cast<int>(::read(stays[0], &told, 1)));
     }

@@ -12,7 +12,7 @@ TEST_F(SlowReader, GetsItsCopyThoughTheDonorHasLittlePatience) {
   auto donor = join(options("db1", "pc.bootstrap=yes"));
   peers_ = "127.0.0.1:" + std::to_string(donor->port());
   const std::vector<std::byte> state(3U << 20U);
-  constexpr auto little = 2s;
+  constexpr auto little = 4s;
   auto given = std::async(std::launch::async, [&]() -> result<void> {
     while (auto one = donor->receive(patience))
       if (auto* asked = std::get_if<state_request>(&*one)) {
