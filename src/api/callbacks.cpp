@@ -78,7 +78,7 @@ void callbacks::execute(const decltype(host::execute)& of_host, std::function<vo
         *state = progress::run_at_once;
       });
       if (std::exchange(*state, progress::taken) == progress::asked) return;
-      fail("host::execute has run the work on the calling thread: that would deadlock");
+      fail("the host's execute has run the work on the calling thread: that would deadlock");
     }
   } catch (...) {
     fail(thrown_by("host::execute"));

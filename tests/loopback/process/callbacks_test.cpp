@@ -88,7 +88,7 @@ TEST_F(Callbacks, AnExceptionInAFunctionOfTheHostIsNamed) {
   EXPECT_EQ(end_with([](host& in) { in.execute = throws; }), "host::execute has thrown: my bug");
   EXPECT_EQ(end_with([](host& in) { in.waits = throws; }), "host::waits has thrown: my bug");
   EXPECT_THAT(end_with([](host& in) { in.execute = [](const auto& work) { work(); }; }),
-              HasSubstr("host::execute has run the work on the calling thread"));
+              HasSubstr("the host's execute has run the work on the calling thread"));
   peers_.clear();
   host hooks = words_.hooks("db1");
   hooks.thread_ends = throws;
