@@ -10,7 +10,10 @@ namespace hauberk::wsrep {
 
 /// A change of the schema that a crash has cut short, in a durable group.
 struct cut_change {
-  position_t at = 0;
+  /// No change was cut: the data are whole, and were to be replaced by a copy. As if the tables had it.
+  static constexpr position_t none = 0;
+
+  position_t at = none;              ///< where the last one began
   std::vector<std::string> servers;  ///< that may have finished it
 };
 

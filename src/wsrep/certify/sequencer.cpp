@@ -35,6 +35,8 @@ wire::Stand sequencer::stand() const {
 void sequencer::take(const ordered& one, const received_set& got, std::span<const std::byte> payload) {
   if (is_over_) return;
   newest_ = one.at;
+  // Whether that skip counts is not known, and so neither which data this transaction continues.
+  if (is_behind_unsure_skip_ && !got.is_note() && cut_at_ <= last_) cut_at_.reset();
   if (cut_at_ && !got.is_note()) untold_.push_back(one.at);
   if (got.said.answers() != 0) others_.hear(one.at, one.sender, one.is_mine, got.said);
   if (got.said.has_skip()) hear_skip(one, got.said.skip());
@@ -93,6 +95,7 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     const position_t from = std::max<position_t>(said.from(), last_ + 1);
     cut_at_ = *cut_at_ <= last_ ? from : std::min(*cut_at_, from);
   }
+  if (!one.is_mine && others_.asked() == 0) is_behind_unsure_skip_ = true;
   if (said.alone() && !one.is_mine && others_.asked() != 0 && to_.keeps_history())
     others_.hear_skip(std::max<position_t>(said.from(), 1), one.at);
   if (!said.alone()) cut_at_.reset();  // it would apply what the others have given up

@@ -173,6 +173,7 @@ class sequencer {
   std::optional<wire::Message> note_;
   std::string awaited_;
   bool is_apart_ = false;
+  bool is_behind_unsure_skip_ = false;  // it has not seen the admitting view before that
   bool is_over_ = false;
 };
 

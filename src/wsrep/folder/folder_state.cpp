@@ -198,8 +198,17 @@ bool folder_state::spare(const aborted_stream& one) {
 
 bool folder_state::set_apart(bool is_so) {
   if (!is_so && !disk_.sync()) return false;
-  if (is_so) now_.change.reset();
+  if (is_so && !is_apart_ && !is_changing_ && aftermaths_ == 0) {
+    now_.change = cut_change::none;
+    now_.is_change_of_source = false;
+  }
   is_apart_ = is_so;
+  return save();
+}
+
+bool folder_state::distrust() {
+  now_.change.reset();
+  is_apart_ = true;
   return save();
 }
 

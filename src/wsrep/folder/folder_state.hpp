@@ -41,7 +41,7 @@ struct saved_position {
   bool has_lone_commits = false;  ///< in that half
   /// In a durable group: the servers of the newest view, by the group's names for them.
   std::vector<std::string> members{};
-  /// The doubt has no other cause than changes of the schema, and the last one began at this position.
+  /// The history can continue the data in spite of the doubt: see `cut_change::at`.
   std::optional<position_t> change{};
   bool is_change_of_source = false;       ///< a replica has brought it from a server outside the cluster
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
@@ -76,7 +76,7 @@ class folder_state {
   [[nodiscard]] const std::optional<recovered_position>& here() const noexcept { return here_; }
   /// The stream cannot continue these data. They may still be the newest: see roll_call.hpp.
   [[nodiscard]] bool is_apart() const noexcept { return is_apart_; }
-  /// If they are apart for that reason alone.
+  /// If they are apart, and a change of the schema is all that may be amiss with them.
   [[nodiscard]] std::optional<cut_change> cut_in() const;
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
@@ -133,7 +133,10 @@ class folder_state {
   /// At the start: those whose parts the server is to drop now.
   [[nodiscard]] std::vector<aborted_stream> take_aborted() { return dropped_ = now_.aborted; }
   [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
+  /// The group goes on from other data. These stay what they are, and may be needed if those are lost.
   [[nodiscard]] bool set_apart(bool is_so);
+  /// The disk may have lost any part of them.
+  [[nodiscard]] bool distrust();
   /// Most servers have other data at the same position.
   [[nodiscard]] bool spoil();
 

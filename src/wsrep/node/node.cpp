@@ -138,7 +138,7 @@ void node::carry_out(effect::order what) {
 }
 
 void node::fail_for_disk() {
-  if (folder.has_sync_failed()) folder.with([](folder_state& data) { return data.set_apart(true); });
+  if (folder.has_sync_failed()) folder.with(&folder_state::distrust);
   fail("this server leaves the group, since it could not tell after a crash where its data are");
 }
 

@@ -328,10 +328,14 @@ class trial {
     ++reached_.at(static_cast<std::size_t>(what));
     time().mix(static_cast<std::uint64_t>(what) + 64 * where);
     time().say(group_.at(where).name(), moment_names.at(static_cast<std::size_t>(what)));
-    if (site_.has_keepers && site_.is_stormy &&
-        (what == moment::change_half_done || what == moment::parts_outlive_change ||
-         what == moment::copy_begun))
-      black_out(where);
+    if (site_.has_keepers && site_.is_stormy) {
+      if (what == moment::change_half_done || what == moment::parts_outlive_change ||
+          what == moment::copy_begun || what == moment::ended_for_restart)
+        black_out(where);
+      // The others give their data up for those of a server that has not got that far yet.
+      if (what == moment::skipped && chance_.percent(30))
+        servers_[where].database()->store().stalled_until = time().now() + chance_.below(duration(3s));
+    }
     const bool is_common = what <= moment::parts_rolled_back;
     if (!site_.is_stormy || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5)))
       return;

@@ -115,8 +115,27 @@ TEST_F(FolderState, a_doubt_with_another_cause_names_no_change) {
               state.begin_vote(11));
   EXPECT_TRUE(start(11).is_apart());
   EXPECT_FALSE(start(11).cut_in());
-  ASSERT_TRUE(state.end_change() && state.begin_change(12) && state.end_change() && state.set_apart(true));
+  ASSERT_TRUE(state.end_change() && state.begin_change(12) && state.end_change() && state.distrust());
   EXPECT_FALSE(start(12).cut_in());
+  ASSERT_TRUE(state.set_apart(true));
+  EXPECT_FALSE(start(12).cut_in());
+}
+
+TEST_F(FolderState, data_that_were_to_give_way_to_a_copy_can_still_be_continued) {
+  folder_state state = run();
+  ASSERT_TRUE(state.set_members({"a", "b"}) && state.begin_change(10, true) && state.end_change() &&
+              state.set_apart(true));
+  const cut_change cause = start(12).cut_in().value_or(cut_change{7, {}});
+  EXPECT_EQ(cause.at, cut_change::none);
+  EXPECT_EQ(cause.servers.size(), 2U);
+  ASSERT_TRUE(state.begin_change(13) && state.set_apart(true)) << "its appliers go on";
+  EXPECT_EQ(start(12).cut_in().value_or(cut_change()).at, 13U);
+}
+
+TEST_F(FolderState, a_change_that_runs_while_the_data_are_set_apart_is_still_named) {
+  folder_state state = run();
+  ASSERT_TRUE(state.set_members({"a"}) && state.begin_change(10) && state.set_apart(true));
+  EXPECT_EQ(start(9).cut_in().value_or(cut_change()).at, 10U);
 }
 
 TEST_F(FolderState, a_copy_counts_once_it_is_on_the_disk_and_was_shown_a_view) {

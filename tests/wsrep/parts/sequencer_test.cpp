@@ -135,6 +135,39 @@ TEST_F(Sequencer, cut_in_a_change_it_also_tells_the_verdicts_behind_a_skip) {
   EXPECT_THAT(paid.refused(), IsEmpty());
 }
 
+TEST_F(Sequencer, with_whole_data_it_voids_what_a_skip_has_voided_whose_sender_has_lost_it) {
+  start_cut_in_change(cut_change::none);
+  order.index().forget(10);
+  const view before = admit("a", {"a"});
+  order.take(filler{before.start, std::make_shared<const view>(before)});
+  transaction();
+  skip(12, 11, true);
+  order.take(admit("me", {"a", "me"}));
+  pay();
+  wire::Message less;
+  less.set_answers(14);
+  less.set_stand(wire::APART);
+  less.set_seen(9);
+  send("a", less);
+  pay();
+  EXPECT_EQ(paid.skip().from(), 12U);
+  EXPECT_THAT(taken, ElementsAre("view 17", "not apart"));
+}
+
+TEST_F(Sequencer, it_applies_nothing_across_a_skip_that_may_or_may_not_count) {
+  start_cut_in_change(cut_change::none);
+  transaction();
+  skip(11, 5, true);
+  transaction();
+  tell_passed(11);
+  tell_passed(13);
+  order.take(admit("me", {"me"}));
+  pay();
+  EXPECT_EQ(paid.reaches(), 0U);
+  EXPECT_EQ(order.note(), nullptr);
+  EXPECT_THAT(taken, IsEmpty());
+}
+
 TEST_F(Sequencer, cut_in_a_change_and_without_an_index_it_goes_on_once_it_is_told) {
   start_cut_in_change(12);
   transaction();
