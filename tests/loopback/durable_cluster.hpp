@@ -39,7 +39,9 @@ class GroupDurable : public GroupTest {
   [[nodiscard]] bool has_keepers(std::uint64_t count) {
     return eventually([&] {
       return std::ranges::all_of(nodes_, [&](const auto& one) {
-        return metric(one.first, "hauberk_durable") == 1 &&
+        const auto now = at(one.first)->current_view();
+        return now && std::ranges::none_of(now->members, &member::catching_up) &&
+               metric(one.first, "hauberk_durable") == 1 &&
                metric(one.first, "hauberk_durable_changing") == 0 &&
                metric(one.first, "hauberk_keepers") == count &&
                metric(one.first, "hauberk_keepers_present") == nodes_.size();

@@ -430,9 +430,12 @@ class DurableGroupState : public GroupState {
     all_.push_back(std::make_unique<accountant>(has));
     all_.back()->start(std::move(*joined));
   }
+  /// One that has come back is present before it has caught up, and no other may fail until then.
   [[nodiscard]] bool has_keepers(double present) {
     return eventually([&] {
-      return *(**all_[0]).metric("hauberk_keepers_present") == present &&
+      const auto now = (**all_[0]).current_view();
+      return now->members.size() >= all_.size() && std::ranges::none_of(now->members, &member::catching_up) &&
+             *(**all_[0]).metric("hauberk_keepers_present") == present &&
              *(**all_[0]).metric("hauberk_keepers") == 3 &&
              *(**all_[0]).metric("hauberk_durable_changing") == 0;
     });
