@@ -186,8 +186,9 @@ void gtids::after(const view_image& view) {
     } else {
       const std::uint64_t number = is_founder_ ? go_on_as_founder() : go_on_as_member();
       count_unlogged(view.at.position, number);
-      // The tables may have a founder's own choice until its next commit.
-      if (is_founder_ && remembered_ && number >= remembered_->last.number)
+      // The tables may lose their GTID before the next `rest`, or have a founder's own choice until it
+      // commits.
+      if (remembered_ ? number >= remembered_->last.number : !is_founder_)
         save({{counter_.origin(), number}, false, word_for(view.at)});
     }
     follow_founder(view);
@@ -204,9 +205,8 @@ void gtids::after(const view_image& view) {
                               ", as the cluster has done, and not in domain " +
                               std::to_string(configured_.domain) + " of its wsrep_gtid_domain_id");
   if (std::exchange(in_force_, now) != now) is_saved_ = false;
-  if (view.status == abi::disconnected) {
-    const auto tables = counter_.in_tables();
-    save({{now, tables.value_or(binlog_gtid{}).number}, tables.has_value()});
+  if (const auto tables = view.status == abi::disconnected ? counter_.in_tables() : std::nullopt) {
+    save({{now, tables->number}, true});
     is_saved_ = false;
   } else if (!std::exchange(is_saved_, true)) {
     const memory before = remembered_ && !remembered_->is_final ? *remembered_ : memory();

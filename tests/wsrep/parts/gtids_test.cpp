@@ -125,6 +125,21 @@ TEST_F(Gtids, AFailedStatementKeepsItsNumberThoughACrashHasErasedThePosition) {
   EXPECT_EQ(played.counter.text(), "7-3-0");
 }
 
+TEST_F(Gtids, WhatItKnowsOfTheNumberOutlastsRegularStops) {
+  let_it_take_positions();
+  played.tables = {{7, 3}, 61};
+  played.last_logged = {{7, 3}, 60};
+  gtids first = start(200);
+  stop(first);
+  start(200);
+  played.tables = {};
+  gtids crashed = start(210);
+  EXPECT_EQ(played.counter.text(), "7-3-61");
+  stop(crashed);  // before anything was written to the tables
+  start(210);
+  EXPECT_EQ(played.counter.text(), "7-3-61");
+}
+
 // The last commit came from a source, in another domain, and recovery has completed it.
 TEST_F(Gtids, AFailedStatementKeepsItsNumberBehindTransactionsOfASource) {
   let_it_take_positions();
@@ -173,7 +188,7 @@ TEST_F(Gtids, ADamagedFileIsNotBelievedAndIsWrittenAgain) {
     EXPECT_EQ(played.counter.text(), "9-1-50") << text;
     std::string line;
     std::getline(std::ifstream(file), line);
-    EXPECT_EQ(line, "gtid: 9-1-0 running");
+    EXPECT_EQ(line, "gtid: 9-1-50 running 00000000-0000-0000-0000-000000000000:0");
   }
 }
 
