@@ -10,15 +10,18 @@ result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
   wait_at_most(changed_, hold, timeout, [&] { return was_primary_ || was_full_ || end_ || is_stopping(); });
   if (was_primary_ || (was_full_ && !end_)) return {};
   if (end_) return *end_;
+  const std::vector<std::string>& peers = settings_.meshing.seeds;
+  std::string why = base::join(troubles_, "; ");
+  if (why.empty() && peers.empty() && !settings_.bootstrap)
+    why =
+        "no gmcast.peers are configured, and no node has connected to this one: set gmcast.peers, or "
+        "pc.bootstrap=yes at the first node";
+  if (why.empty())
+    why = "no member of a primary view was found" + (peers.empty() ? "" : " at " + base::join(peers, ", "));
   return too_late(
       "no primary view of group " + settings_.group +
       (is_stopping() ? " yet" : " within " + std::to_string(timeout.count()) + " ms (pc.wait_prim_timeout)") +
-      (troubles_.empty()
-           ? std::string(settings_.meshing.seeds.empty() && !settings_.bootstrap
-                             ? "; no gmcast.peers are configured, and no node has connected to this one: set "
-                               "gmcast.peers, or pc.bootstrap=yes at the first node"
-                             : "; links are up, but no member of a primary view was found")
-           : "; " + base::join(troubles_, "; ")));
+      "; " + why);
 }
 
 bool waits::wait_out(std::chrono::milliseconds timeout, bool heeds_host) {

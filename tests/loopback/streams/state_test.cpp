@@ -233,6 +233,10 @@ TEST_F(GroupState, AProgramChoosesWhomItAsksAndWaitsForThem) {
 
 TEST_F(GroupState, WhoseApplicationIsBehindIsNotAskedFirst) {
   begin(3);
+  end_load();  // under which any of them may be the furthest behind for a moment
+  ASSERT_TRUE(eventually(
+      [&] { return std::ranges::all_of(all_, [&](const auto& one) { return one->messages == sent_; }); }));
+  ASSERT_TRUE((**writer_).transfer_leadership("db1", patience));
   all_[1]->is_paused = true;
   ASSERT_TRUE(eventually([&] { return all_[1]->is_resting.load(); }));
   while ((**all_[1]).metrics().backlog_bytes == 0) {
