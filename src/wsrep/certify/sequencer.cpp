@@ -167,13 +167,14 @@ void sequencer::find_way_out() {
     way = {to_.tries_again() ? way_out::kind::copy : way_out::kind::wait_away,
            "a server that can certify it (pc.durable=yes)"};
   if (way.what == way_out::kind::wait) return;
-  const std::string lack = is_apart_ ? "the data here may not be those of position " + std::to_string(last_)
+  const std::string lack = is_apart_ ? "the data here may differ from the cluster's"
                                      : "no member remembers whether the transaction at position " +
                                            std::to_string(next) + " was refused";
   if (way.what == way_out::kind::copy) {
     is_over_ = true;
-    to_.need_copy(lack + ", and " +
-                  (is_unjudged ? "no member can certify what follows" : way.whom + " has newer data"));
+    to_.need_copy(
+        lack + ", and " +
+        (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way.whom) == way.whom) return;
     to_.warn(

@@ -233,11 +233,12 @@ void copies::give(state_request asked) {
   const std::lock_guard hold(mutex_);
   if (is_stopping_) return;
   if (asked.has)  // with the words that administrators search Galera's logs for
-    of_.host.log(log_level::info, asked.to.peer() + " asks for a copy of the state: it has " +
-                                      to_string(asked.has->history) + ":" +
-                                      std::to_string(asked.has->position) +
-                                      ". What follows that is not found from cache, falling back to SST: no "
-                                      "history (gcache.size) leads from there to now");
+    of_.host.log(log_level::info,
+                 asked.to.peer() + " asks for a copy of the state: it has " + to_string(asked.has->history) +
+                     ":" + std::to_string(asked.has->position) +
+                     ". What follows that is not found from cache, falling back to SST: no "
+                     "history (gcache.size) leads from there to now, or its data are in doubt, "
+                     "as after a crash during DDL. Its log says which");
   givers_.remove_if([](const os::thread& giver) { return giver.is_done(); });
   try {
     givers_.emplace_back([this, request = std::make_shared<state_request>(std::move(asked))] {
