@@ -46,10 +46,15 @@ struct keeper_set {
     return std::min(agreed_by(now, of), agreed_by(next, of));
   }
 
-  /// Those for which it `is_so` are a quorum of one side, at least.
+  /// Those for which it `is_so` are a quorum of that side.
+  template <typename Is>
+  [[nodiscard]] static bool is_majority(const std::vector<keeper>& side, const Is& is_so) {
+    return !side.empty() && agreed_by(side, is_so);
+  }
+  /// Of one side, at least.
   template <typename Is>
   [[nodiscard]] bool has_majority(const Is& is_so) const {
-    return (!now.empty() && agreed_by(now, is_so)) || (!next.empty() && agreed_by(next, is_so));
+    return is_majority(now, is_so) || is_majority(next, is_so);
   }
 
   bool operator==(const keeper_set&) const = default;

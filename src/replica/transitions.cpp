@@ -190,6 +190,7 @@ void core::put_in_force(position_t at) {
   deaths_.note_committed(*v);
   founding_.note_committed(*v);
   keeper_changes_.note_committed(v->keepers);
+  storing_.note_committed(*v, at);
   if (seats_.note_committed(*v)) judge_primacy();
 }
 

@@ -111,6 +111,17 @@ bool file_assembly::may_have_had_more(const one& who) const {
   return std::max(who.said->file.rank(), who.said->file.lost) > offered;
 }
 
+// The new keepers store nothing without the old ones before their state files say so (DURABLE 19).
+bool file_assembly::may_have_had_more(const one& who, const std::vector<keeper>& side) const {
+  if (!may_have_had_more(who)) return false;
+  const record& known = who.said->known;
+  const file_state& file = who.said->file;
+  if (&side == &keepers().now || !file.is_damaged() || !file.knows_its_past() || !known.decided ||
+      known.newest()->keepers.era < std::max(file.lost.first, file.era()))
+    return true;
+  return known.decided->keepers.now != keepers().now || known.newest()->keepers.now != keepers().now;
+}
+
 // Its file has another id now, and the group may have died before it named that one.
 bool file_assembly::has_retired_with_no_more(const keeper& wanted) const {
   return best_ != nullptr && std::ranges::any_of(all_, [&](const one& c) {
@@ -126,9 +137,13 @@ bool file_assembly::are_enough(const std::function<bool(const file_state&)>& cou
     const one* c = find(wanted);
     return c != nullptr && counts(c->said->file);
   };
-  return is_durable() && keepers().agreed(is_here) && !keepers().has_majority([&](const keeper& wanted) {
-    return is_here(wanted) ? may_have_had_more(*find(wanted)) : !has_retired_with_no_more(wanted);
-  });
+  const auto may_have_stored_more = [&](const std::vector<keeper>& side) {
+    return keeper_set::is_majority(side, [&](const keeper& wanted) {
+      return is_here(wanted) ? may_have_had_more(*find(wanted), side) : !has_retired_with_no_more(wanted);
+    });
+  };
+  return is_durable() && keepers().agreed(is_here) && !may_have_stored_more(keepers().now) &&
+         !may_have_stored_more(keepers().next);
 }
 
 bool file_assembly::has_quorum() const {
@@ -178,7 +193,7 @@ std::string file_assembly::missing() const {
     for (const keeper& wanted : *side) {
       total += wanted.weight;
       const one* c = find(wanted);
-      if (c != nullptr && !may_have_had_more(*c)) {
+      if (c != nullptr && !may_have_had_more(*c, *side)) {
         here += wanted.weight;
         continue;
       }

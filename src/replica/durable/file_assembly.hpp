@@ -53,6 +53,8 @@ class file_assembly {
   [[nodiscard]] const one* find(const keeper& wanted) const;
   void pass_over_unusable();
   [[nodiscard]] bool may_have_had_more(const one& who) const;
+  /// The same, and that may have been stored by a quorum of this side of `keepers()`.
+  [[nodiscard]] bool may_have_had_more(const one& who, const std::vector<keeper>& side) const;
   [[nodiscard]] bool has_retired_with_no_more(const keeper& wanted) const;
   [[nodiscard]] bool are_enough(const std::function<bool(const file_state&)>& counts) const;
   /// For a node that is `ahead`: all that have been keepers since the best file's mark, and those of them

@@ -34,6 +34,11 @@ synced storing::mine() const {
   return {file_.id, std::min(upto, my_.disk.held_upto), my_.progress.released()};
 }
 
+void storing::note_committed(const view& v, position_t at) {
+  if (v.keepers.now != keepers_ || at < keepers_since_) keepers_since_ = at;
+  keepers_ = v.keepers.now;
+}
+
 void storing::advance() {
   if (!my_.views.committed || my_.is_joiner()) return;
   const keeper_set& keepers = my_.views.committed->keepers;
@@ -92,6 +97,7 @@ void storing::tell_stored(const peer& p) {
 position_t storing::counted() const {
   const view& now = *my_.views.committed;
   const position_t agreed = now.keepers.agreed([&](const keeper& one) { return synced_by(one); });
+  if (agreed < keepers_since_) return 0;  // DURABLE 19
   if (!are_arbitrators_enough()) return agreed;
   position_t with_data = 0;
   for (const member& m : now.members) {

@@ -21,6 +21,9 @@ class storing {
   /// See `replica::handle_file`.
   void handle_file(file_state now, std::uint64_t answers);
 
+  /// The view at `at` is committed.
+  void note_committed(const view& v, position_t at);
+
   /// Counts what is stored, and asks for the id that this file needs.
   void advance();
   /// Tells those that wait for it what this file has.
@@ -77,6 +80,8 @@ class storing {
   file_state& file_;
 
   per_process<word> words_;
+  std::vector<keeper> keepers_;   ///< of the committed view; the old ones during a change
+  position_t keepers_since_ = 0;  ///< the view that made them that
   synced told_;
   per_link<position_t> stored_told_;
   bool is_due_ = false;

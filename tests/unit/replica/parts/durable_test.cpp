@@ -116,6 +116,32 @@ TEST_F(claimed_files, know_that_a_damaged_one_was_alone_with_more_if_the_third_h
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, fear_that_a_damaged_one_went_on_alone_only_if_its_state_file_has_seen_that) {
+  const view_ptr changing = view_with(6, {2, keepers_of("abc"), keepers_of("c"), true});
+  add('a', changing, 12);
+  claim& damaged = add('c', three_, 8);
+  damaged.file.lost = {2, 14};
+  EXPECT_EQ(those().missing().find("and 1 of c"), std::string::npos) << "c could go on with b only";
+  EXPECT_FALSE(those().has_quorum());
+  add('b', three_, 10);
+  EXPECT_TRUE(those().has_quorum());
+  damaged.known.decided = changing;
+  EXPECT_TRUE(those().has_quorum());
+  damaged.known.pending = view_with(7, {2, keepers_of("c"), {}, false});
+  EXPECT_FALSE(those().has_quorum());
+
+  damaged.known.pending = nullptr;
+  damaged.file.lost = {70, 11};
+  damaged.known.decided = view_with(70, {70, keepers_of("abc"), {}, false});
+  EXPECT_TRUE(those().has_quorum()) << "it has founded an era that only a quorum of all three could store";
+  damaged.known.decided = view_with(72, {70, keepers_of("c"), {}, false});
+  EXPECT_FALSE(those().has_quorum());
+  damaged.known.decided = three_;
+  EXPECT_FALSE(those().has_quorum()) << "its state file is older than its history file";
+  damaged.known.decided = nullptr;
+  EXPECT_FALSE(those().has_quorum());
+}
+
 TEST_F(claimed_files, count_promises_of_one_era_to_one_process) {
   const auto promise = [](claim& by, std::uint64_t era, char to) {
     by.file.promised = era;
@@ -248,6 +274,19 @@ TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {
   EXPECT_EQ(keeper_changes_.next_step(), std::nullopt);
   storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
   EXPECT_EQ(keeper_changes_.next_step(), (keeper_set{2, keepers_of("ab"), {}, false}));
+}
+
+TEST_F(one_keeper, counts_by_the_new_keepers_alone_only_once_they_have_the_end_of_the_change) {
+  begin("abc", 'a');
+  view alone = durable_view();
+  alone.keepers.now = keepers_of("b");
+  log_.store_upto(2);
+  commit(std::move(alone));
+  storing_.note_committed(*my_.views.committed, 2);
+  storing_.handle(peer_of('b'), synced{process_of('b'), 1, 0});
+  EXPECT_EQ(storing_.counted(), 0U);
+  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 0});
+  EXPECT_EQ(storing_.counted(), 2U);
 }
 
 class keeping_arbitrator : public one_keeper {
