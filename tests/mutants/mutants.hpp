@@ -299,6 +299,8 @@
   M(durable_founds_without_copy, "founds from its own file, though another is higher")                      \
   M(durable_damage_ignored, "counts a damaged file for what it has now")                                    \
   M(durable_no_proof, "writes no proof of a sync")                                                          \
+  M(durable_alone_unrecorded, "counts by the new keepers before they have the end of the change")           \
+  M(durable_never_alone, "passes over a damaged keeper that may have gone on alone")                        \
   M(durable_any_file_counts, "takes a new file under an old name for the keeper")                           \
   M(durable_told_committed, "calls a broadcast committed that may not be stored")                           \
   M(durable_orders_unbounded, "orders on while nothing is stored")                                          \
