@@ -127,18 +127,21 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
 // A server that disconnects closes all connections right after its last view, and tells the provider nothing
 // of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
 // process may stand still.
-bool clients::await_closing() {
+bool clients::await_closing(bool may_fail) {
+  bool is_closed = false;
   if (of_.life().is_leaving() || of_.has_failed()) {
     of_.applied.wait(of_.ask(&views::last));
     for (int step = 0; step < 1500 && !of_.life().is_at_rest(); ++step) os::sleep(20ms);
     const server_life life = of_.life();
     for (int step = 0; step < 100; ++step) os::sleep(20ms);
-    if (life.is_leaving() && life.is_at_rest()) return true;
+    is_closed = life.is_leaving() && life.is_at_rest();
   }
+  if (is_closed && may_fail) return true;
   of_.host.log(log_level::error,
                "a client's change may be committed at the other servers, and this server cannot find out. It "
                "ends, since it could only tell that client to run the change again. Start it again");
-  if (!of_.has_failed() || of_.life().must_restart()) os::end_for_restart();  // nothing is wrong with it
+  if (is_closed || !of_.has_failed() || of_.life().must_restart())
+    os::end_for_restart();  // no person is needed
   return false;
 }
 
@@ -277,7 +280,10 @@ void clients::release(abi::handle& handle) {
 abi::status clients::replay(const abi::handle& handle, void* applier) {
   const auto one = of_.running.find(handle.transaction);
   if (!one) return abi::transaction_failed;
-  const auto in_doubt = [&] { return await_closing() ? abi::transaction_failed : abi::node_failed; };
+  // After a failed replay the server drops the parts, and would later pass over a last one that has passed.
+  const auto in_doubt = [&] {
+    return await_closing(!one->has_parts) ? abi::transaction_failed : abi::node_failed;
+  };
   const fate end = one->wait(false, of_.duty);
   if (end == fate::lost) return in_doubt();
   if (end != fate::passed) {  // of this the server tells nobody

@@ -52,7 +52,8 @@ class clients {
   [[nodiscard]] bool begin_creation(position_t at, const std::atomic<bool>* is_aborted);
   /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
-  [[nodiscard]] bool await_closing();
+  /// Unless the call `may_fail`, the process ends in the first case, too.
+  [[nodiscard]] bool await_closing(bool may_fail = true);
 
   node& of_;
   // Transactions of a source that have ended with an unknown fate, and how many of them are applied or void
