@@ -48,5 +48,10 @@ if(TARGET hauberk_wsrep)
     "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
   add_test(NAME simulator.provider_durable COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
+  # Rare sequences: a damaged keeper in a change to it alone; a stop while a last fragment waits for its turn.
+  foreach(seed 1829269629 1829460119)
+    add_test(NAME simulator.provider_seed_${seed} COMMAND hauberk_provider_sim --durable --seed ${seed})
+    set_tests_properties(simulator.provider_seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
+  endforeach()
   set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 endif()
