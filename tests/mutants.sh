@@ -89,6 +89,7 @@ scenarios_of() {
 }
 mapfile -t durable < <(scenarios_of durable)
 mapfile -t segments < <(scenarios_of segments)
+mapfile -t read_leases < <(scenarios_of read_leases)
 names=("$@")
 [ ${#names[@]} -gt 0 ] || mapfile -t names < <("$sim" --mutants | cut -d' ' -f1)
 # Neighbours in the list cost about the same, so they go to different shares.
@@ -142,6 +143,12 @@ for name in "${names[@]}"; do
     look "$sim" --segments --mutant "$name" --from 1 --seeds 30 ||
       look env HAUBERK_MUTANT="$name" "$unit" ||
       look "$directed" --mutant "$name" --seeds 5 "${segments[@]}" || unnoticed+=("$name")
+  elif [[ $name == read_lease_* ]]; then
+    look "$sim" --leases --mutant "$name" --from 1 --seeds 40 --jobs 2 ||
+      look "$sim" --leases --durable --mutant "$name" --from 1 --seeds 100 --jobs 2 ||
+      look env HAUBERK_MUTANT="$name" "$unit" ||
+      look "$directed" --mutant "$name" --seeds "$timings" "${read_leases[@]}" ||
+      look "$sim" --leases --mutant "$name" --from 41 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
   elif [[ $name == durable_* ]]; then
     look "$sim" --durable --mutant "$name" --from 1 --seeds 200 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$unit" || look "$directed" --mutant "$name" --seeds "$timings" "${durable[@]}" ||

@@ -164,6 +164,8 @@ shares() {  # NAME N COMMAND: N steps, whose commands get 1/N, 2/N and so on
 step simulator-memory "seeds hauberk_sim --wire --jobs $(nproc)"
 step simulator-durable "seeds hauberk_sim --wire --jobs $(nproc) --durable"
 step simulator-segments "seeds hauberk_sim --wire --jobs $(nproc) --segments"
+step simulator-leases "seeds hauberk_sim --wire --jobs $(nproc) --leases"
+step simulator-durable-leases "seeds hauberk_sim --wire --jobs $(nproc) --leases --durable"
 step simulator-provider "seeds hauberk_provider_sim --jobs $(nproc); seeds hauberk_provider_sim --jobs $(nproc) --durable"
 shares mutants 4 "tests/mutants.sh --share"
 step model "need spin; tests/model/check.sh"

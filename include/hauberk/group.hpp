@@ -135,8 +135,9 @@ class HAUBERK_API group {
   /// Waits until every accepted broadcast is ordered, then leaves. After `timeout` it gives up, and this node
   /// is out as if it had crashed. The farewell comes through `receive`. Errors: timed_out, closed.
   result<void> leave(std::chrono::milliseconds timeout = std::chrono::seconds(10));
-  /// Returns a position that covers everything committed anywhere before this call. A quorum confirms it.
-  /// Apply all events up to it, then read: the read is linearizable. Errors: not_primary, timed_out, closed.
+  /// Returns a position that covers everything committed anywhere before this call. A quorum confirms it, or
+  /// a lease (`gcs.read_lease`). Apply all events up to it, then read: the read is linearizable. Errors:
+  /// not_primary, timed_out, closed.
   result<position_t> fence(std::chrono::milliseconds timeout = std::chrono::seconds(10));
 
   /// Opens a stream of bytes to the member called `member`. Its application gets the other end as an event,

@@ -114,7 +114,9 @@ void core::carry_out(replica::persist& one) {
   } else {
     strand_.replica->handle_recorded(strand_.now, one.number);
   }
-  if (is_done) strand_.replica->flush(strand_.now);
+  if (!is_done) return;
+  strand_.replica->flush(strand_.now);
+  fences_.publish_lease();
 }
 
 // Where it cannot be written this member must not go on: the others would count on a record that is not there

@@ -231,6 +231,7 @@ snapshot engine::counted() const {
   made.broadcast_messages = broadcasts.messages;
   made.broadcast_bytes = broadcasts.bytes;
   made.in_flight_bytes = submissions_.in_flight_bytes();
+  made.fences_at_once = fences_.answered_by_lease();
   made.group.primary = is_primary();
   const net::turned_away away = strand_.transport->turned_away();
   made.refused_by[static_cast<std::size_t>(tls::check::crowded)] += away.crowded;

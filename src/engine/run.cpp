@@ -175,7 +175,9 @@ void core::handle(link_messages& one) {
       if (settings_.is_guest) copies_.hear(*process, *said);
       if (auto* asks = std::get_if<replica::join>(&said->what)) note_address(*asks);
       // By a clock that was read after the question a lease tells whether it still lasts.
-      if (std::holds_alternative<replica::fence_request>(said->what)) strand_.now = net::transport::now();
+      if (std::holds_alternative<replica::fence_request>(said->what) ||
+          std::holds_alternative<replica::lease_request>(said->what))
+        strand_.now = net::transport::now();
       strand_.replica->handle_message(strand_.now, *process, *said);
     }
   }

@@ -38,7 +38,9 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       heartbeats_(my_, out_, my_.peers, flow_, lag_, pledges_, forwarding_),
       roll_call_(my_, heartbeats_),
       relaying_(my_, out_, my_.peers, outbox_),
-      fences_(my_, out_, heartbeats_, pledges_),
+      grants_(my_, out_, my_.holders, heartbeats_, pledges_),
+      read_lease_(my_, out_, flow_, lag_),
+      fences_(my_, out_, heartbeats_, pledges_, read_lease_),
       election_(my_, out_, recorder_, pledges_, seed),
       matching_(my_, out_, log_),
       followers_(my_, out_),
@@ -197,6 +199,7 @@ void core::advance(time_point now) {
   if (now <= my_.now) return;  // one reading of the clock serves a whole batch of inputs
   my_.now = now;
   pledges_.date();
+  grants_.expire();
   flow_.begin_moment();
   if (my_.is_gone() || my_.is_idle()) return;
   judge_primacy();
@@ -240,6 +243,7 @@ void core::flush() {
   }
   relaying_.pump();
   if (my_.is_leader()) spread_.send_receipts();
+  if (my_.is_leader()) grants_.consider(membership_.is_draining() || placement_.is_handing_over());
   ordering_.pump();
   carry_out(fetching_.consider());
   serving_.pump();
@@ -247,6 +251,8 @@ void core::flush() {
   announce_stored();
   lag_.measure(outbox_.in_flight() != 0 || is_throttled(), outbox_.first_uncommitted());
   if (flow_.measure(lag_.paced_by())) heartbeats_.beat_soon();
+  read_lease_.consider();
+  pledges_.fit_to_lines(read_lease_.is_wanted());
   fences_.ask_leader();
   heartbeats_.beat_what_is_due();
   fences_.answer_rounds();
@@ -308,7 +314,8 @@ bool core::is_throttled() const {
 time_point core::next_deadline() const {
   if (my_.is_gone() || my_.is_idle()) return base::never;
   time_point next = std::min({heartbeats_.next_turn(), joining_.next_deadline(), election_.next_deadline(),
-                              primacy_.next_deadline(), batching_.next_deadline()});
+                              primacy_.next_deadline(), batching_.next_deadline(), grants_.next_deadline(),
+                              my_.is_frozen() ? base::never : read_lease_.next_deadline()});
   if (my_.progress.held() < my_.log.end()) {
     next = std::min(next, fetching_.next_deadline());
     const time_point gate = commits_.hold_gate(my_.progress.held() + 1);
@@ -356,6 +363,8 @@ status core::current() const {
   s.steps_back = lag_.steps_back();
   s.backlog_bytes = my_.progress.backlog_bytes();
   s.is_batching = batching_.next_deadline() != base::never;
+  s.has_lease = my_.now < read_lease_.until();
+  if (my_.is_leader()) s.lease_holders = my_.holders.seats.size();
   s.elections = elections_won_;
   s.refused_messages = out_.refused();
   s.fetches = fetching_.asked();

@@ -22,6 +22,7 @@
 #include "replica/leadership/election.hpp"
 #include "replica/leadership/fences.hpp"
 #include "replica/leadership/followers.hpp"
+#include "replica/leadership/grants.hpp"
 #include "replica/leadership/matching.hpp"
 #include "replica/leadership/placement.hpp"
 #include "replica/leadership/pledges.hpp"
@@ -76,7 +77,12 @@ class core {
   result<void> force_half();
   void fence(std::uint64_t id) {
     batching_.note_active();
+    read_lease_.note_fences(1);
     fences_.ask(id);
+  }
+  void note_leased_fences(std::uint64_t count) {
+    if (my_.is_follower()) batching_.note_active();
+    read_lease_.note_fences(count);
   }
   void renew_fence_lease() { fences_.renew_lease(); }
   void ask(std::uint64_t id, change what) { requests_.ask(id, std::move(what)); }
@@ -121,7 +127,7 @@ class core {
   [[nodiscard]] std::vector<member_status> member_statuses() const;
   [[nodiscard]] std::string standing_warning() const { return out_.standing_warning(); }
   [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
-  [[nodiscard]] fence_lease lease_on_fences() const { return pledges_.lease(); }
+  [[nodiscard]] fence_lease lease_on_fences() const { return fences_.lease(); }
   [[nodiscard]] view_ptr current_view() const { return my_.views.committed; }
   [[nodiscard]] view_ptr newest_view() const { return my_.views.newest; }
   void check() const;
@@ -144,6 +150,7 @@ class core {
   void take(peer& from, const beat& m, bool is_relayed);
   void take(const peer& from, const data& m, bool is_relayed);
   void take(peer& from, const resume& m, bool is_relayed);
+  void take(const peer& from, const order& m);
   void take(const peer& from, const held& m);
   void take(const peer& from, const vote_request& m);
   void take(peer& from, const epoch_start& m);
@@ -204,6 +211,8 @@ class core {
   heartbeats heartbeats_;
   roll_call roll_call_;
   relaying relaying_;
+  grants grants_;
+  read_lease read_lease_;
   fences fences_;
 
   // Epochs and the log.

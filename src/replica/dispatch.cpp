@@ -54,10 +54,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const beat& m) { take(from, m, is_relayed); },
                  [&](const data& m) { take(from, m, is_relayed); },
                  [&](const resume& m) { take(from, m, is_relayed); },
-                 [&](const order& m) {
-                   if (const auto upto = ordering_.handle(from, m)) commits_.note_ordered(from, *upto);
-                   carry_out(seats_.consider_earlier_admission());
-                 },
+                 [&](const order& m) { take(from, m); },
                  [&](const held& m) { take(from, m); },
                  [&](const fetch& m) { serving_.handle(from, m); },
                  [&](const fetched& m) { fetching_.handle(from, m); },
@@ -71,9 +68,15 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const removed& m) { carry_out(seats_.handle(from, m)); },
                  [&](const fence_request& m) {
                    if (my_.is_leader()) batching_.note_active(from);
+                   read_lease_.note_fences(1);
                    fences_.handle(from, m);
                  },
                  [&](const fence_answer& m) { fences_.handle(from, m); },
+                 [&](const lease_request& m) {
+                   if (my_.is_leader()) batching_.note_active(from);
+                   grants_.handle(from, m);
+                 },
+                 [&](const lease_grant& m) { read_lease_.handle(from, m); },
                  [&](const claim& m) { claims_.handle(from, m); },
                  [&](const promise& m) { reforming_.handle(from, m); },
                  [&](const change_request& m) { requests_.handle(from, m); },
@@ -124,6 +127,13 @@ void core::take(peer& from, const resume& m, bool is_relayed) {
   if (from.process == my_.leader() && m.of == my_.self) relaying_.take_receipt(m);
   spread_.handle(from, m, is_relayed);
   if (my_.is_leader() && !yields_to(from, m.epoch)) followers_.handle(from, m);
+}
+
+void core::take(const peer& from, const order& m) {
+  const position_t end = my_.log.end();
+  if (const auto upto = ordering_.handle(from, m)) commits_.note_ordered(from, *upto);
+  grants_.handle(m, end);
+  carry_out(seats_.consider_earlier_admission());
 }
 
 void core::take(const peer& from, const held& m) {

@@ -60,6 +60,7 @@ struct order {
   epoch_t previous_epoch = 0;
   epoch_t entry_epoch = 0;
   std::vector<order_item> items;
+  std::vector<seat_id> holders{};  ///< of read leases, as this is sent
 
   bool operator==(const order&) const = default;
 };
@@ -111,6 +112,7 @@ struct beat {
   subscription subscribes{};
   member_delays delays{};
   std::uint64_t takes_bytes = 0;  ///< the sender refuses larger payloads; 0 = it takes all
+  std::uint32_t pledge_us = 0;    ///< how long `asks_pledge` shall last, if that is longer than usual
 
   bool operator==(const beat&) const = default;
 };
@@ -292,6 +294,26 @@ struct fence_answer {
   bool operator==(const fence_answer&) const = default;
 };
 
+/// A member asks the leader of `epoch` for a read lease, or gives it back (leases.md).
+struct lease_request {
+  static constexpr std::uint32_t protocol = 5;  ///< the first version that knows it
+  epoch_t epoch = 0;
+  std::uint64_t stamp = 0;      ///< the sender's clock; it rises with each request
+  std::uint32_t pledge_us = 0;  ///< how long pledges have to be for its line; 0 = it gives the lease back
+
+  bool operator==(const lease_request&) const = default;
+};
+/// For `span_us`, nothing behind `floor` is released before the receiver has said that it holds it.
+struct lease_grant {
+  epoch_t epoch = 0;
+  std::uint64_t stamp = 0;  ///< of the request
+  position_t floor = 0;
+  std::uint32_t span_us = 0;        ///< 0 = give it back
+  std::uint32_t round_trip_us = 0;  ///< from the leader to a quorum
+
+  bool operator==(const lease_grant&) const = default;
+};
+
 /// Give the member `seat` another weight; 0 makes it an observer.
 struct weight_change {
   seat_id seat;
@@ -385,10 +407,10 @@ struct synced {
   bool operator==(const synced&) const = default;
 };
 
-using body =
-    std::variant<data, order, held, beat, resume, vote_request, vote, epoch_start, fetch, fetched, join,
-                 join_refused, leave, removed, handover, fence_request, fence_answer, claim, promise,
-                 change_request, change_answer, evict_notice, evict_consent, policy_proof, synced>;
+using body = std::variant<data, order, held, beat, resume, vote_request, vote, epoch_start, fetch, fetched,
+                          join, join_refused, leave, removed, handover, fence_request, fence_answer, claim,
+                          promise, change_request, change_answer, evict_notice, evict_consent, policy_proof,
+                          synced, lease_request, lease_grant>;
 
 /// Where a message comes from and goes to that travels over a third member, because the direct link between
 /// the two is broken (PROTOCOL 13). One hop only: the middle passes on what it got from the origin itself.

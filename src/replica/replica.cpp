@@ -50,6 +50,7 @@ void replica::renew_fence_lease(time_point now) {
   core_->advance(now);
   core_->renew_fence_lease();
 }
+void replica::note_leased_fences(std::uint64_t count) { core_->note_leased_fences(count); }
 void replica::tune(time_point now, const settings& how) {
   core_->advance(now);
   core_->tune(how);

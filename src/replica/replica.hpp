@@ -40,6 +40,9 @@ enum class flow_policy : std::uint8_t {
 
 inline constexpr std::array<std::string_view, 3> flow_policy_names{"throttle", "demote", "evict"};
 
+/// Whether a member asks for a read lease (leases.md).
+enum class lease_policy : std::uint8_t { off, automatic, on };
+
 struct settings {
   base::duration keepalive_period = std::chrono::milliseconds(100);
   base::duration suspect_timeout = std::chrono::seconds(1);  ///< the same at all members: leases rest on it
@@ -58,6 +61,7 @@ struct settings {
   std::uint64_t credit_bytes = 8U << 20U;  ///< bulk given to one link and not yet written
   base::duration batch_delay{};  ///< how long messages that nobody waits for may gather; 0 = not at all
   flow_policy policy = flow_policy::throttle;
+  lease_policy read_lease = lease_policy::off;
   std::uint64_t backlog_bytes_max = 64U << 20U;      ///< committed and not yet taken by the application
   std::uint64_t backlog_entries_max = 0;             ///< the same in entries; 0 = any
   base::duration lag_max = std::chrono::seconds(3);  ///< of the application, before it lags; 0 = any
@@ -259,8 +263,10 @@ struct status {
   uuid waits_for;             ///< … or, when not nil, this member's application is too far behind
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application
   member_delays delays{};
-  bool steps_back = false;   ///< it lags, and another member that takes clients does not
-  bool is_batching = false;  ///< messages gather for a follower, or for the own application
+  bool steps_back = false;        ///< it lags, and another member that takes clients does not
+  bool is_batching = false;       ///< messages gather for a follower, or for the own application
+  bool has_lease = false;         ///< a read lease, with which it answers fences by itself
+  std::size_t lease_holders = 0;  ///< at the leader: for whom the commits wait
   std::uint64_t elections = 0, refused_messages = 0, fetches = 0;
   std::uint64_t forwarded_bytes = 0;  ///< of payloads, counted for each receiver
   std::uint64_t pool_bytes = 0;       ///< of `window_bytes`, what is not in the log
@@ -299,6 +305,7 @@ struct fence_lease {
   time_point until{};
   time_point renew_from{};  ///< ask for the next one from then on, if there are fences
   position_t at = 0;        ///< the answer; 0 = something is still to be committed: ask `fence`
+  position_t covers = 0;    ///< the answer that `fence` would wait for
 };
 
 class core;
@@ -337,6 +344,8 @@ class replica {
   void fence(time_point now, std::uint64_t id);
   /// Call it while fences are answered by `lease_on_fences`.
   void renew_fence_lease(time_point now);
+  /// So many more were answered by `lease_on_fences`.
+  void note_leased_fences(std::uint64_t count);
   /// Ask for a view that makes this change: a change event with this id, which must be a new one, once it is
   /// committed or refused.
   void ask(time_point now, std::uint64_t id, change what);

@@ -57,6 +57,7 @@ void core::cut(position_t upto) {
 void core::forget_epoch() {
   election_.forget_epoch();
   pledges_.forget_epoch();
+  read_lease_.forget_epoch();
   fences_.forget_epoch();
   roll_call_.forget();
   requests_.forget_epoch();
@@ -114,6 +115,7 @@ void core::lead() {
   recorder_.keep_epoch(my_.log.end() + 1);
   election_.stop_standing();
   placement_.begin_leading();
+  grants_.begin_leading();
   fetching_.forget_donor();
   spread_.close_holes();
   log_.append_noop(my_.epoch(), election_.dead());

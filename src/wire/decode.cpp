@@ -98,6 +98,7 @@ replica::order take(taker& with, const Order& from) {
   made.first = from.first();
   made.previous_epoch = from.previous_epoch();
   made.entry_epoch = from.entry_epoch();
+  made.holders = with.seats("the number of holders of leases", from.holders(), limits::members_max);
   const int runs = from.run_sender_size();
   if (from.run_first_size() != runs || from.run_count_size() != runs) {
     with.fail("the columns of an order have one length, got " + std::to_string(runs) + ", " +
@@ -160,7 +161,8 @@ replica::beat take(taker& with, const Beat& from) {
                      [&](const std::string& one) { return with.id(one); }),
            from.is_resting()},
           from.has_delays() ? take(with, from.delays()) : replica::member_delays{.takes_no_clients = true},
-          from.takes_bytes()};
+          from.takes_bytes(),
+          from.pledge_us()};
 }
 
 replica::fetch take(taker&, const Fetch& from) {
@@ -373,6 +375,14 @@ std::optional<replica::body> take_body(taker& with, const Frame& head, const bas
       return take(with, head.claim());
     case Frame::kPromiseFieldNumber:
       return take(with, head.promise());
+    case Frame::kLeaseRequestFieldNumber:
+      return replica::lease_request{head.lease_request().epoch(), head.lease_request().stamp(),
+                                    head.lease_request().pledge_us()};
+    case Frame::kLeaseGrantFieldNumber: {
+      const auto& from = head.lease_grant();
+      return replica::lease_grant{from.epoch(), from.stamp(), from.floor(), from.span_us(),
+                                  from.round_trip_us()};
+    }
     case Frame::kFenceRequestFieldNumber:
       return replica::fence_request{head.fence_request().id()};
     case Frame::kFenceAnswerFieldNumber:

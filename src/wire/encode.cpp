@@ -64,6 +64,7 @@ void put(Frame& frame, const replica::order& what) {
   into.set_first(what.first);
   into.set_previous_epoch(what.previous_epoch);
   into.set_entry_epoch(what.entry_epoch);
+  for (const base::seat_id& one : what.holders) put(into.add_holders(), one);
   thread_local std::vector<const base::seat_id*> senders;
   senders.clear();
   std::uint32_t at = 0;
@@ -115,6 +116,7 @@ void put(Frame& frame, const replica::beat& what) {
   into.set_is_disk_slow(what.is_disk_slow);
   into.set_asks_pledge(what.asks_pledge);
   into.set_pledged(what.pledged);
+  into.set_pledge_us(what.pledge_us);
   put(into.mutable_forwarder(), what.subscribes.forwarder);
   for (const uuid& one : what.subscribes.wants) put(into.add_wants(), one);
   into.set_is_resting(what.subscribes.is_resting);
@@ -283,6 +285,22 @@ void put(Frame& frame, const replica::promise& what) {
     put(made.mutable_process(), one.process);
     made.set_version(one.version);
   }
+}
+
+void put(Frame& frame, const replica::lease_request& what) {
+  auto& into = *frame.mutable_lease_request();
+  into.set_epoch(what.epoch);
+  into.set_stamp(what.stamp);
+  into.set_pledge_us(what.pledge_us);
+}
+
+void put(Frame& frame, const replica::lease_grant& what) {
+  auto& into = *frame.mutable_lease_grant();
+  into.set_epoch(what.epoch);
+  into.set_stamp(what.stamp);
+  into.set_floor(what.floor);
+  into.set_span_us(what.span_us);
+  into.set_round_trip_us(what.round_trip_us);
 }
 
 void put(Frame& frame, const replica::fence_request& what) { frame.mutable_fence_request()->set_id(what.id); }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks hauberk.pml and durable.pml with spin: no violation in the true models, a violation for every seeded bug.
+# Checks the models of this folder with spin: no violation in the true models, a violation for every seeded bug.
 # One core; no run may take more than 20 minutes or 7.5 GiB.
 #   tests/model/check.sh [PATTERN]     only what has PATTERN in its name
 #   HAUBERK_MODEL_DIR   where to build (default: a temporary folder); a trail of what was found stays there
@@ -138,6 +138,16 @@ finds OFF_CLAIM 10000 "${two[@]}" -DSWITCHES=2
 finds ENDING_BY_QUORUM 10000 "${two[@]}" -DSWITCHES=2
 order=(-DT_REVERSE)  # the usual order of steps comes to this one only after millions of states
 finds KEEPERS_OF_MARK 10000 "${switching_on[@]}" -DERAS=3 -DMESSAGES=0 -DCHANGES=1
+
+model=leases.pml prefix=read-lease- order=()
+time=(-DTICKS=3 -DENTRIES=1 -DREQUESTS=2)
+orders=(-DTICKS=2 -DENTRIES=2 -DREQUESTS=1)
+
+holds time "${time[@]}"
+holds orders "${orders[@]}"
+holds requests -DTICKS=0 -DENTRIES=2 -DREQUESTS=3
+for bug in FOLLOWER_ALONE OLD_ORDER NO_FLOOR SAID_FIRST; do finds $bug 10000 "${orders[@]}"; done
+for bug in BEYOND_PLEDGE FROM_ARRIVAL NO_RECALL NO_ABSTAINING FORGOTTEN LATE_GRANT; do finds $bug 10000 "${time[@]}"; done
 
 [ $count -gt 0 ] || { echo "model: nothing is called '$pattern'"; exit 1; }
 echo "model: $count checks in $((SECONDS - began)) s"

@@ -318,6 +318,22 @@
   M(durable_empty_keeper, "names a file as keeper that cannot claim yet")                                   \
   M(durable_backed_without_data, "an arbitrator stays backed when all members with data are gone")          \
   M(durable_force_unnoticed, "a member without a quorum does not know that it was overruled")               \
+  /* read leases */                                                                                         \
+  M(read_lease_commit_unwaited, "commits what a holder lacks")                                              \
+  M(read_lease_stored_unwaited, "stores what a holder lacks")                                               \
+  M(read_lease_follower_alone, "only the leader waits for the holders")                                     \
+  M(read_lease_old_order, "takes the holders from an order that came late")                                 \
+  M(read_lease_no_floor, "a new lease covers only what the holder has")                                     \
+  M(read_lease_covers_released, "a holder answers with what it has released")                               \
+  M(read_lease_beyond_pledge, "a grant outlasts the pledges")                                               \
+  M(read_lease_short_pledge, "gives the usual pledge, whatever it was asked for")                           \
+  M(read_lease_from_arrival, "a holder counts from when the grant came")                                    \
+  M(read_lease_view_unrecalled, "proposes a view while a lease runs")                                       \
+  M(read_lease_heir_unrecalled, "hands over while a lease runs")                                            \
+  M(read_lease_no_abstaining, "a leader that has stepped down elects while its grants run")                 \
+  M(read_lease_late_grant, "a grant revives a lease that was given back")                                   \
+  M(read_lease_older_member, "grants leases in a group with an older member")                               \
+  M(read_lease_slow_stays, "renews the lease of a holder that stalls the commits")                          \
   /* segments */                                                                                            \
   M(segment_sent_to_all, "a sender also serves members that have a forwarder")                              \
   M(segment_not_passed_on, "a forwarder passes nothing on")                                                 \

@@ -19,7 +19,9 @@ add_test(NAME simulator.durable COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 2))")
 add_test(NAME simulator.segments COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --segments --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
-set_tests_properties(simulator.durable simulator.segments PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
+add_test(NAME simulator.leases COMMAND sh -c
+  "$<TARGET_FILE:hauberk_sim> --leases --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300} && exec $<TARGET_FILE:hauberk_sim> --leases --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300}")
+set_tests_properties(simulator.durable simulator.segments simulator.leases PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 add_executable(hauberk_directed ${directed})
 target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
 hauberk_unite(hauberk_directed)

@@ -58,6 +58,7 @@ struct teller {
     for (const auto& each : m.items) {
       text += " [" + std::visit([](const auto& item) { return words(item); }, each) + "]";
     }
+    for (const seat_id& each : m.holders) text += " holder " + base::to_string(each);
     return text;
   }
   std::string operator()(const replica::held& m) const {
@@ -153,6 +154,14 @@ struct teller {
     static constexpr const char* states[] = {"pending", "proved", "cannot"};
     return std::string(states[static_cast<std::size_t>(m.state)]) + " what is prepared in " +
            to_string(m.prepared_in) + (m.text.empty() ? "" : ": " + m.text);
+  }
+  std::string operator()(const replica::lease_request& m) const {
+    return (m.pledge_us == 0 ? "lease back e" : "lease? e") + to_string(m.epoch) + " stamp " +
+           to_string(m.stamp);
+  }
+  std::string operator()(const replica::lease_grant& m) const {
+    return "lease e" + to_string(m.epoch) + " stamp " + to_string(m.stamp) + " floor " + to_string(m.floor) +
+           " for " + to_string(m.span_us) + " us";
   }
   std::string operator()(const replica::fence_request& m) const { return "fence? " + to_string(m.id); }
   std::string operator()(const replica::fence_answer& m) const {

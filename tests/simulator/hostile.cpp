@@ -124,6 +124,10 @@ message_ptr hostile_voice::change_numbers(const replica::envelope& what) {
     if (chance_.percent(30)) proof->state = replica::proof::proved;
   } else if (auto* file = std::get_if<replica::synced>(&made.what)) {
     change(file->upto, file->stored);
+  } else if (auto* request = std::get_if<replica::lease_request>(&made.what)) {
+    change(request->epoch, request->stamp, request->pledge_us);
+  } else if (auto* grant = std::get_if<replica::lease_grant>(&made.what)) {
+    change(grant->epoch, grant->stamp, grant->floor, grant->span_us, grant->round_trip_us);
   } else if (auto* fence = std::get_if<replica::fence_answer>(&made.what)) {
     change(fence->id, fence->epoch, fence->position);
   }

@@ -70,6 +70,7 @@ void machine::start(const start_mode& how) {
   me.needs_copy = needs_copy_ = how.needs_copy;
   me.has_unplaced_state = how.has_unplaced_state;
   me.speaks.max = how.protocol_max;
+  read_lease_ = how.read_lease;
   me.catches_up = around_.has_files;
   if (how.copied_in) (void)file_.note_copy(how.copied_in.get());
   if (how.has_state_file) me.past = file_;
@@ -116,6 +117,7 @@ replica::settings machine::settings() const {
   replica::settings made = around_.settings;
   made.segment = around_.wires.segment_of(index_).value_or(0);
   if (chunk_bytes_ != 0) made.chunk_bytes = chunk_bytes_;
+  made.read_lease = read_lease_.value_or(made.read_lease);
   const duration usual = made.suspect_timeout;
   for (const std::string& policy : protection_.texts()) {
     made.suspect_timeout = std::min(made.suspect_timeout, suspect_timeout_of(policy, usual));
@@ -249,6 +251,7 @@ void machine::fence() {
     around_.record.handle_event(*process_->who, replica::fence_event{id, lease.at});
     if (application_) application_(replica::fence_event{id, lease.at});
     around_.seen.reach(state::fence_leased);
+    process_->core.note_leased_fences(1);
     if (now >= lease.renew_from) process_->core.renew_fence_lease(now);
   } else {
     process_->core.fence(now, id);
@@ -355,6 +358,7 @@ void machine::finish_step(time_point now) {
   show_moments(status);
   around_.record.handle_views(*process_->who, process_->core, status);
   around_.record.handle_step(*process_->who, status, process_->core.newest_view());
+  if (around_.after_step) around_.after_step();
   if (farewell_) {
     end_process(false);
     return;

@@ -44,6 +44,7 @@ struct surroundings {
   bool has_files = true;  ///< of their history
   disks keeping = {};
   std::function<void(machine_index, moment)> watch = {};
+  std::function<void()> after_step = {};
 };
 
 /// How a process starts.
@@ -55,10 +56,11 @@ struct start_mode {
   std::uint8_t weight = 1;
   bool is_arbitrator = false;
   std::uint32_t protocol_max = 1;
-  std::optional<replica::group_policy> policy = {};     ///< the operator has configured it
-  const machine* copy_of = nullptr;                     ///< with the name and the state file of that one
-  bool needs_copy = false, has_unplaced_state = false;  ///< see `replica::identity`
-  bool replays = false;                                 ///< with `needs_copy`: see `history_replay`
+  std::optional<replica::lease_policy> read_lease = {};  ///< nothing = as the settings of all say
+  std::optional<replica::group_policy> policy = {};      ///< the operator has configured it
+  const machine* copy_of = nullptr;                      ///< with the name and the state file of that one
+  bool needs_copy = false, has_unplaced_state = false;   ///< see `replica::identity`
+  bool replays = false;                                  ///< with `needs_copy`: see `history_replay`
   replica::view_ptr copied_in{};  ///< the donor's, if the state is a copy that has just come
   std::string card{};             ///< empty: one that the oracles know
   /// Gets each event, too. It must not call the machine back at once.
@@ -148,6 +150,11 @@ class machine {
     finish_step(local());
   }
   void fence();
+  /// What a fence would be answered with now, if that needs no message.
+  [[nodiscard]] std::optional<position_t> leased_upto() const {
+    const replica::fence_lease lease = process_->core.lease_on_fences();
+    return local() < lease.until ? std::optional(lease.covers) : std::nullopt;
+  }
   /// Null when this member is primary from now on; else why it was refused.
   [[nodiscard]] std::optional<errc> force(bool only_half = false);
   void ask(const replica::change& what);
@@ -250,7 +257,8 @@ class machine {
   bool needs_copy_ = false;                   // of its process
   std::optional<recovered_position> sought_;  // behind which nobody had anything
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by
-  std::uint32_t chunk_bytes_ = 0;             // 0 = as all began
+  std::optional<replica::lease_policy> read_lease_;
+  std::uint32_t chunk_bytes_ = 0;  // 0 = as all began
   std::unique_ptr<process> process_;
   std::uint64_t generation_ = 0;
   replica::view_ptr decided_;           // by the state file that its process began with

@@ -33,7 +33,7 @@ using namespace hauberk::simulator;
 struct command {
   std::uint64_t from = 1, seeds = 1, seconds = 60, jobs = 1;
   bool is_single = false, is_traced = false, is_minimised = false, is_left_large = false, is_list = false;
-  bool is_wired = false, is_durable = false, is_long = false, has_segments = false;
+  bool is_wired = false, is_durable = false, is_long = false, has_segments = false, has_leases = false;
   selection chosen;
 };
 
@@ -55,6 +55,7 @@ bool set_flag(const std::string& word, command& made) {
                : word == "--wire"        ? &made.is_wired
                : word == "--durable"     ? &made.is_durable
                : word == "--segments"    ? &made.has_segments
+               : word == "--leases"      ? &made.has_leases
                : word == "--long"        ? &made.is_long
                                          : nullptr;
   if (flag != nullptr) *flag = true;
@@ -98,7 +99,8 @@ std::string same_options;  // that every replay needs, too
 
 std::string switches_of(const command& how) {
   return std::string(how.is_wired ? " --wire" : "") + (how.is_durable ? " --durable" : "") +
-         (how.has_segments ? " --segments" : "") + (how.is_long ? " --long" : "");
+         (how.has_segments ? " --segments" : "") + (how.has_leases ? " --leases" : "") +
+         (how.is_long ? " --long" : "");
 }
 
 void handle_abort(int signal) {
@@ -167,6 +169,7 @@ run_options options_of(const command& how) {
   options.is_wired = how.is_wired;
   options.is_durable = how.is_durable;
   options.has_segments = how.has_segments;
+  options.has_leases = how.has_leases;
   options.is_long = how.is_long;
   return options;
 }
@@ -222,6 +225,7 @@ int main(int count, char** words) {
         "       with --wire every frame goes through the codec\n"
         "       with --durable the group has pc.durable=yes, and any number of its machines may die\n"
         "       with --segments its machines are in two or three segments\n"
+        "       with --leases its members read much, and ask for read leases\n"
         "       with --long none of these runs is dense and short\n");
     return 2;
   }
@@ -246,9 +250,10 @@ int main(int count, char** words) {
   for (auto& each : threads) each.join();
   all.print(std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
   // A bug may well keep it from some, and so does a short run.
-  const std::string missed = has_mutant() || how->has_segments || how->seconds < command().seconds
-                                 ? ""
-                                 : all.missed(how->is_durable);
+  const std::string missed =
+      has_mutant() || how->has_segments || how->has_leases || how->seconds < command().seconds
+          ? ""
+          : all.missed(how->is_durable);
   if (!missed.empty())
     std::printf(
         "so many seeds always reach these states, and these did not: %s: look for what is not tested "

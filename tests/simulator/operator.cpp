@@ -31,6 +31,7 @@ void operator_in_charge::found() {
   started_[0] = true;
   start_mode first;
   first.is_bootstrap = true;
+  if (drawn_.has_leases) choose_lease(first, chance_of(0));
   group_.at(0).start(first);
   for (machine_index i = 1; i < drawn_.founders; ++i) bring_back(i, chance_of(i).below(drawn_.paced(1s)));
 }
@@ -102,6 +103,12 @@ recovered_position operator_in_charge::choose_recovered(machine_index which, bas
   return durable;
 }
 
+void operator_in_charge::choose_lease(start_mode& how, base::random chance) const {
+  constexpr std::uint32_t with_leases = replica::lease_request::protocol;
+  how.protocol_max = drawn_.is_upgrading && chance.percent(15) ? with_leases - 1 : with_leases;
+  how.read_lease = static_cast<replica::lease_policy>(std::min<std::uint64_t>(chance.below(5), 2));
+}
+
 void operator_in_charge::start(machine_index which) {
   if (group_.at(which).is_running() || abandoned_[which]) return;
   base::random chance = chance_of(which);
@@ -111,6 +118,7 @@ void operator_in_charge::start(machine_index which) {
   how.is_arbitrator = drawn_.arbitrator == which;
   // Upgraded, or back to the version before, whenever it is started again.
   how.protocol_max = drawn_.is_upgrading && chance.percent(50) ? 2 : 1;
+  if (drawn_.has_leases) choose_lease(how, base::random(chance.next()));
   how.recovered = choose_recovered(which, chance);
   if (drawn_.has(fault::propose) && chance.percent(50)) {
     const replica::group_policy newest = newest_policy();

@@ -34,6 +34,7 @@ class operator_in_charge {
   [[nodiscard]] bool is_abandoned(machine_index which) const { return abandoned_[which]; }
 
  private:
+  void choose_lease(start_mode& how, base::random chance) const;
   [[nodiscard]] recovered_position choose_saved(machine_index which, base::random& chance);
   [[nodiscard]] bool is_last_with_data(machine_index which);
   void lift_bans();

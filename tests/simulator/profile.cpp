@@ -245,8 +245,11 @@ void make_segments(profile& drawn, base::random chance, bool is_short) {
   for (std::size_t i = 0; i < drawn.machines; ++i)
     drawn.segments.emplace_back(static_cast<std::uint8_t>(i < count ? i : chance.below(count)));
   if (drawn.is_upgrading && drawn.machines > 3) drawn.segments[chance.below(drawn.machines)].reset();
-  if (!is_short || drawn.is_dense) return;
-  // The faults and the sizes stay as they were drawn.
+  if (is_short) shorten(drawn, chance);
+}
+
+void shorten(profile& drawn, base::random chance) {
+  if (drawn.is_dense) return;
   profile dense = drawn;
   make_dense(dense, chance);
   drawn.is_dense = true;
@@ -286,6 +289,7 @@ std::string describe(const profile& drawn) {
   if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
   if (!drawn.segments.empty()) text += ", segments";
   for (const auto& one : drawn.segments) text += one ? " " + std::to_string(*one) : " -";
+  if (drawn.has_leases) text += ", read leases";
   if (drawn.is_dense) text += ", dense";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);

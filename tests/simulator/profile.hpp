@@ -67,6 +67,7 @@ struct profile {
   bool is_upgrading = false;          ///< members speak different versions of the protocol
   std::optional<std::size_t> arbitrator;
   std::optional<std::size_t> bad_disk;  ///< blackouts damage its history file
+  bool has_leases = false;              ///< members read much, and most of them ask for a read lease
   segment_list segments;                ///< empty = all are in one
   bool with_codec = true;    ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
   bool is_hostile = false;   ///< one machine lies: then only crashes and bounds are judged
@@ -101,6 +102,8 @@ void make_durable(profile& drawn, base::random chance);
 void make_dense(profile& drawn, base::random chance);
 /// Spreads the machines over two or three segments. `is_short`: as in a dense run.
 void make_segments(profile& drawn, base::random chance, bool is_short);
+/// Gives it the timing of a dense run. The faults and the sizes stay as they were drawn.
+void shorten(profile& drawn, base::random chance);
 [[nodiscard]] const char* name_of(fault what);
 [[nodiscard]] std::string describe(const profile& drawn);
 

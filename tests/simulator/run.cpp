@@ -9,6 +9,7 @@
 #include "simulator/liveness.hpp"
 #include "simulator/operator.hpp"
 #include "simulator/profile.hpp"
+#include "simulator/readers.hpp"
 #include "simulator/rolling_stop.hpp"
 #include "simulator/workload.hpp"
 
@@ -29,6 +30,7 @@ class seed_run {
         actions_(how.chosen, result.actions, result.turns),
         staff_(group_, drawn_),
         load_(group_, drawn_, actions_),
+        readers_(group_, drawn_),
         faults_(group_, drawn_, staff_, actions_) {
     if (how.trace) group_.time().listen(how.trace);
     if (!drawn.segments.empty()) group_.wires().set_segments(drawn.segments);
@@ -45,6 +47,7 @@ class seed_run {
     }
     staff_.found();
     load_.start();
+    if (drawn_.has_leases) readers_.start();
     make_rounds();
     group_.time().after(drawn_.paced(1s), [this] { faults_.start(); });
     group_.time().run_until(time_point(drawn_.paced(how_.length) * 6 / 10));
@@ -76,6 +79,7 @@ class seed_run {
   /// All faults end; but then some machines that the group can do without break and never come back.
   void heal() {
     faults_.stop();
+    readers_.stop();
     group_.mend_disks();
     group_.time().say("", "-- the faults are over --");
     base::random chance = group_.time().stream(part::aftermath, machines_max);
@@ -181,6 +185,7 @@ class seed_run {
   action_list actions_;
   operator_in_charge staff_;
   workload load_;
+  readers readers_;
   faults faults_;
 };
 
@@ -193,6 +198,13 @@ void run(std::uint64_t seed, const run_options& how, run_result& result) {
   const bool is_short = !how.is_long && seed % long_one_in != 0;
   if (how.is_durable && is_short) make_dense(drawn, base::random(base::random(~seed).next()));
   if (how.has_segments) make_segments(drawn, base::random(~base::random(seed).next()), is_short);
+  drawn.has_leases = how.has_leases;
+  if (how.has_leases && is_short && !drawn.is_dense) {
+    shorten(drawn, base::random(base::random(~seed).next()));
+    drawn.machines = std::min<std::size_t>(drawn.machines, 3 + seed % 3);
+    drawn.founders = std::min(drawn.founders, drawn.machines);
+    if (drawn.arbitrator >= drawn.machines) drawn.arbitrator.reset();
+  }
   if (how.chosen.machines != 0) {
     drawn.machines = how.chosen.machines;
     drawn.founders = std::min(drawn.founders, drawn.machines);

@@ -42,6 +42,7 @@ class simulation final : public machines {
   void mend_disks() { around_.keeping.percent_stuck = 0; }
   /// `look` must not call a machine back at once.
   void watch(std::function<void(machine_index, moment)> look) { around_.watch = std::move(look); }
+  void after_each_step(std::function<void()> look) { around_.after_step = std::move(look); }
   /// From now on this machine lies, and only crashes and bounds are judged.
   void make_hostile(machine_index which);
   /// From now until a while after `is_ailing` ends, others may find this machine silent and remove it.

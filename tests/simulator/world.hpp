@@ -42,7 +42,8 @@ enum class part : std::uint64_t {
   calm,
   policy,
   archive,
-  disk
+  disk,
+  reader
 };
 
 class world {

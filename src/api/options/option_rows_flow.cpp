@@ -45,6 +45,16 @@ verdict set_flow_policy(draft& to, const std::string& text) {
   return good();
 }
 
+verdict set_read_lease(draft& to, const std::string& text) {
+  if (const auto is_on = grammar::parse_boolean(text)) {
+    to.replication.read_lease = *is_on ? replica::lease_policy::on : replica::lease_policy::off;
+    return good();
+  }
+  if (grammar::lower(text) != "auto") return not_allowed();
+  to.replication.read_lease = replica::lease_policy::automatic;
+  return good();
+}
+
 /// For an option that the provider for MariaDB reads.
 verdict check_boolean(draft&, const std::string& text) {
   return grammar::parse_boolean(text) ? good() : not_allowed();
@@ -223,6 +233,16 @@ section flow_options() {
        .meaning = "under load, how long messages may gather for members that only listen; 0: never",
        .manual = "How long messages may be collected into [batches](../membership.md#batches). 0 turns "
                  "batches off."},
+      {.key = "gcs.read_lease",
+       .type = option_type::text,
+       .fallback = "no",
+       .allowed = "yes, no or auto",
+       .change = change_kind::node,
+       .apply = set_read_lease,
+       .meaning = "whether this node answers fences by itself, and commits wait for it; auto: if that pays",
+       .manual =
+           "Whether this node asks for a [read lease](../membership.md#read-leases). With `auto` it does "
+           "so while that saves more time than it costs."},
       {.key = "gcs.max_packet_size",
        .type = option_type::integer,
        .fallback = "1M",

@@ -15,7 +15,9 @@ std::optional<position_t> fences::leased() {
       lease_.is_wanted = false;
       if (!strand_.is_out) strand_.replica->renew_fence_lease(strand_.now);
     });
-  return at == 0 ? std::nullopt : std::optional(at);
+  if (at == 0) return std::nullopt;
+  leased_.fetch_add(1, std::memory_order_relaxed);
+  return at;
 }
 
 void fences::publish_lease() {
@@ -24,9 +26,11 @@ void fences::publish_lease() {
   const auto set = [](auto& to, auto value) {
     if (to.load(std::memory_order_relaxed) != value) to.store(value);
   };
+  set(lease_.at, now.at);  // first: a lease that begins must not be seen with the answer of the one before
   set(lease_.until, now.until.time_since_epoch().count());
   set(lease_.renew_from, now.renew_from.time_since_epoch().count());
-  set(lease_.at, now.at);
+  if (const std::uint64_t leased = answered_by_lease(); leased != noted_ && !strand_.is_out)
+    strand_.replica->note_leased_fences(leased - std::exchange(noted_, leased));
 }
 
 void fences::ask(answer_t then) {

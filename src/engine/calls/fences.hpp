@@ -1,4 +1,4 @@
-// Fences. While the leader's lease lasts, the caller's thread answers them itself. Otherwise the strand
+// Fences. While a lease lasts, the caller's thread answers them itself. Otherwise the strand
 // asks the replica.
 #pragma once
 
@@ -24,6 +24,7 @@ class fences {
 
   /// The answer, while the lease lasts.
   [[nodiscard]] std::optional<position_t> leased();
+  [[nodiscard]] std::uint64_t answered_by_lease() const { return leased_.load(std::memory_order_relaxed); }
   /// Asks the group. `then` is called once, at the latest by `end`.
   void ask(answer_t then);
   /// There is nobody left to answer.
@@ -48,6 +49,8 @@ class fences {
     std::atomic<position_t> at{0};
     std::atomic<bool> is_wanted{false};
   } lease_;
+  std::atomic<std::uint64_t> leased_{0};
+  std::uint64_t noted_ = 0;  // the strand's: of these the replica knows
 
   std::mutex mutex_;
   std::map<std::uint64_t, answer_t> waiting_;  // by number

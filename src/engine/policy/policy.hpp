@@ -18,11 +18,13 @@
 namespace hauberk::engine {
 
 // What this build speaks; see proto/README.md.
-inline constexpr std::uint32_t protocol_min = 1, protocol_max = 4;
+inline constexpr std::uint32_t protocol_min = 1, protocol_max = 5;
 /// The first version that knows streams.
 inline constexpr std::uint32_t protocol_streams = 2;
 /// The same for streams that bring what stands in a history file.
 inline constexpr std::uint32_t protocol_past = 3;
+/// The same for a writer that keeps more than 4 MiB of a stream, to send it again.
+inline constexpr std::uint32_t protocol_wide_streams = 5;
 
 /// By which members judge one another's silence.
 struct group_timing {

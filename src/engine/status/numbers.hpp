@@ -37,6 +37,7 @@ struct snapshot {
   position_t history_file_start = 0;
   base::duration history_file_age{};
   std::vector<replica::keeper_status> keepers;
+  std::uint64_t fences_at_once = 0;
   std::uint64_t spooled_bytes = 0, spool_file_bytes = 0;
   std::uint64_t segment = 0, cross_segment_bytes = 0, round_trip_max_ns = 0;
 };

@@ -49,16 +49,17 @@ void storing::advance() {
     log_.store_upto(std::min(counted(), most));
 }
 
-// DURABLE 14.
+// DURABLE 14, LEASE 1.
 position_t storing::countable() const {
-  if (my_.is_leader()) return my_.progress.applied();
+  const position_t cleared = std::min(my_.progress.applied(), my_.held_by_holders());
+  if (my_.is_leader()) return cleared;
   position_t most = my_.views.newest_at;
   if (const sender* me = my_.senders.find(my_.self); me != nullptr && my_.log.holds(me->ordered_at)) {
     const entry& last = my_.log.at(me->ordered_at);  // another one, if mine was cut
     if (last.what == kind::message && my_.senders[last.sender].seat == my_.self)
       most = std::max(most, me->ordered_at);
   }
-  return std::min(most, my_.progress.applied());
+  return std::min(most, cleared);
 }
 
 // As with `held`, only those that wait for it hear it at once: the leader, which tells the others what is

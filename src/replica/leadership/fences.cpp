@@ -28,7 +28,8 @@ void fences::ask_leader() {
   if (my_.now < due_) return;
   const bool is_led = !my_.leader().is_nil() && my_.find_peer(my_.leader()) != nullptr &&
                       my_.is_reachable(*my_.find_peer(my_.leader()));
-  if (!my_.is_leader() && !is_led) return;
+  const bool is_leased = my_.now < read_lease_.until();
+  if (!my_.is_leader() && !is_led && !is_leased) return;
   due_ = base::never;
   for (auto& [id, asked_at] : open_) {
     const bool is_late = asked_at == time_point{} || my_.now >= asked_at + my_.settings.ask_again_after();
@@ -36,11 +37,20 @@ void fences::ask_leader() {
       asked_at = my_.now;
       if (my_.is_leader())
         open_round(my_.self.process, id);
+      else if (is_leased)
+        rounds_.push_back({my_.self.process, id, read_lease_.position(), 0, true});
       else
         out_.send_to(my_.leader(), fence_request{id});
     }
     due_ = std::min(due_, asked_at + my_.settings.ask_again_after());
   }
+}
+
+fence_lease fences::lease() const {
+  const time_point until = read_lease_.until();
+  if (until == time_point{}) return pledges_.lease();
+  const position_t at = read_lease_.position();
+  return {until, base::never, at <= my_.progress.released() ? at : 0, at};
 }
 
 void fences::renew_lease() {
@@ -62,8 +72,8 @@ void fences::open_round(const uuid& requester, std::uint64_t id) {
 
 // Answers are given in the order of the questions: a later one covers no less, and its beat is no older.
 void fences::answer_rounds() {
-  if (!my_.is_leader() || rounds_.empty()) return;
-  const std::uint64_t echoed = echoed_by_quorum();
+  if (rounds_.empty()) return;
+  const std::uint64_t echoed = my_.is_leader() ? echoed_by_quorum() : 0;
   while (!rounds_.empty()) {
     const fence_round& round = rounds_.front();
     // What is not committed by then may be cut with this leader, and nobody would ever get that far. The

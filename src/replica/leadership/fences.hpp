@@ -7,6 +7,7 @@
 #include <map>
 
 #include "replica/leadership/pledges.hpp"
+#include "replica/leadership/read_lease.hpp"
 #include "replica/liveness/heartbeats.hpp"
 #include "replica/output.hpp"
 #include "replica/state/member_state.hpp"
@@ -15,8 +16,9 @@ namespace hauberk::replica {
 
 class fences {
  public:
-  fences(const member_state& my, output& out, heartbeats& heartbeats, pledges& pledges)
-      : my_(my), out_(out), heartbeats_(heartbeats), pledges_(pledges) {}
+  fences(const member_state& my, output& out, heartbeats& heartbeats, pledges& pledges,
+         const read_lease& read_lease)
+      : my_(my), out_(out), heartbeats_(heartbeats), pledges_(pledges), read_lease_(read_lease) {}
 
   void handle(const peer& from, const fence_request& m);
   void handle(const peer& from, const fence_answer& m);
@@ -26,9 +28,12 @@ class fences {
   /// There is a new leader: it has to be asked, too.
   void ask_again();
   void ask_leader();
+  /// As leader, or by a read lease.
+  [[nodiscard]] fence_lease lease() const;
+  /// Those of the leader, and those that a read lease covers.
+  void answer_rounds();
 
   // As leader.
-  void answer_rounds();
   /// The lease on answering at once.
   void renew_lease();
   void forget_epoch() { rounds_.clear(); }
@@ -40,7 +45,7 @@ class fences {
     std::uint64_t id = 0;
     position_t at = 0;
     std::uint64_t beat = 0;  ///< echo this or a later one
-    bool is_sure = false;    ///< asked while the leader had a lease: no echo is needed
+    bool is_sure = false;    ///< asked under a lease: no echo is needed
   };
 
   void open_round(const uuid& requester, std::uint64_t id);
@@ -50,6 +55,7 @@ class fences {
   output& out_;
   heartbeats& heartbeats_;
   pledges& pledges_;
+  const read_lease& read_lease_;
 
   std::map<std::uint64_t, time_point> open_;  ///< mine, unanswered: when asked last
   time_point due_ = base::never;              ///< to be asked, or asked again

@@ -92,7 +92,7 @@ void placement::ask_heir() {
   if (!my_.is_leader() || epoch_.heir.is_nil() ||
       my_.now < epoch_.handed_over_at + my_.settings.keepalive_period)
     return;
-  if (holds_all(epoch_.heir)) offer_to(epoch_.heir);
+  if (can_take_over(epoch_.heir)) offer_to(epoch_.heir);
 }
 
 void placement::ask_heir_to_leave() {
@@ -101,13 +101,16 @@ void placement::ask_heir_to_leave() {
   const member* heir = nullptr;
   const auto alive_at = [&](const member& m) { return my_.peers.at(m.seat.process).alive_at; };
   for (const member& m : my_.views.newest->members) {
-    const bool is_fit = is_fit_to_lead(m) && is_eligible(m) && holds_all(m.seat);
+    const bool is_fit = is_fit_to_lead(m) && is_eligible(m) && can_take_over(m.seat);
     if (is_fit && (heir == nullptr || alive_at(m) > alive_at(*heir))) heir = &m;  // one may have just frozen
   }
   if (heir != nullptr) offer_to(heir->seat);
 }
 
-bool placement::holds_all(const seat_id& seat) const { return my_.held_here(seat) == my_.log.end(); }
+// A successor is elected in spite of pledges, so no read lease may rest on them (LEASE 4).
+bool placement::can_take_over(const seat_id& seat) const {
+  return my_.held_here(seat) == my_.log.end() && my_.holders.seats.empty();
+}
 
 void placement::offer_to(const seat_id& heir) {
   epoch_.handed_over_at = my_.now;

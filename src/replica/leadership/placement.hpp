@@ -51,7 +51,7 @@ class placement {
   [[nodiscard]] const member* busiest_heir();
   [[nodiscard]] bool is_fit_to_lead(const member& m) const;
   [[nodiscard]] bool is_eligible(const member& m) const;
-  [[nodiscard]] bool holds_all(const seat_id& seat) const;
+  [[nodiscard]] bool can_take_over(const seat_id& seat) const;
   /// Why that member cannot be asked to lead, for people; empty if it can.
   [[nodiscard]] std::string objection_to(const member* heir) const;
   void begin_handover(const member& heir, const std::string& why);

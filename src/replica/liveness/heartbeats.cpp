@@ -105,6 +105,7 @@ void heartbeats::beat_to(peer& p) {
   m.is_disk_slow =
       my_.disk.busy_since != time_point{} && my_.now >= my_.disk.busy_since + my_.settings.keepalive_period;
   m.asks_pledge = pledges_.to_ask_for();
+  m.pledge_us = pledges_.length_to_ask_for();
   m.pledged = pledges_.given_to(p.process);
   m.subscribes = forwarding_.subscription_to(p);
   // Many fences cause many beats. So many are noted that their echoes are recognised, however long the way.

@@ -26,13 +26,14 @@ std::optional<view> membership::consider() {
   const bool is_settled = my_.views.newest_at <= my_.progress.applied();
   if (!my_.is_leader() || !is_settled || my_.log.epoch_at(my_.progress.applied()) != my_.epoch())
     return std::nullopt;
-  if (is_draining_ ? my_.progress.applied() != my_.log.end() : !is_view_due()) return std::nullopt;
+  const bool is_drained = my_.progress.applied() == my_.log.end() && my_.holders.seats.empty();  // LEASE 4
+  if (is_draining_ ? !is_drained : !is_view_due()) return std::nullopt;
   is_draining_ = false;
   if (placement_.is_handing_over() || leaving_.is_awaited_by_leaver() || placement_.is_only_standing_in())
     return std::nullopt;
   std::optional<view> next = wanted_view();
   if (!next || !is_committable(*next)) return std::nullopt;
-  if (my_.progress.applied() == my_.log.end()) return next;
+  if (is_drained) return next;
   is_draining_ = true;
   return std::nullopt;
 }

@@ -84,6 +84,7 @@ void commits::count() {
     position_t upto = my_.progress.held();
     if (in_force) upto = std::min(upto, agreed(*in_force));
     if (pending) upto = std::min(upto, agreed(*pending));
+    if (!my_.views.newest->keepers.is_on()) upto = std::min(upto, my_.held_by_holders());
     if (upto > my_.progress.commit_known() && my_.log.epoch_at(upto) == my_.matched()) log_.commit_upto(upto);
   }
 }
@@ -184,13 +185,19 @@ std::optional<position_t> commits::apply_until_view() {
 // The leader has to know what each member holds. So does a member that lacks a link to a sender, to fetch
 // payloads here. An order says that the leader holds it, so a member that makes a quorum with the leader
 // needs no other message. The others learn from the leader what is committed. For its own broadcasts a member
-// learns it from all holders, which saves one hop.
+// learns it from all that hold them, which saves one hop. Read leases add members whose word is needed.
 bool commits::waits_for(const peer& p, const member& m, const held& now) const {
   const bool is_more_held = now.upto > said_.to_some.upto;
   if (m.seat.process == my_.leader()) return is_more_held;
   if (p.lacks_a_link && is_more_held) return true;
+  if (is_more_held && std::ranges::count(my_.holders.seats, my_.self) != 0) {
+    const sender* s = my_.senders.find(m.seat);
+    if (s != nullptr && s->ordered_at > said_.to_some.upto) return true;
+  }
+  const bool lacks_holders = my_.holders.named_upto > said_.to_some.committed && !my_.progress.is_durable();
   const member* leading = my_.views.newest->find_process(my_.leader());
-  if (leading != nullptr && 2U * (leading->weight + m.weight) > my_.views.newest->total_weight())
+  if (!lacks_holders && leading != nullptr &&
+      2U * (leading->weight + m.weight) > my_.views.newest->total_weight())
     return false;
   if (my_.is_leader()) return now.committed > said_.to_some.committed;
   const sender* s = my_.senders.find(m.seat);

@@ -125,6 +125,7 @@ void ordering::pump() {
     }
     if (group.empty()) return;
     order m = make_order(my_, first, std::min(last, first + order_entries_max - 1));
+    m.holders = my_.holders.seats;
     position_t next = first;
     for (const order_item& item : m.items) {
       const auto* run = std::get_if<order_run>(&item);

@@ -157,6 +157,16 @@ position_t member_state::surely_held(const holding& h) const {
   return h.epoch == matched() ? h.upto : std::min(h.upto, h.committed);
 }
 
+position_t member_state::held_by_holders() const {
+  position_t least = std::numeric_limits<position_t>::max();
+  for (const seat_id& seat : holders.seats) {
+    if (seat == self) continue;
+    const auto h = history.holdings.find(seat);
+    least = std::min(least, h != history.holdings.end() && h->second.epoch == matched() ? h->second.upto : 0);
+  }
+  return least;
+}
+
 // What a member says that it holds in my epoch.
 position_t member_state::held_here(const seat_id& whose) const {
   const auto h = history.holdings.find(whose);

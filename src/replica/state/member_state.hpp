@@ -89,6 +89,12 @@ struct primary_state {
   [[nodiscard]] bool is_given_up() const { return consent.epoch != 0; }
 };
 
+/// The members with a read lease. A leader knows them, and a follower has them from its newest order.
+struct holder_state {
+  std::vector<seat_id> seats;
+  position_t named_upto = 0;  ///< as leader: orders up to here may have named some
+};
+
 /// How far the state file is written.
 struct disk_state {
   /// Up to here others may hear what is held, and what is committed.
@@ -111,6 +117,7 @@ struct member_state : role_state, log_state {
   seat_state seat;                  ///< `seats`
   history_state history;            ///< `commits`
   primary_state primary;            ///< `primacy`
+  holder_state holders;             ///< `grants`
   disk_state disk;                  ///< `recorder`
   file_state file = identity.file;  ///< `storing`
   std::vector<seat_id> dead;        ///< `deaths`: proven dead, by what I know
@@ -152,6 +159,12 @@ struct member_state : role_state, log_state {
     if (in != durability_.first) durability_ = {in, hauberk::replica::wants_durability(in->policy.text)};
     return durability_.second;
   }
+
+  [[nodiscard]] bool knows_leases() const {
+    return views.newest && views.newest->protocol >= lease_request::protocol;
+  }
+  /// Nothing behind this may be counted as committed, or in a durable group as stored (LEASE 1).
+  [[nodiscard]] position_t held_by_holders() const;
 
   // ---- the others ----
   [[nodiscard]] const peer* find_peer(const uuid& process) const;

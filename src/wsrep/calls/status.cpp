@@ -171,6 +171,7 @@ void status_list::add_group(const node& of, const group* in, const metrics& meas
   add("hauberk_keepers_present", count("hauberk_keepers_present"));
   add("hauberk_leader", std::string(measured.leader && measured.primary ? "ON" : "OFF"));
   add("hauberk_links", text_of(links));
+  add("hauberk_read_lease", std::string(count("hauberk_read_lease") != 0 ? "ON" : "OFF"));
   add("hauberk_slowest", measured.waits_for);
   add("hauberk_spool_bytes", measured.spool_file_bytes);
   add("hauberk_certificate_ends", date_of(measured.certificate_ends));

@@ -164,6 +164,7 @@ class message_maker {
   replica::order order() {
     replica::order made{random_.next(), random_.next() >> 1U, number(), number(), {}};
     const auto known = seats();
+    made.holders = list(base::limits::members_max, [&] { return seat(); });
     made.items = list(500, [&]() -> replica::order_item {
       switch (random_.below(40)) {
         case 0:
@@ -220,7 +221,8 @@ class message_maker {
                              flag(),
                              {id(), list(base::limits::members_max, [&] { return id(); }), flag()},
                              {small(), small(), flag(), flag()},
-                             number()};
+                             number(),
+                             small()};
       case 4:
         return replica::resume{id(), number(), seat(), number(), number(), number(), flag()};
       case 5:
@@ -278,6 +280,10 @@ class message_maker {
                                      text(base::limits::reason_bytes_max)};
       case 23:
         return replica::synced{id(), number(), number()};
+      case 24:
+        return replica::lease_request{number(), number(), small()};
+      case 25:
+        return replica::lease_grant{number(), number(), number(), small(), small()};
       default:
         return replica::change_answer{number(), small(), text(base::limits::reason_bytes_max)};
     }
