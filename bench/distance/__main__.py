@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from client import Lost, SqlError  # type: ignore
 from steps import Failed  # type: ignore
 
-from . import library, mariadb
+from . import copies, library, mariadb
 from .line import LAYOUTS, PROGRAMS
 from .rows import Row
 from .servers import GALERA_OPTIONS
@@ -19,13 +19,13 @@ LIBRARY = {"commit": library.commit, "bytes": library.bytes_across, "bulk": libr
 # `commit` comes last, since it moves the leader away from the first server.
 MARIADB = {"write_only": mariadb.write_only, "everywhere": mariadb.everywhere,
            "bytes": mariadb.bytes_across, "commit": mariadb.commit}
-ONLY_IN = {"bytes": ["centres"], "standstill": ["centres"], "bulk": ["far", "centres"]}
+ONLY_IN = {"bytes": ["centres"], "standstill": ["centres"], "bulk": ["far", "centres"], "sst": ["far"]}
 
 
 def options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="bench/distance.sh",
                                      description="Measures clusters whose members are far apart.")
-    add, works = parser.add_argument, sorted({*LIBRARY, *MARIADB})
+    add, works = parser.add_argument, sorted({*LIBRARY, *MARIADB, "sst"})
     add("--layout", nargs="+", choices=LAYOUTS, default=LAYOUTS)
     add("--work", nargs="+", choices=works, default=works)
     add("--only", choices=["library", "mariadb"])
@@ -58,6 +58,8 @@ def jobs(given: argparse.Namespace) -> Iterator[Iterator[Row]]:
             yield from (LIBRARY[work](given, layout) for work in LIBRARY if work in wanted)
         if given.only != "library" and (works := [work for work in MARIADB if work in wanted]):
             yield at_servers(given, layout, works)
+        if given.only != "library" and "sst" in wanted:
+            yield copies.sst(given, layout)
 
 
 def main() -> int:

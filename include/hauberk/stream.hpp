@@ -20,8 +20,9 @@ namespace hauberk {
 /// encrypted and checked like every link. `group::open_stream` opens one, and the other application gets it
 /// as an event.
 ///
-/// A slow reader blocks the writer: at most 2 MiB wait to be read. The reader gets everything up to the
-/// writer's `finish`, or an error. So a stream that broke off never looks complete.
+/// A slow reader blocks the writer: at most 2 MiB wait to be read, or up to 16 MiB over a long line. The
+/// reader gets everything up to the writer's `finish`, or an error. So a stream that broke off never looks
+/// complete.
 ///
 /// If the connection breaks the stream goes on over a new one, and no byte is lost or comes twice. These end
 /// a stream with an error:

@@ -1,7 +1,6 @@
 #include "engine/streams/byte_stream.hpp"
 
 #include <algorithm>
-#include <cstring>
 #include <utility>
 
 #include "engine/calls/waiting.hpp"
@@ -11,13 +10,13 @@ namespace {
 
 /// One frame's share: small enough that a word of control never waits long behind it.
 constexpr std::size_t chunk_bytes = 64 * 1024;
-/// What one side keeps for a reader that is slow; 50 MB/s over 40 ms of distance.
-constexpr std::uint64_t window_bytes = 2 * 1024 * 1024;
+/// What one side keeps for a reader that is slow. Between these it is what 1 Gbit/s carries in a round trip.
+constexpr std::uint64_t window_bytes_least = 2U << 20U, window_bytes_max = 16U << 20U,
+                        window_bytes_per_us = 125;
 /// On the way to a socket that is slow.
 constexpr std::size_t queued_bytes_max = 1024 * 1024;
-constexpr std::size_t part_bytes = 64 * 1024;
 /// That are kept until the other side has them.
-constexpr std::size_t unheard_parts_max = 8 * 1024;
+constexpr std::size_t unheard_parts_max = std::size_t{64} * 1024;
 
 }  // namespace
 
@@ -43,33 +42,6 @@ void way_out::shut() {
   to_ = nullptr;
 }
 
-// ---- what has come ----
-
-void byte_queue::push(std::span<const std::byte> bytes) {
-  while (!bytes.empty()) {
-    if (parts_.empty() || parts_.back().size() == part_bytes) parts_.emplace_back();
-    std::vector<std::byte>& last = parts_.back();
-    const std::size_t count = std::min(bytes.size(), part_bytes - last.size());
-    last.insert(last.end(), bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(count));
-    bytes = bytes.subspan(count);
-  }
-}
-
-std::size_t byte_queue::pop(std::span<std::byte> into) {
-  std::size_t done = 0;
-  while (done < into.size() && !parts_.empty()) {
-    const std::vector<std::byte>& first = parts_.front();
-    const std::size_t count = std::min(into.size() - done, first.size() - begin_);
-    std::memcpy(into.data() + done, first.data() + begin_, count);
-    done += count;
-    begin_ += count;
-    if (begin_ < first.size()) break;
-    parts_.pop_front();
-    begin_ = 0;
-  }
-  return done;
-}
-
 // ---- a stream ----
 
 byte_stream::byte_stream(std::shared_ptr<way_out> out, net::connection_id id, std::string peer,
@@ -80,7 +52,8 @@ byte_stream::byte_stream(std::shared_ptr<way_out> out, net::connection_id id, st
       opened_here_(opened_here),
       key_(key),
       is_taken_(opened_here),
-      id_(id) {
+      id_(id),
+      window_bytes_(window_bytes_least) {
   ++out_->streams;
 }
 
@@ -110,9 +83,9 @@ void byte_stream::tell_room() {
   if (broken_) return;  // the other side hears it when it goes on
   const bool has_all = has_end_ && came_.empty();
   const auto now = std::chrono::steady_clock::now();
-  if (!has_all && read_ + window_bytes < granted_ + window_bytes / 4 && now < tells_room_at_) return;
+  if (!has_all && read_ + window_bytes_ < granted_ + window_bytes_ / 4 && now < tells_room_at_) return;
   tells_room_at_ = now + std::chrono::milliseconds(100);
-  granted_ = read_ + window_bytes;
+  granted_ = read_ + window_bytes_;
   send(room());
 }
 
@@ -218,7 +191,7 @@ std::size_t byte_stream::send_part(std::span<const std::byte> bytes, std::size_t
     unheard_.push_back(part);
     unheard_bytes_ += count;
     // A reader that never says what has come, or gets it in crumbs.
-    if (unheard_bytes_ > 2 * window_bytes || unheard_.size() > unheard_parts_max) is_lasting_ = false;
+    if (unheard_bytes_ > 2 * window_bytes_max || unheard_.size() > unheard_parts_max) is_lasting_ = false;
   }
   if (!is_lasting_) {
     unheard_.clear();
@@ -357,12 +330,15 @@ void byte_stream::break_off(const std::string& wrong) {
   end(error(errc::refused, where() + ": " + wrong), error(errc::refused, wrong));
 }
 
-void byte_stream::handle_up(bool peer_keeps) {
+// The window never shrinks, since room that was granted stays granted.
+void byte_stream::handle_up(bool peer_keeps, std::chrono::microseconds round_trip) {
   const turn hold(*this);
+  window_bytes_ = std::clamp(static_cast<std::uint64_t>(round_trip.count()) * window_bytes_per_us,
+                             window_bytes_, window_bytes_max);
   if (end_) return out_->close(id_, error(errc::closed, "nobody waits for this stream any more"));
   if (broken_ && !peer_keeps) return break_off("it cannot go on: the other side has an older version now");
   if (broken_) {
-    granted_ = read_ + window_bytes;
+    granted_ = read_ + window_bytes_;
     mesh::stream_room first = room();
     first.goes_on = true;
     return send(first);

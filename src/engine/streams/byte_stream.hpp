@@ -19,6 +19,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/streams/byte_queue.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::engine {
@@ -39,18 +40,6 @@ class way_out {
  private:
   std::shared_mutex mutex_;
   net::transport* to_;
-};
-
-/// What has come and was not read. It copies: what came in many small frames must not keep as many blocks.
-class byte_queue {
- public:
-  void push(std::span<const std::byte> bytes);
-  std::size_t pop(std::span<std::byte> into);
-  [[nodiscard]] bool empty() const { return parts_.empty(); }
-
- private:
-  std::deque<std::vector<std::byte>> parts_;
-  std::size_t begin_ = 0;  // in the first
 };
 
 class byte_stream : public std::enable_shared_from_this<byte_stream> {
@@ -104,7 +93,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   const std::shared_ptr<std::atomic<bool>> was_used = std::make_shared<std::atomic<bool>>(false);
 
   // From the connection's strand. What comes late from a connection that it had before is passed over.
-  void handle_up(bool peer_keeps);
+  void handle_up(bool peer_keeps, std::chrono::microseconds round_trip = {});
   void handle(net::connection_id from, const wire::message& what);
   void handle_written(net::connection_id to, std::size_t bytes);
   void handle_end(error why, bool told_by_peer);
@@ -177,6 +166,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   std::string view_;         // the same
 
   byte_queue came_;
+  std::uint64_t window_bytes_;
   std::uint64_t received_ = 0, read_ = 0, granted_ = 0;
   std::chrono::steady_clock::time_point tells_room_at_{};  // however little there is
   bool has_end_ = false;                                   // theirs: nothing more comes

@@ -69,7 +69,9 @@ bool stream_links::hear_up(net::connection_id id, link::up& peer) {
   }
   if (one) {
     if (is_mine) table_.note_peer(*one, peer.peer.process);
-    one->handle_up(peer.peer.keeps_streams);
+    const auto times =
+        peer.peer.protocol_max >= protocol_wide_streams ? strand_.transport->round_trip(id) : std::nullopt;
+    one->handle_up(peer.peer.keeps_streams, std::chrono::microseconds(times ? times->least_us : 0));
   } else {  // it came up when its patience had just ended
     strand_.transport->close(id, error(errc::closed, "nobody waits for this stream any more"));
   }

@@ -93,6 +93,15 @@ TEST_F(ByteStream, NobodySendsMoreThanThereIsRoomFor) {
   EXPECT_THAT(words_of(one), HasSubstr("2097153 bytes came, there was room for 2097152"));
 }
 
+TEST_F(ByteStream, HasMoreRoomOnALongLineUpToABound) {
+  for (const auto& [round_trip, room] : {std::pair{1ms, 2097152U}, {80ms, 10000000U}, {9000ms, 16777216U}}) {
+    auto one = make(true);
+    one.handle_up(true, round_trip);
+    one.handle(link, data(room + 1));
+    EXPECT_THAT(words_of(one), HasSubstr("there was room for " + std::to_string(room)));
+  }
+}
+
 TEST_F(ByteStream, NothingComesBeforeTheApplicationTakesIt) {
   auto one = make(false);
   one.handle_up(true);
@@ -190,7 +199,7 @@ TEST_F(ByteStream, KeepsNoMoreForAReaderThatNeverSaysWhatHasCome) {
   one.handle_up(true);
   one.handle(link, mesh::stream_room{1U << 30U, false});
   const std::vector<std::byte> bytes(64 * 1024);
-  for (int i = 0; i < 100; ++i) {
+  for (int i = 0; i < 513; ++i) {
     EXPECT_EQ(one.write_some(bytes).value(), bytes.size());
     one.handle_written(link, 1U << 30U);
   }
