@@ -1,5 +1,6 @@
 # The command line of bench/databases.sh: clusters that run side by side, each measured in turns with the others.
 import argparse, contextlib, json, os, random, re, statistics, sys, time
+from concurrent.futures import ThreadPoolExecutor
 
 import catching_up, copying, sysbench
 from cluster import Cluster
@@ -17,6 +18,9 @@ def options():
     parser.add_argument("--galera", default=GALERA, help="the provider to compare with")
     parser.add_argument("--tests", default="update_index,write_only", help="of sysbench: oltp_…; `reads`: single rows, each up to date (wsrep_sync_wait=1)")
     parser.add_argument("--durable", action="store_true", help="ours with pc.durable=yes, the others with a sync at each commit; all with snapshot isolation and wsrep_sync_wait=1")
+    parser.add_argument("--setup", choices=["default", "strict"],
+                        help="like --durable, with the isolation of `hauberk setup` and with clients at all"
+                             " servers; --threads counts those of one server")
     parser.add_argument("--threads", default="1,4,16")
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
@@ -28,6 +32,8 @@ def options():
     parser.add_argument("--json", metavar="FILE", help="every round")
     given = parser.parse_args()
     if given.copy and (given.layout or given.catch_up): parser.error("--copy cannot be combined with --layout or --catch-up")
+    given.strict = given.setup == "strict" if given.setup else given.durable
+    given.durable = given.durable or bool(given.setup)
     return given
 
 
@@ -47,20 +53,22 @@ def sent_by(server):
 
 
 def measure(cluster, given, test, threads):
-    first = cluster.servers[0]
+    loaded = cluster.servers if given.setup else cluster.servers[:1]
     replicates = len(cluster.servers) > 1 and test != "reads"
-    before, sent = cpu_of(cluster), sent_by(first) if replicates else 0
-    said = sysbench.run(first, given.rows, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
+    before, sent = cpu_of(cluster), sum(map(sent_by, loaded)) if replicates else 0
+    how = (given.rows, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
+    with ThreadPoolExecutor(len(loaded)) as pool:
+        reports = list(pool.map(lambda server: sysbench.run(server, *how), loaded))
     ended = time.monotonic()
     sysbench.await_applied(cluster)
     lag = time.monotonic() - ended
     used = cpu_of(cluster) - before
-    count, rate = sysbench.transactions(said)
+    count, rate = map(sum, zip(*map(sysbench.transactions, reports)))
     if replicates:
-        sent = sent_by(first) - sent
+        sent = sum(map(sent_by, loaded)) - sent
         demand(f"each of {count} transactions changes a row and is replicated, not {sent}", sent >= 0.99 * count)
-    return {"tps": rate, "p99_ms": float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]),
-            "cpu_us": used * 1e6 / max(1, count), "lag_ms": 1000 * lag}
+    p99 = max(float(re.search(r"99th percentile:\s+([\d.]+)", said)[1]) for said in reports)
+    return {"tps": rate, "p99_ms": p99, "cpu_us": used * 1e6 / max(1, count), "lag_ms": 1000 * lag}
 
 
 def compare(clusters, given, test, threads):
@@ -85,7 +93,8 @@ def start(provider, given, name):
     is_alone, is_durable = name == "alone", given.durable and name == "hauberk"
     config = ["innodb_buffer_pool_size=128M"]
     if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
-    if given.durable: config += ["innodb_snapshot_isolation=ON", f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"]
+    config += ["innodb_snapshot_isolation=ON"] * given.strict
+    config += [f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"] * given.durable
     config, options, has_sites = "\n".join(config), "pc.durable=yes" * is_durable, given.layout and not is_alone
     if has_sites:
         cluster = SiteCluster(provider, Line(given.layout), config, GALERA_OPTIONS if name == "galera" else options)
@@ -127,7 +136,7 @@ def main():
             print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
         for test in given.tests.split(","):
             for one in clusters.values():
-                for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.durable)}")
+                for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.strict)}")
             if given.catch_up: results.append(catching_up.compare(clusters, given, test))
             else: results += [compare(clusters, given, test, count) for count in threads]
         if given.layout: results = [one | {"layout": given.layout, "round_trip_ms": round_trips} for one in results]

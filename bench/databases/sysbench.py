@@ -37,6 +37,8 @@ def last_committed(server: Any) -> int:
 
 def await_applied(cluster: Any) -> None:
     """Polls, since a read with wsrep_sync_wait would switch a server's batches off for the next round."""
-    for server in cluster.servers[1:]:
-        last = last_committed(cluster.servers[0])
+    if len(cluster.servers) == 1:
+        return
+    last = max(map(last_committed, cluster.servers))
+    for server in cluster.servers:
         wait("the others apply it all", lambda: last_committed(server) >= last, every=0.005)
