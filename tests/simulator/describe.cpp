@@ -58,7 +58,7 @@ struct teller {
     for (const auto& each : m.items) {
       text += " [" + std::visit([](const auto& item) { return words(item); }, each) + "]";
     }
-    for (const seat_id& each : m.holders) text += " holder " + base::to_string(each);
+    for (const base::seat_id& each : m.holders) text += " holder " + base::to_string(each);
     return text;
   }
   std::string operator()(const replica::held& m) const {
