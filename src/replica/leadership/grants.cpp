@@ -29,6 +29,7 @@ void grants::handle(const peer& from, const lease_request& m) {
   its.is_asked = m.pledge_us != 0;
   if (!its.is_asked) {
     its.until = {};
+    out_.send_to(from.process, lease_grant{my_.epoch(), m.stamp, 0, 0, micros_of(pledges_.round_trip())});
     return list_holders();
   }
   pledges_.lengthen(std::chrono::microseconds(m.pledge_us));

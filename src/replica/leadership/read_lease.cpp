@@ -16,6 +16,7 @@ using namespace std::chrono_literals;
 constexpr duration pledge_least = 150ms;
 /// Fences and commits are counted over about this time: older ones fade.
 constexpr duration weighed_over = 2s, weighed_every = 20ms;
+constexpr duration probed_every = 200ms;
 /// Three in a second. A health check asks less often.
 constexpr double fences_least = 6;
 }  // namespace
@@ -31,20 +32,20 @@ bool is_lease_worth(const lease_use& use, duration to_leader, duration leader_to
 
 void read_lease::handle(const peer& from, const lease_grant& m) {
   if (from.process != my_.leader() || m.epoch != my_.epoch() || m.stamp > stamp_) return;
-  if (m.span_us == 0) return give_back();
-  if (m.stamp <= epoch_.given_back || !epoch_.is_asking) return;
   const time_point asked_at{duration(m.stamp)};
+  if (m.span_us == 0 && m.stamp > epoch_.given_back) return give_back();
+  epoch_.to_leader = std::max(least_of_late(epoch_.to_leader, my_.now - asked_at), duration(1));
+  epoch_.leader_to_quorum = std::chrono::microseconds(m.round_trip_us);
+  if (m.stamp <= epoch_.given_back || !epoch_.is_asking) return;
   const duration span = std::min<duration>(std::chrono::microseconds(m.span_us), my_.settings.lease_max());
   epoch_.until = std::max(epoch_.until, asked_at + span * 4 / 5);
   epoch_.floor = std::max(epoch_.floor, m.floor);
-  epoch_.to_leader = least_of_late(epoch_.to_leader, my_.now - asked_at);
-  epoch_.leader_to_quorum = std::chrono::microseconds(m.round_trip_us);
 }
 
 void read_lease::consider() {
   if (my_.settings.read_lease == lease_policy::automatic) measure();
   if (!is_wanted() || !may_hold()) {
-    if (epoch_.is_asking) give_back();
+    if (epoch_.is_asking || is_probe_due()) give_back();
     return;
   }
   if (my_.now < epoch_.asks_at) return;
@@ -52,6 +53,12 @@ void read_lease::consider() {
   epoch_.is_asking = true;
   epoch_.asks_at = my_.now + pledge / 5;
   send(pledge);
+}
+
+// The leader answers that word, so a member that reads knows its line without holding up any commit.
+bool read_lease::is_probe_due() const {
+  return my_.settings.read_lease == lease_policy::automatic && use_.fences >= fences_least &&
+         my_.now >= time_point(duration(stamp_)) + probed_every && may_hold();
 }
 
 // The caller's threads see the end before this word leaves (LEASE 5).
@@ -102,7 +109,8 @@ void read_lease::weigh() {
   lease_use counted = use_;
   if (pays_) counted.fences *= 1.5;
   pays_ = counted.fences >= fences_least &&
-          (my_.is_leader() || is_lease_worth(counted, epoch_.to_leader, epoch_.leader_to_quorum));
+          (my_.is_leader() || (epoch_.to_leader != duration{} &&
+                               is_lease_worth(counted, epoch_.to_leader, epoch_.leader_to_quorum)));
 }
 
 time_point read_lease::until() const {

@@ -40,6 +40,7 @@ class read_lease {
 
  private:
   [[nodiscard]] bool may_hold() const;
+  [[nodiscard]] bool is_probe_due() const;
   void measure();
   void weigh();
   void give_back();

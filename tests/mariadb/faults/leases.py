@@ -1,4 +1,5 @@
 # Read leases at MariaDB servers: who takes one, and what the others notice when a holder fails.
+import contextlib
 import threading
 import time
 
@@ -61,11 +62,14 @@ def read_leases(cluster, given):
     first, second, third = cluster.servers
     with load(cluster, first) as rows:
         make_leader(cluster, first)
-        with Reader(second, rows, pause=1.0), Reader(third, rows) as reader:
+        with contextlib.ExitStack() as readers:
+            readers.enter_context(Reader(second, rows, pause=1.0))
+            # A read may wait for each commit, so it takes several readers to outweigh the writer.
+            reader, *_ = [readers.enter_context(Reader(third, rows)) for _ in range(4)]
             with step("n3 reads and takes a lease, and n2 is only checked"):
                 await_lease(third)
                 wait("n3 goes on reading", lambda: demand("n2 has no lease", not holds(second))
-                     or reader.count > 2000, 60)
+                     or reader.count > 1000, 60)
             with step("n3 gives its lease up while it is desynced"):
                 third.query("SET GLOBAL wsrep_desync=ON")
                 await_lease(third, False)

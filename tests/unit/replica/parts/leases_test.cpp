@@ -147,22 +147,41 @@ TEST_F(leases, are_not_revived_by_a_late_grant) {
   EXPECT_EQ(read_lease_.until(), time_point{});
 }
 
-TEST_F(leases, are_taken_by_a_reader_and_not_for_a_health_check) {
-  my_.settings.read_lease = lease_policy::automatic;
-  begin_with_leases('b');
-  const auto asks_after = [&](int seconds, std::uint64_t fences_each) {
+class automatic_leases : public leases {
+ protected:
+  automatic_leases() {
+    my_.settings.read_lease = lease_policy::automatic;
+    begin_with_leases('b');
+  }
+  /// The leader answers each word after `round_trip`, and grants nothing.
+  bool asks_after(int seconds, std::uint64_t fences_each, int commits_each = 0, duration round_trip = 200us) {
     std::vector<lease_request> asked;
     for (int i = 0; i < seconds; ++i) {
       read_lease_.note_fences(fences_each);
+      for (int k = 0; k < commits_each; ++k) {
+        log_.append_noop(my_.epoch(), {});
+        log_.apply_past();
+      }
       pass(1s);
       asked = ask();
+      my_.now += round_trip;
+      for (const lease_request& one : asked)
+        if (one.pledge_us == 0) read_lease_.handle(peer_of('b'), lease_grant{.epoch = 1, .stamp = one.stamp});
     }
     return !asked.empty() && asked.back().pledge_us != 0;
-  };
+  }
+};
+
+TEST_F(automatic_leases, are_taken_by_a_reader_and_not_for_a_health_check) {
   EXPECT_FALSE(asks_after(1, 0));
   EXPECT_FALSE(asks_after(30, 2));
-  EXPECT_TRUE(asks_after(1, 10));
+  EXPECT_TRUE(asks_after(2, 10));
   EXPECT_FALSE(asks_after(8, 1));
+}
+
+TEST_F(automatic_leases, are_not_tried_over_a_long_line_and_not_lost_to_a_slow_moment) {
+  for (int i = 0; i < 3; ++i) EXPECT_FALSE(asks_after(1, 50, 100, 80ms));
+  EXPECT_TRUE(asks_after(2, 50, 100));
 }
 
 TEST(Leases, PayNearTheLeaderSoonerThanFarFromIt) {
