@@ -191,7 +191,7 @@ std::size_t byte_stream::send_part(std::span<const std::byte> bytes, std::size_t
     unheard_.push_back(part);
     unheard_bytes_ += count;
     // A reader that never says what has come, or gets it in crumbs.
-    if (unheard_bytes_ > 2 * window_bytes_max || unheard_.size() > unheard_parts_max) is_lasting_ = false;
+    if (unheard_bytes_ > 2 * window_bytes_ || unheard_.size() > unheard_parts_max) is_lasting_ = false;
   }
   if (!is_lasting_) {
     unheard_.clear();
