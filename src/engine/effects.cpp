@@ -144,7 +144,7 @@ void core::carry_out(replica::bring_history& one) {
                                                    : recovered_position{};
   const auto own = here.history.is_nil() ? nullptr : past_.own.source(one.from, here);
   if (one.is_own) return past_.to_replica.begin_with(one.from, own);
-  past_.to_replica.begin(one.from, own ? here : one.from, own, one.leader);
+  past_.to_replica.begin(one.from, own ? here : past_.own.short_of(one.from), own, one.leader);
 }
 
 void core::carry_out(replica::copy_file& one) {

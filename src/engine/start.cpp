@@ -84,8 +84,8 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
 
 past_sink core::sink_of_replica() {
   return {[this] { return strand_.replica->has_room_for_past() && !past_.own.is_behind(); },
-          [this](const replica::past& what, const replica::view_ptr& of) {
-            if (of && !past_.own.is_keeper()) past_.own.take_brought(what, of);
+          [this](const replica::past& what, const replica::view_ptr& of, const uuid& before) {
+            if (of) past_.own.take_brought(what, of, before);
             return strand_.replica->handle_past(strand_.now, what);
           },
           [this](const uuid& history) { strand_.replica->handle_past_end(strand_.now, history); }};
@@ -93,8 +93,8 @@ past_sink core::sink_of_replica() {
 
 past_sink core::sink_of_file() {
   return {[this] { return !past_.own.is_behind(); },
-          [this](const replica::past& what, const replica::view_ptr& of) {
-            past_.own.take_brought(what, of);
+          [this](const replica::past& what, const replica::view_ptr& of, const uuid&) {
+            past_.own.take_brought(what, of, std::nullopt);
             return true;
           },
           [this](const uuid& history) { past_.own.note_filled(!history.is_nil()); }};

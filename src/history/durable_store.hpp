@@ -15,6 +15,8 @@ class durable_store : public store {
  public:
   static constexpr std::size_t label_bytes_max = 64U << 10U;
 
+  /// In which its last entry was ordered; 0 = not known.
+  [[nodiscard]] virtual base::epoch_t last_epoch() const = 0;
   /// Errors: of the disk. After one it fails for good, since the kernel may have dropped the pages.
   virtual result<void> sync() = 0;
   /// Bytes of its owner, which outlast `cut` and `clear`. Empty in a new store, and if synced entries are

@@ -51,6 +51,16 @@ replica::file_state keeper::state() const {
   return made;
 }
 
+// A forced history may have other entries under the name of the one before it, but not in the same epoch.
+bool keeper::goes_on_with(const replica::past& what, const uuid& before) const {
+  const position_t last = in_.last();
+  if (in_.first() == 0 || in_.last_epoch() == 0 || what.first() > last + 1 || what.last() <= last)
+    return false;
+  if (what.first() == last + 1)
+    return before == in_.history() && what.what.previous_epoch == in_.last_epoch();
+  return what.until(last).history_after(before) == in_.history() && what.what.entry_epoch == in_.last_epoch();
+}
+
 result<void> keeper::relabel(const replica::label_file& what, const uuid& fresh) {
   if (what.does == replica::label_file::step::promise) {
     if (!has_id() || what.era <= label_.promised) return {};

@@ -38,6 +38,9 @@ class keeper {
   [[nodiscard]] bool is_later_than(const replica::view& by) const {
     return by.keepers.era < (label_.marks.empty() ? label_.promised : label_.era());
   }
+  /// Whether `what`, from another file, has the entry that follows its last one. `before`: the history of the
+  /// entry before `what` there.
+  [[nodiscard]] bool goes_on_with(const replica::past& what, const uuid& before) const;
   /// See `history::settle`. With an id it errs with `superseded` for a view of a lower era than its own.
   result<void> settle(const replica::view& by);
   /// See `history::keep`. `by_at`: the position of `by`; 0 = not known.

@@ -46,6 +46,7 @@ class ring final : public durable_store {
   [[nodiscard]] position_t first() const override;
   [[nodiscard]] position_t last() const override { return last_; }
   [[nodiscard]] const uuid& history() const override { return history_; }
+  [[nodiscard]] base::epoch_t last_epoch() const override { return epoch_; }
   /// The newest message, when it was opened or since; 0 = none, or not known.
   [[nodiscard]] position_t last_message() const { return last_message_; }
   result<void> append(past what) override;

@@ -356,6 +356,11 @@ std::string mesh::trouble_with(const uuid& process) const {
   return "its address is not known here: it has to connect to this node";
 }
 
+std::size_t mesh::other_seeds() const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      machine_->addresses.all(), [](const auto& one) { return one.second.is_seed && !one.second.is_self; }));
+}
+
 std::vector<std::string> mesh::troubles() const {
   std::vector<std::string> lines;
   for (const auto& [address, entry] : machine_->addresses.all()) {

@@ -143,6 +143,8 @@ class mesh {
   void note_reached(time_point now, const uuid& process, const std::string& address);
   /// The names of all linked processes.
   [[nodiscard]] std::vector<std::string> names() const;
+  /// How many seeds have not turned out to be this node.
+  [[nodiscard]] std::size_t other_seeds() const;
   /// The link in use to `process` was made by the policy with this digest.
   [[nodiscard]] bool is_linked_by(const uuid& process, const std::string& policy) const;
   /// Where `process` listens, as far as it told; may be empty.

@@ -18,6 +18,9 @@ class archive final : public history::durable_store {
   [[nodiscard]] position_t first() const override { return all_.empty() ? 0 : all_.front().what.first(); }
   [[nodiscard]] position_t last() const override { return last_; }
   [[nodiscard]] const uuid& history() const override { return history_; }
+  [[nodiscard]] base::epoch_t last_epoch() const override {
+    return all_.empty() ? 0 : all_.back().what.what.entry_epoch;
+  }
   result<void> append(replica::past what) override;
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;

@@ -213,6 +213,7 @@ class machine {
   // machine_keeper.cpp
   [[nodiscard]] replica::file_state open_keeper(const start_mode& how);
   void work_keeper();
+  void keep_brought(const replica::past& what, const replica::view& line);
   void copy_file(const replica::copy_file& what);
   void after_sync(std::function<result<void>()> sync);
   void fail_keeper();
@@ -247,7 +248,8 @@ class machine {
     duration stalled_for{};
     replica::view_ptr idle_in{};  // the file has been settled for it, and has not changed since
     bool is_syncing = false, has_failed = false, hangs = false;
-    bool is_closed = false;  // the process has been told of the failure
+    bool has_brought = false;  // the sync is for records that were brought
+    bool is_closed = false;    // the process has been told of the failure
   } keeping_;
   std::map<uuid, position_t> acknowledged_;  // by history: what its applications got while there were keepers
   position_t saved_ = 0;

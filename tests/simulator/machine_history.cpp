@@ -193,6 +193,8 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
       (void)history::settle(archive_, line);
       if (archive_.last() == 0 || one.first() <= archive_.last() + 1)
         (void)history::keep(archive_, one, line);
+    } else {
+      keep_brought(one.from(at.position + 1), line);
     }
     if (!process_->core.handle_past(now, one)) {
       if (!around_.hostile)

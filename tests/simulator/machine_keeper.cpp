@@ -106,6 +106,21 @@ void machine::work_keeper() {
   after_sync([this, stored = now.released] { return keeper_->sync(stored); });
 }
 
+// What is brought for the application. Records that come during a sync share it.
+void machine::keep_brought(const replica::past& what, const replica::view& line) {
+  if ((keeping_.is_syncing && !keeping_.has_brought) || keeping_.has_failed || keeping_.hangs ||
+      !keeper_->goes_on_with(what, filed_.history))
+    return;
+  around_.seen.reach(state::brought_kept);
+  archive_.retain_from(saved_ + 1);
+  if (!keeper_->keep(what, line, 0)) return fail_keeper();
+  if (std::exchange(keeping_.has_brought, true)) return;
+  after_sync([this] {
+    keeping_.has_brought = false;
+    return keeping_.has_failed ? result<void>(error(errc::bad_file, "it has failed")) : keeper_->sync(0);
+  });
+}
+
 // Some records at a time, as long as the other file stays what it was.
 void machine::copy_file(const replica::copy_file& what) {
   const auto from = std::ranges::find(*around_.machines, what.from, &machine::name);

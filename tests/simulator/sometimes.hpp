@@ -104,6 +104,7 @@ enum class state : std::size_t {
   // Only with `--durable`.
   refounded,
   file_copied,
+  brought_kept,
   cut_between_writes,
   keeper_failed,
   history_damaged,
@@ -203,6 +204,7 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "delivered in batches",
     "re-formed from keepers",
     "file copied to the founder",
+    "a keeper's file takes what is brought",
     "power cut between two writes",
     "history file failed",
     "history file damaged",

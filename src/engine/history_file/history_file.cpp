@@ -210,13 +210,21 @@ void history_file::gather(batch& to) {
   }
 }
 
-void history_file::take_brought(const replica::past& what, const replica::view_ptr& of) {
+void history_file::take_brought(const replica::past& what, const replica::view_ptr& of,
+                                std::optional<uuid> before) {
   if (!writer_.is_open()) return;
-  if (!is_keeper()) follow(*of);
+  // Only once: it knows nothing of the histories that the entries pass through.
+  if (!is_keeper() && std::exchange(brought_by_, of) != of) follow(*of);
+  if (before) writer_.note_delivered(strand_.replica->current().delivered);
   if (what.last() <= fed_.position || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
-  batch made{.by = of, .is_brought = true};
+  batch made{.by = of, .is_brought = true, .before = before};
   add(made, what);
   hand_over(std::move(made));
+}
+
+recovered_position history_file::short_of(const recovered_position& state) const {
+  const bool is_short = fed_.position != 0 && fed_.history == state.history && fed_.position < state.position;
+  return writer_.is_open() && is_short ? fed_ : state;
 }
 
 /// What it has of another history is as good as gone.

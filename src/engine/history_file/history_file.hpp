@@ -69,8 +69,10 @@ class history_file {
   /// All of it: nothing comes after that.
   void feed_rest();
   /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,
-  /// later.
-  void take_brought(const replica::past& what, const replica::view_ptr& of);
+  /// later. `before`: as there; nothing if the donor has confirmed the end of this file.
+  void take_brought(const replica::past& what, const replica::view_ptr& of, std::optional<uuid> before);
+  /// Its end, if that lies before `state` in the same history, as after a crash; else `state`.
+  [[nodiscard]] recovered_position short_of(const recovered_position& state) const;
   /// The disk is slow: nothing is taken for now.
   [[nodiscard]] bool is_behind() const;
   /// When something waits for `feed`.
@@ -178,6 +180,7 @@ class history_file {
     position_t first = 0, last_message = 0, delivered = 0;
   } opened_;  ///< how it was
   enum class gap { none, found, asked } gap_ = gap::none;
+  replica::view_ptr brought_by_;
   bool may_skip_ = false;  ///< nobody has what is missing
   struct mark {
     position_t position;

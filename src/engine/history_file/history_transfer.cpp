@@ -155,7 +155,7 @@ void history_transfer::ask_next() {
   source_.reset();
   next_.reset();
   why_.reset();
-  if (at_.position > asked_.position) asked_ = at_;
+  if (at_ != begun_at_ && at_.position > asked_.position) asked_ = at_;
   if (left_.empty()) return asked_ != at_ ? ask_all(at_) : end();
   const std::string name = std::move(left_.back());
   left_.pop_back();
@@ -177,6 +177,10 @@ void history_transfer::ask_next() {
 
 void history_transfer::hear(past_source_ptr answer) {
   if (!answer) return ask_next();
+  if (asked_.position < at_.position && answer->brings().position + asked_.position < 2 * at_.position) {
+    source_ = std::move(answer);  // the file lacks more than the application: that would wait too long
+    return ask_behind_state();
+  }
   if (asked_.position <= at_.position) return use(std::move(answer));
   next_ = std::move(answer);  // which shows that the group has what is in the own file
   use(own_);
@@ -189,15 +193,25 @@ void history_transfer::use(past_source_ptr source) {
   is_last_ = false;
   const recovered_position upto = source_->brings();
   history_ = upto.history;
+  before_ = asked_.history;
   line_ = source_ == own_
               ? nullptr
               : std::make_shared<const replica::view>(history::line_from(upto.history, {asked_, filed_}));
-  if (upto.position > at_.position)
+  if (upto.position > at_.position && !is_for_file_only())
     settings_.log(base::level::info, "gets what it missed from the history file of " + source_->name() +
                                          ": positions " + std::to_string(at_.position + 1) + " to " +
                                          std::to_string(upto.position));
   moved_at_ = strand_.now;
   read_more();
+}
+
+bool history_transfer::is_for_file_only() const {
+  return asked_.position < begun_at_.position && history_ != begun_at_.history;
+}
+
+void history_transfer::ask_behind_state() {
+  source_->close("it asks again, for a later position");
+  ask_all(at_);
 }
 
 void history_transfer::read_more() {
@@ -221,13 +235,18 @@ void history_transfer::advance() {
   for (; !came_.empty(); came_.pop_front()) {
     if (!to_.has_room()) return;
     const replica::past& one = came_.front();
-    if (!to_.take(one, line_)) {
+    if (is_for_file_only() && one.last() >= at_.position) {
+      if (one.first() <= at_.position) (void)to_.take(one.until(at_.position), line_, before_);
+      return ask_behind_state();
+    }
+    if (!to_.take(one, line_, before_)) {
       settings_.log(base::level::warning, source_->name() +
                                               " sent history that does not continue from position " +
                                               std::to_string(at_.position));
       source_->close("that does not continue the history here");
       return ask_next();
     }
+    before_ = one.history_after(before_);
     if (one.last() <= at_.position) continue;
     at_ = {history_, one.last()};
     filed_ = {one.history_after(filed_.history), one.last()};

@@ -22,8 +22,8 @@ class history_transfer {
                    past_sink to)
       : settings_(settings), strand_(strand), kept_(kept), streams_(streams), to_(std::move(to)) {}
 
-  /// What follows `behind`. Asks first for what follows `rather`, where `own` has what lies between.
-  /// The `leader` is asked last in its segment.
+  /// What follows `behind`. Asks first for what follows `rather`. If that is further, `own` has what lies
+  /// between; if it is earlier, this node's file lacks it. The `leader` is asked last in its segment.
   void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own,
              const uuid& leader);
   /// All that follows `behind` in the file of that node, stored or not (`replica::copy_file`).
@@ -47,6 +47,9 @@ class history_transfer {
   void hear(past_source_ptr answer);
   void hear(std::uint64_t turn, past_source::portion what);
   void use(past_source_ptr source);
+  /// The source has not said that its history goes on from `at_`, so it brings only what lies before.
+  [[nodiscard]] bool is_for_file_only() const;
+  void ask_behind_state();
   void read_more();
   void finish_source();
   void end();
@@ -78,6 +81,7 @@ class history_transfer {
   replica::view_ptr line_;         ///< what is known of the history that it is in; null = it is `own_`
   uuid history_;                   ///< the same
   std::deque<replica::past> came_;
+  uuid before_;  ///< the history of the entry before these
   bool is_reading_ = false, is_last_ = false;
   std::optional<error> why_;                  ///< it cannot go on
   base::time_point heard_at_{}, moved_at_{};  ///< `moved_at_`: since when no record has come

@@ -205,6 +205,7 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
   }
   for (replica::past& one : what.records) {
     if (what.is_brought && (ring_->first() == 0 || one.first() > ring_->last() + 1)) break;
+    if (what.before && !keeper_->goes_on_with(one, *what.before)) break;
     tell_gap(one.first());
     if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
   }

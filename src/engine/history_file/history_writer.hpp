@@ -29,9 +29,10 @@ struct history_batch {
   std::uint64_t bytes = 0;
   // For a keeper.
   position_t by_at = 0, stored = 0;
-  bool is_primary = false;   ///< so the application gets what is stored
-  bool is_brought = false;   ///< from another file: `by` says too little to cut by it
-  bool is_followed = false;  ///< by another one that was brought, whose sync and report it shares
+  bool is_primary = false;       ///< so the application gets what is stored
+  bool is_brought = false;       ///< from another file: `by` says too little to cut by it
+  bool is_followed = false;      ///< by another one that was brought, whose sync and report it shares
+  std::optional<uuid> before{};  ///< see `history_file::take_brought`
 };
 
 class history_writer {

@@ -40,8 +40,9 @@ using past_source_ptr = std::shared_ptr<past_source>;
 struct past_sink {
   std::function<bool()> has_room;
   /// `of`: a view of the history that it is brought from, with where that went on from what was there; null
-  /// when it comes out of this node's own file. False: it does not go on from what is there.
-  std::function<bool(const replica::past&, const replica::view_ptr& of)> take;
+  /// when it comes out of this node's own file. `before`: the history of the entry before it, as a file names
+  /// that. False: it does not go on from what is there.
+  std::function<bool(const replica::past&, const replica::view_ptr& of, const uuid& before)> take;
   /// That was all, from somebody who is in that history; nil: nothing came.
   std::function<void(const uuid& history)> end;
 };

@@ -20,6 +20,15 @@ constexpr auto looks_again_after = 5ms;
 /// An application that is behind has to take what waits for it before it hears of the request.
 constexpr std::chrono::milliseconds answer_max = 10s;
 
+/// Not on the strand.
+template <typename Question>
+auto answer_of(strand& there, Question ask) {
+  const auto asked = std::make_shared<std::promise<decltype(ask())>>();
+  auto answer = asked->get_future();
+  there.post([asked, ask] { asked->set_value(ask()); });
+  return answer.get();
+}
+
 }  // namespace
 
 result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
@@ -35,7 +44,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   const auto is_ready = [&] {
     const std::vector<donor> all = donors();
     const bool are_all_far = !all.empty() && std::ranges::all_of(all, &donor::is_far);
-    if (named == first.end()) return all.size() >= settings_.meshing.seeds.size() && !are_all_far;
+    if (named == first.end())
+      return all.size() >= answer_of(strand_, [this] { return strand_.mesh->other_seeds(); }) && !are_all_far;
     return std::ranges::find(all, *named, &donor::name) != all.end();
   };
   const auto waits_for_first = [&] {
@@ -97,21 +107,16 @@ void state_copies::hear(const uuid& process, const replica::envelope& said) {
 
 state_copies::standing state_copies::own_standing() {
   if (!settings_.stands_in) return standing::outside;
-  const auto asked = std::make_shared<std::promise<standing>>();
-  auto answer = asked->get_future();
-  strand_.post([this, asked] {
+  return answer_of(strand_, [this] {
     const replica::status now = strand_.replica->current();
     const bool has_all =
         settings_.guest_has && file_().leads(*settings_.guest_has, {now.history, now.released});
-    asked->set_value(!now.is_committing ? standing::outside : has_all ? standing::filled : standing::inside);
+    return !now.is_committing ? standing::outside : has_all ? standing::filled : standing::inside;
   });
-  return answer.get();
 }
 
 std::vector<donor> state_copies::donors() {
-  const auto asked = std::make_shared<std::promise<std::vector<donor>>>();
-  auto answer = asked->get_future();
-  strand_.post([this, asked] {
+  return answer_of(strand_, [this] {
     std::vector<donor> all;
     for (std::string& name : strand_.mesh->names()) {
       const auto at = strand_.mesh->find(name);
@@ -120,9 +125,8 @@ std::vector<donor> state_copies::donors() {
       const bool is_far = strand_.mesh->segment_of(at->process).value_or(0) != settings_.replication.segment;
       all.push_back({std::move(name), heard->second, is_far});
     }
-    asked->set_value(std::move(all));
+    return all;
   });
-  return answer.get();
 }
 
 }  // namespace hauberk::engine

@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <random>
+#include <thread>
 
 namespace hauberk::wsrep::os {
 
@@ -31,6 +32,8 @@ bool has_child_process() {
 }
 
 void* find_symbol(const char* name) { return ::dlsym(RTLD_DEFAULT, name); }
+
+unsigned cores() { return std::thread::hardware_concurrency(); }
 
 std::uint32_t random_number() { return std::random_device()(); }
 

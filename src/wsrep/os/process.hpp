@@ -17,6 +17,7 @@ namespace hauberk::wsrep::os {
 /// The address of a name that the program exports, or null.
 [[nodiscard]] void* find_symbol(const char* name);
 
+[[nodiscard]] unsigned cores();
 [[nodiscard]] std::uint32_t random_number();
 [[nodiscard]] std::uint64_t milliseconds_since_1970();
 

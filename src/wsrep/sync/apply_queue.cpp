@@ -50,6 +50,7 @@ os::wake_word* apply_queue::helper() {
 }
 
 void apply_queue::hurry() noexcept {
+  if (!has_spare_cores_) return;
   const auto now = os::now();
   if (hurried_until_.load(std::memory_order_relaxed) < now + hurried_for / 2)
     hurried_until_.store(now + hurried_for, std::memory_order_relaxed);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "hauberk/types.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/sync/reading_duty.hpp"
 
@@ -29,6 +30,8 @@ struct task {
 /// Safe from any thread.
 class apply_queue {
  public:
+  explicit apply_queue(unsigned cores = os::cores()) : has_spare_cores_(cores > 2) {}
+
   /// False: the queue is closed. `waits`: while more is queued than appliers need.
   bool push(task one, bool waits = true);
   /// The next one; nothing once the queue is closed and empty. Every one that was taken has to be `done`. Who
@@ -36,7 +39,8 @@ class apply_queue {
   std::optional<task> take(reading_duty& duty);
   /// `takes_more`: this thread calls `take` next.
   void done(const task& one, bool takes_more = true);
-  /// A client waits for what is applied: for a while every task gets an applier at once.
+  /// A client waits for what is applied: for a while every task gets an applier at once. Not with one or two
+  /// cores, where that only adds sleeps.
   void hurry() noexcept;
   /// `take` gives what is left, and then nothing.
   void close();
@@ -68,6 +72,7 @@ class apply_queue {
   os::wake_word* idle_one();
   void wake_all();
 
+  const bool has_spare_cores_;
   mutable os::mutex mutex_;
   std::vector<os::wake_word*> idle_;  ///< who slept last is woken first: it is still warm
   std::size_t takers_ = 0;            ///< threads in `take`, idle or not

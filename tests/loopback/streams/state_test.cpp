@@ -275,6 +275,23 @@ TEST_F(GroupState, AnotherTakesOverFromADonorThatDies) {
   expect_equal();
 }
 
+// It gives the links a second. A busy machine may need that, so one quick try is enough.
+TEST_F(GroupState, AJoinerThatIsAmongItsOwnPeersDoesNotWaitForItself) {
+  begin(1);
+  const std::string own = "127.0.0.2:" + std::to_string((**all_[0]).port());
+  EXPECT_TRUE(eventually([&] {
+    const auto began = std::chrono::steady_clock::now();
+    bool is_quick = false;
+    const auto take = [&](stream&, const recovered_position&) -> result<recovered_position> {
+      is_quick = std::chrono::steady_clock::now() < began + 1s;
+      return error(errc::bad_file, "enough");
+    };
+    (void)join_with("db2", take, {}, "gmcast.listen_addr=" + own + "; gmcast.peers=" + peers_ + "," + own,
+                    true);
+    return is_quick;
+  }));
+}
+
 TEST_F(GroupState, AJoinerThatGivesUpLeavesTheDonorFree) {
   begin(3);
   const auto broken = join_with("db4",

@@ -95,6 +95,7 @@ bool has_child_process() { return !this_server().database()->is_open(); }
 
 void* find_symbol(const char* name) { return this_server().database()->find_symbol(name); }
 
+unsigned cores() { return 8; }
 std::uint32_t random_number() { return static_cast<std::uint32_t>(process::current().chance.next()); }
 
 std::uint64_t milliseconds_since_1970() {

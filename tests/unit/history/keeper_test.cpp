@@ -125,6 +125,38 @@ TEST(Keeper, ClaimsItsNewestViewAndAllThatIsStoredAfterAnyPowerCut) {
   }
 }
 
+TEST(Keeper, GoesOnOnlyWithAFileThatHasItsLastEntry) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, ring::bytes_min);
+  keeper kept(file, 4096);
+  line_of_histories group(1);
+  group.add_message(10);
+  ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}}) &&
+              group.write_to(kept));
+  const uuid own = file.history(), other{{9}};
+  const auto record = [](position_t first, base::epoch_t before, base::epoch_t epoch) {
+    past made;
+    made.what.first = first;
+    made.what.previous_epoch = before;
+    made.what.entry_epoch = epoch;
+    made.what.items.assign(2, replica::order_noop{});
+    return made;
+  };
+  ASSERT_EQ(file.last(), 2U);
+  EXPECT_TRUE(kept.goes_on_with(record(3, 1, 2), own));
+  EXPECT_TRUE(kept.goes_on_with(record(2, 0, 1), own));
+  EXPECT_FALSE(kept.goes_on_with(record(1, 0, 1), own)) << "it has that";
+  EXPECT_FALSE(kept.goes_on_with(record(4, 1, 1), own)) << "a gap";
+  EXPECT_FALSE(kept.goes_on_with(record(3, 1, 1), other));
+  EXPECT_FALSE(kept.goes_on_with(record(3, 2, 2), own));
+  EXPECT_FALSE(kept.goes_on_with(record(2, 1, 2), own));
+  past forked = record(2, 1, 1);
+  replica::view first;
+  first.history = other;
+  forked.what.items.front() = replica::order_view{std::make_shared<const replica::view>(first)};
+  EXPECT_FALSE(kept.goes_on_with(forked, own));
+}
+
 TEST(Keeper, NotesWhatIsStoredWithTheSyncOfItsEntries) {
   testing::power_cut_disk disk(1);
   ring file(disk, 32 * ring::bytes_min);

@@ -95,7 +95,7 @@ TEST(ApplyQueue, what_runs_alone_has_nothing_beside_it) {
 /// Four appliers at a queue.
 class appliers {
  public:
-  appliers() {
+  explicit appliers(unsigned cores = 8) : queue(cores) {
     for (int i = 0; i < 4; ++i) threads_.emplace_back([this] { work(); });
   }
   ~appliers() { queue.close(); }
@@ -154,6 +154,14 @@ TEST(ApplyQueue, short_tasks_wait_for_each_other_unless_a_client_waits) {
   EXPECT_TRUE(test::eventually([&] {
     at.queue.hurry();
     return at.overlaps_of(10) >= 8;
+  }));
+}
+
+TEST(ApplyQueue, on_two_cores_short_tasks_wait_for_each_other_though_a_client_waits) {
+  appliers at(2);
+  EXPECT_TRUE(test::eventually([&] {
+    at.queue.hurry();
+    return at.overlaps_of(10) == 0;
   }));
 }
 
