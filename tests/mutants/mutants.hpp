@@ -330,6 +330,8 @@
   M(read_lease_from_arrival, "a holder counts from when the grant came")                                    \
   M(read_lease_view_unrecalled, "proposes a view while a lease runs")                                       \
   M(read_lease_heir_unrecalled, "hands over while a lease runs")                                            \
+  M(read_lease_late_offer, "an heir stands by an offer that is void")                                       \
+  M(read_lease_offer_ignored, "a leader has its lease while its offer is valid")                            \
   M(read_lease_no_abstaining, "a leader that has stepped down elects while its grants run")                 \
   M(read_lease_late_grant, "a grant revives a lease that was given back")                                   \
   M(read_lease_older_member, "grants leases in a group with an older member")                               \

@@ -68,6 +68,7 @@ next_step election::handle(const peer& from, const handover& m) const {
       my_.matched() != my_.epoch())
     return {};
   if (my_.progress.held() < m.log_end || !may_stand()) return {};
+  if (my_.log.end() > m.log_end) return {};  // the leader has gone on, and may have its lease again
   if (!my_.views.newest || my_.views.newest->number != m.view_number) return {};
   return step::stand{.is_handover = true};
 }

@@ -71,7 +71,7 @@ void pledges::date() {
 
 // A member that has answered a later question may have missed this one, so the shortest since then counts.
 fence_lease pledges::lease() const {
-  if (!my_.is_leader() || !my_.primary.is_primary() || epoch_.is_waived) return {};
+  if (!my_.is_leader() || !my_.primary.is_primary() || is_waived()) return {};
   time_point until = base::never;
   for (auto one = epoch_.asks.rbegin(); one != epoch_.asks.rend(); ++one) {
     const question& ask = *one;
@@ -83,6 +83,12 @@ fence_lease pledges::lease() const {
             at <= my_.progress.released() ? at : 0, at};
   }
   return {};
+}
+
+// An heir stands only with the log that was offered, so it cannot win once more is committed. An older one
+// also stands with more.
+bool pledges::is_waived() const {
+  return epoch_.offered_upto && (my_.committed() <= *epoch_.offered_upto || !my_.knows_leases());
 }
 
 bool pledges::is_answered(const question& ask) const {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 
 #include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
@@ -51,7 +52,7 @@ class pledges {
   /// To a quorum; 0 = not measured.
   [[nodiscard]] duration round_trip() const { return epoch_.round_trip; }
   /// It has offered its place, and its successor is elected in spite of pledges.
-  void waive() { epoch_.is_waived = true; }
+  void waive() { epoch_.offered_upto = my_.log.end(); }
   void note_new_seat(const peer& p) { pledged_[p] = 0; }
   void forget_epoch() { epoch_ = {}; }
 
@@ -64,6 +65,7 @@ class pledges {
   };
 
   [[nodiscard]] time_point pledged_until() const;
+  [[nodiscard]] bool is_waived() const;
   [[nodiscard]] bool is_answered(const question& ask) const;
   /// How long the leader relies on that pledge.
   [[nodiscard]] duration lease_span(const question& ask) const;
@@ -83,9 +85,9 @@ class pledges {
   std::uint64_t asked_ = 0;
   per_link<std::uint64_t> pledged_;  ///< the newest question that it has answered
   struct epoch_state {
-    std::deque<question> asks;  ///< the newest last
-    bool is_waived = false;
-    duration wanted{};  ///< by the holder with the longest line
+    std::deque<question> asks;               ///< the newest last
+    std::optional<position_t> offered_upto;  ///< the end of the log at its last offer
+    duration wanted{};                       ///< by the holder with the longest line
     time_point wanted_until{};
     duration round_trip{};
     std::uint64_t measured = 0;  ///< the newest question by which that was

@@ -100,5 +100,47 @@ TEST_F(FenceLease, ALeaderThatOffersItsPlaceHasNone) {
   FAIL() << "it never offered its place";
 }
 
+class LostOffer : public circle {
+ protected:
+  LostOffer() : circle(3, 3, {}, {}, {1, lease_request::protocol}) {}
+
+  void SetUp() override {
+    is_lost_ = [this](std::size_t, const envelope& what) {
+      const auto* one = std::get_if<handover>(&what.what);
+      if (one != nullptr) offer_ = *one;
+      return one != nullptr;
+    };
+    members_[a].ask(now_, 1, lead_change{members_[b].current().self});
+    run(10s);
+    ASSERT_NE(offer_.log_end, 0U);
+    ASSERT_EQ(members_[a].current().as, role::leader);
+  }
+  void commit_more() {
+    ASSERT_TRUE(members_[a].broadcast(now_, {base::buffer::copy("x")}));
+    run(20ms);
+  }
+
+  handover offer_;
+};
+
+TEST_F(LostOffer, CostsTheLeaseUntilMoreIsCommitted) {
+  members_[a].fence(now_, 1);
+  settle();
+  EXPECT_EQ(members_[a].lease_on_fences().until, base::time_point{});
+  commit_more();
+  members_[a].fence(now_, 2);
+  settle();
+  EXPECT_GT(members_[a].lease_on_fences().until, now_);
+}
+
+TEST_F(LostOffer, IsVoidWhenItComesAfterThat) {
+  commit_more();
+  (void)effects_of(b, a, offer_, {});
+  EXPECT_EQ(members_[b].current().as, role::follower);
+  offer_.log_end = members_[b].current().log_end;
+  (void)effects_of(b, a, offer_, {});
+  EXPECT_EQ(members_[b].current().as, role::candidate);
+}
+
 }  // namespace
 }  // namespace hauberk::replica

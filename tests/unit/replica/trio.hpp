@@ -25,7 +25,8 @@ inline constexpr std::size_t a = 0, b = 1, c = 2;
 class circle : public testing::Test {
  protected:
   /// `arbitrator`: which of them is one; nobody, when it is none of them. `from`: what all begin with.
-  circle(std::size_t count, std::size_t arbitrator, const settings& how, const recovered_position& from = {})
+  circle(std::size_t count, std::size_t arbitrator, const settings& how, const recovered_position& from = {},
+         protocols speaks = {})
       : arbitrator_(arbitrator), from_(from) {
     base::random chance(1);
     for (std::size_t i = 0; i < count; ++i) {
@@ -34,6 +35,7 @@ class circle : public testing::Test {
       who.name = std::string(1, static_cast<char>('a' + i));
       who.address = who.name + ":4567";
       who.arbitrator = i == arbitrator;
+      who.speaks = speaks;
       members_.emplace_back(how, who, chance.next(), base::logger());
     }
     members_[a].bootstrap(now_, chance.id(), from);
