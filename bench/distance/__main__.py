@@ -19,13 +19,15 @@ LIBRARY = {"commit": library.commit, "bytes": library.bytes_across, "bulk": libr
 # `commit` comes last, since it moves the leader away from the first server.
 MARIADB = {"write_only": mariadb.write_only, "everywhere": mariadb.everywhere,
            "bytes": mariadb.bytes_across, "commit": mariadb.commit}
-ONLY_IN = {"bytes": ["centres"], "standstill": ["centres"], "bulk": ["far", "centres"], "sst": ["far"]}
+COPIES = {"sst": copies.sst, "catch_up": copies.catch_up}
+ONLY_IN = {"bytes": ["centres"], "standstill": ["centres"], "bulk": ["far", "centres"], "sst": ["far"],
+           "catch_up": ["far"]}
 
 
 def options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="bench/distance.sh",
                                      description="Measures clusters whose members are far apart.")
-    add, works = parser.add_argument, sorted({*LIBRARY, *MARIADB, "sst"})
+    add, works = parser.add_argument, sorted({*LIBRARY, *MARIADB, *COPIES})
     add("--layout", nargs="+", choices=LAYOUTS, default=LAYOUTS)
     add("--work", nargs="+", choices=works, default=works)
     add("--only", choices=["library", "mariadb"])
@@ -58,8 +60,8 @@ def jobs(given: argparse.Namespace) -> Iterator[Iterator[Row]]:
             yield from (LIBRARY[work](given, layout) for work in LIBRARY if work in wanted)
         if given.only != "library" and (works := [work for work in MARIADB if work in wanted]):
             yield at_servers(given, layout, works)
-        if given.only != "library" and "sst" in wanted:
-            yield copies.sst(given, layout)
+        if given.only != "library":
+            yield from (COPIES[work](given, layout) for work in COPIES if work in wanted)
 
 
 def main() -> int:
