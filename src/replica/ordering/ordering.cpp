@@ -19,8 +19,11 @@ std::optional<position_t> ordering::handle(const peer& from, const order& m) {
       my_.matched() != my_.epoch() || !is_in_place(from, m))
     return std::nullopt;
   position_t next = m.first;
+  // A leader with a larger window announces more. What is left out here is asked for again.
+  const position_t last = my_.progress.held() + 4 * announced_max();
   for (const order_item& item : m.items) {
-    if (!accept(m, item, next)) return std::nullopt;
+    if (next > last) break;
+    if (!accept(m, item, next, last)) return std::nullopt;
   }
   return next - 1;
 }
@@ -48,12 +51,11 @@ bool ordering::is_in_place(const peer& from, const order& m) {
   return true;
 }
 
-bool ordering::accept(const order& m, const order_item& item, position_t& next) {
-  if (my_.log.end() - my_.progress.held() > 4 * announced_max() + order_entries_max) {
-    out_.refuse(my_.leader(), "more order than this member can hold");
-    return false;
+bool ordering::accept(const order& m, const order_item& item, position_t& next, position_t last) {
+  if (const auto* run = std::get_if<order_run>(&item)) {
+    const auto count = static_cast<std::uint32_t>(std::min<position_t>(run->count, last - next + 1));
+    return accept_run(m, {run->sender, run->first, count}, next);
   }
-  if (const auto* run = std::get_if<order_run>(&item)) return accept_run(m, *run, next);
   const position_t at = next++;
   if (at < my_.log.start()) return true;  // delivered here and trimmed
   if (at <= my_.log.end()) {
@@ -186,8 +188,7 @@ bool ordering::accept_run(const order& m, const order_run& run, position_t& next
   if (skip == run.count) return true;
   const std::uint32_t index = log_.index_of(run.sender);
   const sender& s = my_.senders[index];
-  if (run.first == 0 || run.count > order_entries_max ||
-      (s.ordered != 0 && run.first + skip != s.ordered + 1)) {
+  if (run.first == 0 || (s.ordered != 0 && run.first + skip != s.ordered + 1)) {
     out_.refuse(my_.leader(), "broadcast " + std::to_string(run.first + skip) + " of " +
                                   my_.name_of(run.sender) + " ordered after " + std::to_string(s.ordered));
     return false;

@@ -37,7 +37,7 @@ class ordering {
 
  private:
   [[nodiscard]] bool is_in_place(const peer& from, const order& m);
-  [[nodiscard]] bool accept(const order& m, const order_item& item, position_t& next);
+  [[nodiscard]] bool accept(const order& m, const order_item& item, position_t& next, position_t last);
   [[nodiscard]] bool accept_run(const order& m, const order_run& run, position_t& next);
   [[nodiscard]] position_t order_limit(const peer& p) const;
   [[nodiscard]] position_t announced_max() const;

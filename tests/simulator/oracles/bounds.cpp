@@ -34,10 +34,9 @@ class bounds final : public oracle {
     // The leader announces a little more than a follower holds; what it announced and lost comes on top.
     const std::uint64_t announced =
         std::clamp<std::uint64_t>(limits_.window_bytes / 8 / entry_bytes, 1024, 256 * 1024);
-    if (now.as != replica::role::leader && now.log_end - now.held > 4 * announced + order_entries) {
+    if (now.as != replica::role::leader && now.log_end - now.held > 4 * announced) {
       fail(who.name + " has an order of " + std::to_string(now.log_end - now.held) +
-           " entries that it does not hold, at most " + std::to_string(4 * announced + order_entries) +
-           " are allowed");
+           " entries that it does not hold, at most " + std::to_string(4 * announced) + " are allowed");
     }
     check_counts(who, now);
     if (who.is_arbitrator && patience_ != duration{}) check_arbitrator(who, now);
@@ -82,7 +81,7 @@ class bounds final : public oracle {
          ", which all have");
   }
 
-  static constexpr std::uint64_t senders_max = 9, entry_bytes = 64, order_entries = 65536;
+  static constexpr std::uint64_t senders_max = 9, entry_bytes = 64;
   static constexpr std::size_t events_spare = 4096;
   replica::settings limits_;
   duration patience_{};  ///< once nothing disturbs the group
