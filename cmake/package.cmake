@@ -41,6 +41,7 @@ if(HAUBERK_TOOL)
     "The command hauberk makes certificates and configuration files, and shows\nand changes a running cluster. This package also has the manual.")
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
   install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
+  install(FILES ${debian}/hauberk-monitor.service DESTINATION lib/systemd/system COMPONENT tool EXCLUDE_FROM_ALL)
 
   hauberk_package(arbitrator hauberk-arbitrator database "arbitrator service for a Hauberk cluster"
     "An arbitrator votes and stores no data. It lets a cluster of two MariaDB\nservers go on when one fails, as garbd does for Galera.")

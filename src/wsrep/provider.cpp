@@ -4,6 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "wsrep/calls/status.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
@@ -59,7 +60,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     node_.host.log(log_level::error, how.error().text);
     return abi::node_failed;
   }
-  if (!node_.folder.is_usable()) return abi::node_failed;
+  if (!node_.folder.is_usable() || !open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
   exposed_history_ = exposed_history_file(node_.host, *how);
   if (!exposed_history_.empty())
     node_.host.log(
@@ -86,6 +87,17 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const abi::status status = wait_for_connect();
   show_options();  // its name may be another one by now
   return status;
+}
+
+bool provider::open_health_port(const std::string& address) {
+  if (address.empty() || health_port_) return true;
+  auto made = os::serve_http(address, [this] { return health_of(node_); });
+  if (made)
+    health_port_ = std::move(*made);
+  else
+    node_.host.log(log_level::error,
+                   "cannot listen at node.health_addr=" + address + ": " + made.error().text);
+  return made.has_value();
 }
 
 abi::status provider::wait_for_connect() {

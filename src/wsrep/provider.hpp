@@ -68,6 +68,8 @@ class provider {
   /// The certifier's index at the position of the tables; nothing if this server needs the verdicts of
   /// others.
   std::optional<rebuilt_index> rebuild(const history_reader& read, position_t tables, bool is_apart);
+  /// It stays open between two connections. False: it has logged why not.
+  [[nodiscard]] bool open_health_port(const std::string& address);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect();
   /// Removes what this provider and Galera knew of a group.
@@ -85,6 +87,7 @@ class provider {
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};
+  std::shared_ptr<void> health_port_;
 };
 
 }  // namespace hauberk::wsrep

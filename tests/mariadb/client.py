@@ -1,4 +1,4 @@
-# A client of the MySQL protocol over a server's Unix socket: text queries, one at a time, one connection an object.
+# A client of the MySQL protocol over a server's Unix socket, or to (host, port): text queries, one at a time, one connection an object.
 import hashlib, socket, struct
 
 DEADLOCK, LOCK_WAIT, INTERRUPTED, NOT_READY, KILLED, COMMIT_FAILED = 1213, 1205, 1317, 1047, 1927, 1180
@@ -25,10 +25,11 @@ class Lost(Exception):
 class Client:
     def __init__(self, path, user="root", password="", database="", timeout=60):
         self.buffer, self.sequence = b"", 0
-        self.socket = socket.socket(socket.AF_UNIX)
+        is_tcp = isinstance(path, tuple)
+        self.socket = socket.socket(socket.AF_INET if is_tcp else socket.AF_UNIX)
         self.socket.settimeout(timeout)
         try:
-            self.socket.connect(str(path))
+            self.socket.connect(path if is_tcp else str(path))
             self.log_in(user, password, database)
         except OSError as error:
             self.socket.close()

@@ -6,6 +6,7 @@ import faults.lag
 import faults.leases
 import faults.patience
 import faults.aborted_streams
+import faults.balancers
 import faults.conflicts
 import faults.donors
 import faults.exports

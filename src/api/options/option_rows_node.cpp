@@ -51,6 +51,12 @@ verdict set_listen(draft& to, const std::string& text) {
   return good();
 }
 
+verdict check_health_address(draft& /*to*/, const std::string& text) {
+  const auto address = grammar::parse_address(text);
+  const bool has_port = address && address->scheme.empty() && address->port.value_or(0) != 0;
+  return text.empty() || has_port ? good() : not_allowed();
+}
+
 verdict set_peers(draft& to, const std::string& text) {
   std::vector<std::string> peers = grammar::split_list(text), hosts;
   for (std::string& one : peers) {
@@ -204,6 +210,14 @@ section identity_options() {
        .meaning = "address that other members connect to. Default: the host that they see",
        .manual = "The [address](../operating.md#addresses) at which other members should reach this node. "
                  "By default they use the host that they see."},
+      {.key = "node.health_addr",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "host:port, or *:port for all addresses",
+       .apply = check_health_address,
+       .meaning = "at a MariaDB server: address at which it answers health checks over HTTP",
+       .manual = "The address at which a MariaDB server answers the [health checks](../load-balancers.md) of "
+                 "load balancers. By default it answers none."},
       {.key = "base_host",
        .type = option_type::text,
        .fallback = "",

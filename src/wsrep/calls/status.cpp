@@ -7,14 +7,15 @@
 
 #include "base/format.hpp"
 #include "wsrep/server/capabilities.hpp"
+#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 namespace {
 
-const char* words_of(local_state state) {
+const char* words_of(const node& of, local_state state) {
   constexpr std::array names{"Initialized", "Joining: receiving State Transfer", "Donor/Desynced", "Joined",
                              "Synced"};
-  return names[static_cast<std::size_t>(state)];
+  return of.life().is_inconsistent() ? "Inconsistent" : names[static_cast<std::size_t>(state)];
 }
 
 /// Leaves out the items whose text is empty.
@@ -57,7 +58,19 @@ double share(std::uint64_t part, std::uint64_t of) {
   return of == 0 ? 0 : static_cast<double>(part) / static_cast<double>(of);
 }
 
+local_state state_of(const node& of, const group* in, const metrics& measured) {
+  return shown_state(of.life(), metric_of(in, "hauberk_stepping_back") != 0, of.waiting(measured));
+}
+
 }  // namespace
+
+// A server that stops closes its clients' port long before it leaves the group.
+os::http_answer health_of(const node& of) {
+  if (is_shutting_down(of.host)) return {false, "Stopping\n"};
+  const auto group = of.out.to();
+  const local_state shown = state_of(of, group.get(), group ? group->metrics() : metrics());
+  return {shown == local_state::synced, std::string(words_of(of, shown)) + "\n"};
+}
 
 status_list::status_list(const node& of) {
   const auto group = of.out.to();
@@ -71,13 +84,12 @@ status_list::status_list(const node& of) {
 }
 
 void status_list::add_state(const node& of, const group* in, const metrics& measured) {
-  const local_state shown =
-      shown_state(of.life(), metric_of(in, "hauberk_stepping_back") != 0, of.waiting(measured));
+  const local_state shown = state_of(of, in, measured);
   std::uint32_t protocol = protocol_max;
   for (const server_card& one : of.ask(&views::shown).members)
     if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
   add("local_state", static_cast<std::uint64_t>(shown));
-  add("local_state_comment", of.life().is_inconsistent() ? "Inconsistent" : words_of(shown));
+  add("local_state_comment", words_of(of, shown));
   add("hauberk_lag_seconds", metric_of(in, "hauberk_lag_seconds"));
   add("local_state_uuid", to_string(of.history()));
   add("protocol_version", std::uint64_t{protocol});

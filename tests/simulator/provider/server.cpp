@@ -1,5 +1,6 @@
 #include "simulator/provider/server.hpp"
 
+#include "wsrep/os/http_port.hpp"
 #include "wsrep/os/process.hpp"
 
 namespace hauberk::simulator::provider {
@@ -94,6 +95,11 @@ bool has_stop_signal() { return this_server().database()->has_stop_signal(); }
 bool has_child_process() { return !this_server().database()->is_open(); }
 
 void* find_symbol(const char* name) { return this_server().database()->find_symbol(name); }
+
+result<std::shared_ptr<void>> serve_http(const std::string& /*address*/,
+                                         std::function<http_answer()> /*answer*/) {  // NOLINT(performance-*)
+  return error(errc::refused, "the simulator has no sockets");
+}
 
 unsigned cores() { return 8; }
 std::uint32_t random_number() { return static_cast<std::uint32_t>(process::current().chance.next()); }
