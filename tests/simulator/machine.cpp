@@ -397,7 +397,7 @@ void machine::carry_out(const replica::effect& what) {
   } else if (const auto* next = std::get_if<replica::apply_policy>(&what)) {
     apply(next->what->policy);
   } else if (const auto* wanted = std::get_if<replica::bring_history>(&what)) {
-    wanted->is_own ? bring_own(*wanted) : bring_past(wanted->from);
+    wanted->is_own ? bring_own(*wanted) : bring_past(wanted->from, wanted->may_use_own);
   } else if (const auto* label = std::get_if<replica::label_file>(&what)) {
     keeping_.requests.push_back(*label);
   } else if (const auto* copy = std::get_if<replica::copy_file>(&what)) {

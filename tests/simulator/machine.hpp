@@ -206,7 +206,7 @@ class machine {
   void bring_own(const replica::bring_history& wanted);
   void bring_own_next(position_t next, const recovered_position& upto, std::function<void()> then);
   /// What the replica lacks comes from one machine after the other, a record at a time.
-  void bring_past(const recovered_position& from);
+  void bring_past(const recovered_position& from, bool may_use_own);
   void bring_next(const recovered_position& at, const uuid& history);
   [[nodiscard]] std::optional<machine_index> find_archive(const recovered_position& from,
                                                           position_t next) const;

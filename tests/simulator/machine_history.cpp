@@ -144,13 +144,13 @@ void machine::bring_own_next(position_t next, const recovered_position& upto, st
   });
 }
 
-void machine::bring_past(const recovered_position& from) {
-  around_.time.after(1ms, [this, from, generation = generation_] {
+void machine::bring_past(const recovered_position& from, bool may_use_own) {
+  around_.time.after(1ms, [this, from, may_use_own, generation = generation_] {
     if (generation_ != generation) return;
     is_brought_ = true;
     filed_ = from;
     if (const recovered_position own = beyond(from);
-        !own.history.is_nil() && (find_archive(own, own.position + 1) || is_confirmed(own))) {
+        may_use_own && !own.history.is_nil() && (find_archive(own, own.position + 1) || is_confirmed(own))) {
       around_.seen.reach(state::own_history_confirmed);
       return bring_own_next(from.position + 1, own, [this, own] { bring_next(own, own.history); });
     }

@@ -29,7 +29,10 @@ void catch_up::begin(std::string text, const uuid& leader) {
   is_stored_ = true;
   text_ = std::move(text);
   known_ = my_.views.committed;
-  out_.emit(bring_history{.from = joining_.recovered(), .leader = leader});
+  // A file without an id has no note of what is stored (DURABLE 2).
+  const record& past = recorder_.known();
+  const bool may_use_own = !my_.file.id.is_nil() || past.is_empty() || !past.newest()->keepers.is_binding();
+  out_.emit(bring_history{.from = joining_.recovered(), .leader = leader, .may_use_own = may_use_own});
 }
 
 bool catch_up::has_room() const { return my_.progress.backlog_bytes() < my_.settings.window_bytes / 2; }
