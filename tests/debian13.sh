@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Builds and tests Hauberk on Debian 13, with both compilers, in a folder of this machine: build/debian13, 4 GiB, kept for
-# the next time; then its MariaDB runs the story and the quick list of its suites with our provider. Needs root.
+# the next time; then its MariaDB runs the story and the quick list of its suites with our provider, and keys.sh
+# runs. Needs root.
 # Warnings are no errors there, as for any user.
-#   tests/debian13.sh [g++ | clang++ | mariadb] [ctest arguments…]
+#   tests/debian13.sh [g++ | clang++ | mariadb | keys] [ctest arguments…]
 set -euo pipefail
 cd "$(dirname "$0")/.."
 exec </dev/null
-steps="g++ clang++ mariadb"
-case ${1:-} in g++ | clang++ | mariadb) steps=$1; shift ;; esac
+steps="g++ clang++ mariadb keys"
+case ${1:-} in g++ | clang++ | mariadb | keys) steps=$1; shift ;; esac
 folder=$PWD/build/debian13
 
 cmake/install-deps.sh debootstrap
@@ -41,6 +42,10 @@ exec chroot "$0" /usr/bin/env -i HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin L
       build g++ hauberk_wsrep
       tests/mariadb/run.sh --config plugin-wsrep-provider=ON story build/gcc/libhauberk_wsrep.so
       REFERENCE=/usr/lib/galera/libgalera_smm.so tests/mariadb/suites.sh build/gcc/libhauberk_wsrep.so quick
+    elif [ "$step" = keys ]; then
+      cmake/install-deps.sh --only openssl softhsm2 pkcs11-provider openssl-provider-fips
+      build g++ hauberk_tool
+      tests/keys.sh build/gcc/bin/hauberk
     else
       build "$step"
       tests/ctest.sh "build/$c" "$@"

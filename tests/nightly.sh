@@ -182,7 +182,7 @@ shares files 2 file_by_file
 step lint-style style
 shares lint 16 lint
 step embed "need; tests/consumer/embed.sh"
-for part in g++ clang++ mariadb; do step debian13-$part "tests/debian13.sh $part"; done
+for part in g++ clang++ mariadb keys; do step debian13-$part "tests/debian13.sh $part"; done
 step scan "need testssl.sh; release shared_folder; with_tool tests/scan.sh"
 step report report
 step prometheus "with_tool tests/prometheus.sh"

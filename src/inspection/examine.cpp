@@ -92,7 +92,7 @@ class examination {
 
 void examination::examine_files() {
   examine_mode("socket.ssl_cert", from_.cert_file, false);
-  examine_mode("socket.ssl_key", from_.key_file, true);
+  if (!is_store_uri(from_.key_file)) examine_mode("socket.ssl_key", from_.key_file, true);
   if (!from_.ca_file.empty()) examine_mode("socket.ssl_ca", from_.ca_file, false);
   if (!from_.password_file.empty()) examine_mode("socket.ssl_password_file", from_.password_file, true);
   if (!from_.crl_file.empty()) examine_mode("socket.ssl_crl", from_.crl_file, false);
@@ -407,7 +407,7 @@ void examination::examine_algorithms() {
   });
   if (no_groups.size() == spoken->groups.size()) {
     add({grade::bad, "groups", base::join(spoken->groups, ":"), here + " has none of them",
-         "add X25519 or P-256 to socket.ssl_groups in the whole group"});
+         "add P-256 to socket.ssl_groups in the whole group"});
   } else if (no_groups.empty() || !spoken->groups_written) {
     add(good("groups",
              base::join(spoken->groups, ":") +

@@ -150,8 +150,11 @@ bool set_versions(SSL_CTX* ctx, const algorithms& spoken) {
 
 bool set_ciphers(SSL_CTX* ctx, const algorithms& spoken) {
   if (SSL_CTX_set_ciphersuites(ctx, base::join(spoken.suites, ":").c_str()) != 1) return false;
-  if (spoken.ciphers.empty()) return true;
-  return SSL_CTX_set_cipher_list(ctx, base::join(spoken.ciphers, ":").c_str()) == 1;
+  if (!spoken.ciphers.empty())
+    return SSL_CTX_set_cipher_list(ctx, base::join(spoken.ciphers, ":").c_str()) == 1;
+  // It leaves out those that no provider has, as with FIPS. Those of TLS 1.3 come first.
+  const SSL_CIPHER* const first = sk_SSL_CIPHER_value(SSL_CTX_get_ciphers(ctx), 0);
+  return first != nullptr && std::ranges::count(spoken.suites, SSL_CIPHER_get_name(first)) != 0;
 }
 
 /// Those of the groups that this OpenSSL has; each is tried alone, since one unknown name spoils a list.
@@ -326,7 +329,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   if (groups.empty()) {
     return error(errc::bad_option, "socket.ssl_groups: this OpenSSL (" +
                                        std::string(OpenSSL_version(OPENSSL_VERSION)) + ") knows none of " +
-                                       base::join(spoken->groups, ":") + ": add X25519 or P-256");
+                                       base::join(spoken->groups, ":") + ": add P-256");
   }
   for (const std::string& remark : spoken->remarks) words(base::level::info, remark);
   auto issuers = list_issuers(*read);

@@ -27,7 +27,7 @@ struct rekey_limits {
 
 struct settings {
   std::string cert_file;      ///< PEM: own certificate, then the intermediates
-  std::string key_file;       ///< PEM private key
+  std::string key_file;       ///< PEM private key, or a URI of OpenSSL's store
   std::string ca_file;        ///< PEM bundle of trust anchors; empty = the certificate itself (shared pair)
   std::string password_file;  ///< passphrase of the key, first line; empty = none
   std::string crl_file;       ///< PEM revocation lists; empty = none here

@@ -3,6 +3,9 @@
 
 #include <openssl/pem.h>
 #include <openssl/pkcs12.h>
+#include <openssl/store.h>
+#include <openssl/ui.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -361,6 +364,41 @@ std::string words_for_none(const std::string& file, const std::string& path, con
     return "is not PEM: expected a block that starts with -----BEGIN " + label + "-----";
   return "holds " + *other + ", expected " + expected +
          (*other == "a certificate request" ? ": have the CA sign it first" : ": are the files swapped?");
+}
+
+bool is_store_uri(const std::string& text) {
+  const std::size_t end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789+-.");
+  return end != 0 && end != text.npos && text[end] == ':' && ::access(text.c_str(), F_OK) != 0;
+}
+
+result<found_key> stored_key(const std::string& uri, const passphrase_source& passphrase) {
+  const std::string scheme = uri.substr(0, uri.find(':'));
+  const std::unique_ptr<OSSL_STORE_LOADER, freer<OSSL_STORE_LOADER_free>> loader(
+      OSSL_STORE_LOADER_fetch(nullptr, scheme.c_str(), nullptr));
+  ERR_clear_error();
+  if (loader == nullptr)
+    return error(errc::bad_file, "there is no such file, and no provider of OpenSSL reads '" + scheme +
+                                     ":' here: activate one in " + openssl_configuration());
+  question about{passphrase};
+  const std::unique_ptr<UI_METHOD, freer<UI_destroy_method>> asks(
+      UI_UTIL_wrap_read_pem_callback(answer_question, 0));
+  const std::unique_ptr<OSSL_STORE_CTX, freer<OSSL_STORE_close>> store(
+      OSSL_STORE_open(uri.c_str(), asks.get(), &about, nullptr, nullptr));
+  if (store != nullptr) OSSL_STORE_expect(store.get(), OSSL_STORE_INFO_PKEY);
+  found_key made;
+  while (store != nullptr && made.is == nullptr && OSSL_STORE_eof(store.get()) == 0) {
+    const std::unique_ptr<OSSL_STORE_INFO, freer<OSSL_STORE_INFO_free>> one(OSSL_STORE_load(store.get()));
+    if (one == nullptr) break;  // a token counts each wrong PIN
+    if (OSSL_STORE_INFO_get_type(one.get()) == OSSL_STORE_INFO_PKEY)
+      made.is.reset(OSSL_STORE_INFO_get1_PKEY(one.get()));
+  }
+  const bool has_reason = ERR_peek_error() != 0;
+  const std::string reason = take_openssl_reason();
+  if (made.is != nullptr) return made;
+  if (about.is_asked && about.answer.text.empty()) return found_key{nullptr, lock::no_passphrase};
+  return error(errc::bad_file, "OpenSSL finds no private key there" +
+                                   (has_reason ? " (" + reason + ")" : "") + ": check the URI" +
+                                   (about.is_asked ? ", and the PIN or passphrase" : ""));
 }
 
 }  // namespace hauberk::tls

@@ -57,4 +57,9 @@ struct found_key {
 [[nodiscard]] result<found_key> key_of(const std::string& file, const std::string& path,
                                        const passphrase_source& passphrase);
 
+/// It begins with a scheme, as `pkcs11:` does, and no file has that name.
+[[nodiscard]] bool is_store_uri(const std::string& text);
+/// The first private key that OpenSSL's store has under this URI.
+[[nodiscard]] result<found_key> stored_key(const std::string& uri, const passphrase_source& passphrase);
+
 }  // namespace hauberk::tls

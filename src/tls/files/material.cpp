@@ -2,12 +2,15 @@
 #include "tls/files/material.hpp"
 
 #include <openssl/pem.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstdio>
 #include <iterator>
 #include <string>
+#include <system_error>
 
 #include "tls/trust/anchors.hpp"
 
@@ -96,10 +99,34 @@ secret_text ask_host(const settings& from) {
   return answer;
 }
 
+result<key_ptr> read_stored_key(const source& where, guard how, const passphrase_source& passphrase,
+                                const base::logger& words) {
+  if (where.path.find("pin-value=") != std::string::npos)
+    return error(
+        errc::bad_option,
+        "socket.ssl_key: the URI has a pin-value, which logs and status would show: put the PIN into "
+        "socket.ssl_password_file");
+  if (where.path.starts_with("file:")) {
+    const std::size_t host = where.path.starts_with("file://") ? 7 : 5;
+    struct stat about {};
+    if (::stat(where.path.substr(std::min(where.path.find('/', host), where.path.size())).c_str(), &about) !=
+        0)
+      return where.wrong(std::generic_category().message(errno) + ": check the path");
+    if (auto good = check_mode(where, about.st_mode, how, words); !good) return good.error();
+  }
+  auto key = stored_key(where.path, passphrase);
+  if (!key) return where.wrong(key.error().text);
+  if (key->is == nullptr)
+    return where.wrong("the key needs a PIN or passphrase: put it into socket.ssl_password_file");
+  return std::move(key->is);
+}
+
 result<key_ptr> read_key(const settings& from, const passphrase_source& passphrase,
                          const base::logger& words) {
   const source where{"socket.ssl_key", from.key_file};
-  auto file = read_file(where, from.allows_open_key ? guard::warned : guard::closed, words);
+  const guard how = from.allows_open_key ? guard::warned : guard::closed;
+  if (is_store_uri(from.key_file)) return read_stored_key(where, how, passphrase, words);
+  auto file = read_file(where, how, words);
   if (!file) return file.error();
   auto key = key_of(file->text, from.key_file, passphrase);
   if (!key) return where.wrong(key.error().text);

@@ -70,6 +70,27 @@ class Formats : public testing::Test {
   settings good_ = node_.settings();
 };
 
+TEST_F(Formats, AKeyComesFromAUri) {
+  const auto refusal = [](const settings& of) {
+    const auto made = context::load(of, std::time(nullptr), {});
+    return made ? std::string() : made.error().text;
+  };
+  settings by = good_;
+  by.key_file = "file://" + write("open.pem", content(node_.key));
+  EXPECT_EQ(warnings(by), "");
+  std::filesystem::permissions(dir_ / "open.pem", std::filesystem::perms(0644));
+  EXPECT_THAT(refusal(by), HasSubstr("open to all users"));
+  must("umask 077; openssl pkey -in open.pem -aes128 -passout pass:secret -out locked.pem");
+  by.key_file = "file:" + dir_ / "locked.pem";
+  EXPECT_THAT(refusal(by), HasSubstr("needs a PIN or passphrase"));
+  by.password_file = write("wrong", "other\n");
+  EXPECT_THAT(refusal(by), HasSubstr("and the PIN or passphrase"));
+  by.password_file = write("right", "secret\n");
+  EXPECT_EQ(warnings(by), "");
+  by.key_file = "nothing:object=db1";
+  EXPECT_THAT(refusal(by), HasSubstr("no provider of OpenSSL reads 'nothing:'"));
+}
+
 TEST_F(Formats, EveryWayToWriteTextIsReadAlike) {
   const std::string plain = content(node_.cert);
   const std::string open = "-----BEGIN CERTIFICATE-----";
