@@ -23,8 +23,10 @@ add_test(NAME simulator.leases COMMAND sh -c
   "$<TARGET_FILE:hauberk_sim> --leases --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300} && exec $<TARGET_FILE:hauberk_sim> --leases --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300}")
 set_tests_properties(simulator.durable simulator.segments simulator.leases PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 # Seeds that once failed, and that no other test stands for.
-add_test(NAME simulator.seed_1830005591 COMMAND hauberk_sim --leases --durable --wire --seed 1830005591)
-set_tests_properties(simulator.seed_1830005591 PROPERTIES LABELS simulator TIMEOUT 300)
+foreach(seed 1830005591 1830204562)
+  add_test(NAME simulator.seed_${seed} COMMAND hauberk_sim --leases --durable --wire --seed ${seed})
+  set_tests_properties(simulator.seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
+endforeach()
 add_executable(hauberk_directed ${directed})
 target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
 hauberk_unite(hauberk_directed)

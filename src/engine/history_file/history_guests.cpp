@@ -54,8 +54,9 @@ void history_guests::serve_copy(stream_links::stream_ptr to, const recovered_pos
 void history_guests::begin(stream_links::stream_ptr to, position_t first, const recovered_position& upto) {
   if (!has_place_for(to->peer()))
     return refuse(*to, errc::window_full, "it is sending it to other nodes already");
-  settings_.log(base::level::info, "sends " + to->peer() + " what it missed, from the history file: " +
-                                       range_text(first, upto.position));
+  if (first <= upto.position)
+    settings_.log(base::level::info, "sends " + to->peer() + " what it missed, from the history file: " +
+                                         range_text(first, upto.position));
   to->set_past(upto);
   const auto one = std::make_shared<guest>(std::move(to), first, upto.position, strand_.now);
   guests_.push_back(one);

@@ -15,6 +15,15 @@ uuid root_of(const claim& c) {
   return c.file.can_claim() ? c.file.newest().root : uuid{};
 }
 
+/// Damage has taken the view with which durability began, and its state file has that only as pending. A file
+/// gets committed entries only, so that view was committed.
+bool has_lost_beginning(const claim& c) {
+  const record& known = c.known;
+  return known.decided && known.pending && !known.decided->keepers.is_binding() &&
+         known.pending->keepers.is_binding() && c.file.lost.first == known.pending->keepers.era &&
+         c.file.lost.second >= known.pending_at;
+}
+
 }  // namespace
 
 file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
@@ -28,6 +37,7 @@ file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
     // The end of durability is proposed only once its announcement is stored.
     if (known.decided && known.pending && known.decided->keepers.is_ending()) note(c, known.pending.get());
     const file_state& file = c.said->file;
+    if (has_lost_beginning(*c.said)) note(c, known.pending.get());
     if (!file.can_claim() || file.newest().root != root) continue;
     note(c, &file.newest());
     if (best_ == nullptr || file.rank() > best_->said->file.rank()) best_ = &c;

@@ -22,7 +22,8 @@ class catching_up {
   };
   /// The end of a look. False: the server is still behind.
   bool judge(const effect::look& asked, const progress& seen);
-  /// After each event. `is_sound`: nothing waits for the verdicts of other servers.
+  /// After each event. `is_sound`: nothing waits for the verdicts of other servers, and this one has its
+  /// vote.
   void note_read(position_t last, bool is_sound);
 
  private:

@@ -59,7 +59,7 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
 
 views::news views::end_event(bool is_sound, position_t applied) {
   votes_.pay(applied);
-  catching_up_.note_read(stay_.last, is_sound);
+  catching_up_.note_read(stay_.last, is_sound && !stay_.awaits_vote);
   return {stay_.view_number, stay_.returned, stay_.owes_returned && life().counts_on_quorum()};
 }
 
@@ -130,6 +130,9 @@ void views::take_view(const view& now, const surroundings& around) {
   stay_.reached.reset();
   cluster_.in_reach.clear();
   cluster_.weight = weight_of(now);
+  stay_.awaits_vote = std::ranges::any_of(now.members, [&](const member& one) {
+    return one.catching_up && server_card::of(one).server == own_.server;
+  });
   const bool is_back = common_.change(&server_life::gain_quorum);
   if (is_known && !was_hiccup) stay_.returned = now.number;
   if (is_back || is_known || was_hiccup) {  // what nobody waits for may have gone with the quorum

@@ -110,6 +110,7 @@ class views {
     std::uint64_t returned = 0;        // see `news`
     std::set<uuid> shown{};            // the servers of the last primary view
     bool has_donors_view = false;
+    bool awaits_vote = false;                 // people stop the next server once this one is Synced
     std::optional<std::set<uuid>> reached{};  // of the last view without a quorum, while that is the newest
     instant reach_due{};
     bool founds = false, has_set = false, owes_returned = false;

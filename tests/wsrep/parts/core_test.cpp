@@ -68,6 +68,23 @@ class Core : public testing::Test {
   core one{card_of(1), "grastate.dat"};
 };
 
+TEST_F(Core, AServerIsNotSyncedBeforeItHasItsVote) {
+  join();
+  const auto state_after = [&](const view& now) {
+    one.handle(&views::take_view, now, surroundings());
+    one.handle(&views::end_event, true, now.start);
+    one.handle(&catching_up::judge, effect::look{}, catching_up::progress{now.start, now.start});
+    return one.life().state();
+  };
+  view next = view_of(11, {2, 3, 1});
+  next.joined.clear();
+  next.members.back().catching_up = true;
+  EXPECT_EQ(state_after(next), local_state::joined);
+  next.number = next.start = 12;
+  next.members.back().catching_up = false;
+  EXPECT_EQ(state_after(next), local_state::synced);
+}
+
 TEST_F(Core, TheDataOfAServerThatLeavesEndBeforeTheViewWithoutIt) {
   join();
   one.handle(&stays::leave);
