@@ -7,6 +7,7 @@ import faults.leases
 import faults.patience
 import faults.aborted_streams
 import faults.balancers
+import faults.change_over
 import faults.conflicts
 import faults.donors
 import faults.exports

@@ -9,7 +9,7 @@ if [[ " $* " == *" booted "* ]]; then  # its machines have their own MariaDB
 fi
 packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
-[[ " $* " != *" balancers "* ]] || "$(dirname "$0")/install.sh" haproxy
+[[ " $* " != *" balancers "* && " $* " != *" change-over "* ]] || "$(dirname "$0")/install.sh" haproxy
 if [[ " $* " == *" chaos "* || " $* " == *" cuts "* || " $* " == *" durable "* || " $* " == *" machines "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
   "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4
