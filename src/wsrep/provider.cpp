@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "wsrep/calls/status.hpp"
+#include "wsrep/calls/health.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"

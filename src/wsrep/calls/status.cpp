@@ -1,22 +1,15 @@
 #include "wsrep/calls/status.hpp"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/calls/health.hpp"
 #include "wsrep/server/capabilities.hpp"
-#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 namespace {
-
-const char* words_of(const node& of, local_state state) {
-  constexpr std::array names{"Initialized", "Joining: receiving State Transfer", "Donor/Desynced", "Joined",
-                             "Synced"};
-  return of.life().is_inconsistent() ? "Inconsistent" : names[static_cast<std::size_t>(state)];
-}
 
 /// Leaves out the items whose text is empty.
 template <typename Items, typename TextOf>
@@ -58,19 +51,7 @@ double share(std::uint64_t part, std::uint64_t of) {
   return of == 0 ? 0 : static_cast<double>(part) / static_cast<double>(of);
 }
 
-local_state state_of(const node& of, const group* in, const metrics& measured) {
-  return shown_state(of.life(), metric_of(in, "hauberk_stepping_back") != 0, of.waiting(measured));
-}
-
 }  // namespace
-
-// A server that stops closes its clients' port long before it leaves the group.
-os::http_answer health_of(const node& of) {
-  if (is_shutting_down(of.host)) return {false, "Stopping\n"};
-  const auto group = of.out.to();
-  const local_state shown = state_of(of, group.get(), group ? group->metrics() : metrics());
-  return {shown == local_state::synced, std::string(words_of(of, shown)) + "\n"};
-}
 
 status_list::status_list(const node& of) {
   const auto group = of.out.to();

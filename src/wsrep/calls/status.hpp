@@ -7,12 +7,8 @@
 #include <vector>
 
 #include "wsrep/node/node.hpp"
-#include "wsrep/os/http_port.hpp"
 
 namespace hauberk::wsrep {
-
-/// For load balancers: whether `wsrep_local_state` is Synced, and its comment.
-[[nodiscard]] os::http_answer health_of(const node& of);
 
 class status_list {
  public:
