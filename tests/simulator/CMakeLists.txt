@@ -23,8 +23,9 @@ add_test(NAME simulator.leases COMMAND sh -c
   "$<TARGET_FILE:hauberk_sim> --leases --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300} && exec $<TARGET_FILE:hauberk_sim> --leases --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300}")
 set_tests_properties(simulator.durable simulator.segments simulator.leases PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 # Seeds that once failed, and that no other test stands for.
-foreach(seed 1830005591 1830204562)
-  add_test(NAME simulator.seed_${seed} COMMAND hauberk_sim --leases --durable --wire --seed ${seed})
+foreach(run 1830005591 1830204562 "1830399590;--segments")
+  list(POP_FRONT run seed)
+  add_test(NAME simulator.seed_${seed} COMMAND hauberk_sim --leases --durable --wire --seed ${seed} ${run})
   set_tests_properties(simulator.seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
 endforeach()
 add_executable(hauberk_directed ${directed})

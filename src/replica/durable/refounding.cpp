@@ -209,6 +209,8 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
   made.stored = those.stored_of(my_.file);
   view base = my_.file.can_claim() ? my_.file.newest() : view{};
   if (!is_insisting_) {
+    // DURABLE 16: its state may have come by a copy, from a later history than its file has.
+    if (those.ahead() != nullptr && !base.continues(has)) base = those.best()->said->file.newest();
     made.keepers = those.keepers();
     made.keepers.era = number;
   }
