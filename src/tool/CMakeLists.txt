@@ -1,10 +1,9 @@
 # The command-line tool. It uses the public interface, inner headers of the library, and the TOOL_ONLY rooms.
-# CLI11 for the command line, nlohmann-json for correct JSON text, cpp-httplib for the metrics' HTTP, libsystemd to
-# report to systemd: all are what we would write worse.
+# CLI11 for the command line, nlohmann-json for correct JSON text, cpp-httplib for the metrics' HTTP: all are what we
+# would write worse.
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json 3 REQUIRED)
 pkg_check_modules(HAUBERK_HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
-pkg_check_modules(HAUBERK_SYSTEMD REQUIRED IMPORTED_TARGET libsystemd)
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 file(GLOB command_line CONFIGURE_DEPENDS main.cpp usage/*.cpp)  # CLI11 is slow to compile
@@ -13,7 +12,7 @@ list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one
 target_include_directories(hauberk_tool_parts PUBLIC ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms CLI11::CLI11 nlohmann_json::nlohmann_json
-  PkgConfig::HAUBERK_HTTPLIB PkgConfig::HAUBERK_SYSTEMD)
+  PkgConfig::HAUBERK_HTTPLIB)
 target_compile_definitions(hauberk_tool_parts PUBLIC HAUBERK_VERSION="${PROJECT_VERSION}")
 hauberk_unite(hauberk_tool_parts)
 add_subdirectory(monitor)
@@ -26,10 +25,12 @@ set_target_properties(hauberk_tool PROPERTIES OUTPUT_NAME hauberk
 
 install(TARGETS hauberk_tool DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT tool)
 set(made ${CMAKE_CURRENT_BINARY_DIR})
+set(tool ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:hauberk_tool>)
+list(JOIN tool "\" \"" tool)
 install(CODE "
-  execute_process(COMMAND \"$<TARGET_FILE:hauberk_tool>\" --manual-page COMMAND gzip -9n
+  execute_process(COMMAND \"${tool}\" --manual-page COMMAND gzip -9n
     OUTPUT_FILE \"${made}/hauberk.1.gz\" COMMAND_ERROR_IS_FATAL ANY)
-  execute_process(COMMAND \"$<TARGET_FILE:hauberk_tool>\" --bash-completion
+  execute_process(COMMAND \"${tool}\" --bash-completion
     OUTPUT_FILE \"${made}/completion\" COMMAND_ERROR_IS_FATAL ANY)" COMPONENT tool)
 install(FILES ${made}/hauberk.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 COMPONENT tool)
 install(FILES ${made}/completion DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME hauberk

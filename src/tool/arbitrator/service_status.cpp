@@ -1,12 +1,35 @@
 #include "tool/arbitrator/service_status.hpp"
 
-#include <systemd/sd-daemon.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <cstdlib>
 
 #include "base/characters.hpp"
 
 namespace hauberk::tool {
+namespace {
+
+/// One datagram to the socket that systemd names, as sd_notify(3) describes it. libsystemd would tie the
+/// portable tool to a library that many images lack.
+void notify(const std::string& state) {
+  const char* const named = std::getenv("NOTIFY_SOCKET");  // NOLINT(concurrency-mt-unsafe): nobody sets one
+  const std::string_view path = named == nullptr ? "" : named;
+  sockaddr_un to{.sun_family = AF_UNIX, .sun_path = {}};
+  if ((!path.starts_with('/') && !path.starts_with('@')) || path.size() >= sizeof to.sun_path) return;
+  std::ranges::copy(path, std::begin(to.sun_path));
+  if (path.front() == '@') to.sun_path[0] = '\0';  // an abstract name
+  const int from = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+  if (from < 0) return;
+  (void)::sendto(from, state.data(), state.size(), MSG_NOSIGNAL, reinterpret_cast<const sockaddr*>(&to),
+                 static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + path.size()));
+  ::close(from);
+}
+
+}  // namespace
 
 service_status::service_status(std::chrono::milliseconds patience)
     : timer_([this, patience] {
@@ -20,10 +43,10 @@ service_status::~service_status() {
 
 void service_status::show(std::string words) {
   std::ranges::replace_if(words, base::is_control, ' ');  // a second line would be a command
-  ::sd_notify(0, ("STATUS=" + words).c_str());
+  notify("STATUS=" + words);
 }
 
-void service_status::say_started() { ::sd_notify(0, "READY=1"); }
+void service_status::say_started() { notify("READY=1"); }
 
 void waiting_status::begin(const std::string& words) {
   const std::lock_guard lock(mutex_);
