@@ -461,10 +461,12 @@ class DurableGroupState : public GroupState {
              *(**all_[0]).metric("hauberk_durable_changing") == 0;
     });
   }
+  /// At all members: any may have been a donor, and keeps its file until it sees the joiner caught up.
   [[nodiscard]] bool overwrite_file_behind(position_t position) {
     return eventually([&] {
       for (int i = 0; i < 20; ++i) send(std::string(20'000, 'a'));
-      return (**writer_).metrics().history_file_start > position;
+      return std::ranges::all_of(
+          all_, [&](const auto& one) { return (**one).metrics().history_file_start > position; });
     });
   }
   ledger crash_last() {
@@ -484,7 +486,6 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   enter("db2", {});
   enter("db3", {});
   ASSERT_TRUE(has_keepers(3));
-  // A donor keeps its file for a joiner until it sees that one caught up.
   ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed));
   const ledger old = crash_last();
   ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed + 100));
@@ -521,6 +522,7 @@ TEST_F(DurableGroupState, AKeeperThatStandsInGoesOnFromItsOwnFileIfItGetsNoCopy)
   ASSERT_TRUE(await(*all_[1]));
   enter("db3", long_ago);
   ASSERT_TRUE(has_keepers(3));
+  ASSERT_TRUE(eventually([&] { return (**all_[2]).metrics().history_file_start > of_db2.at.position + 1; }));
   all_.erase(all_.begin() + 1);
   send("which makes the file of db3 the highest");
   ASSERT_TRUE(await(*all_[1]));
