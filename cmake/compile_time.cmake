@@ -1,4 +1,4 @@
-# What keeps a build short. docs/contributing.md says where the compiler's time goes.
+# What keeps a build short. src/extending.md says where the compiler's time goes.
 option(HAUBERK_UNITY "Compile the files of a target together: several times as fast" ON)
 set(HAUBERK_UNITY_FILES 0 CACHE STRING "How many files are compiled together; 0 is all of a target")
 

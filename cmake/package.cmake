@@ -10,6 +10,7 @@ execute_process(COMMAND ${CMAKE_COMMAND} -E env TZ=UTC git --git-dir=${PROJECT_S
     --date=format-local:%Y%m%d.%H%M%S --format=+git%cd.%h --abbrev=7
   OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 set(version ${PROJECT_VERSION}${commit})
+file(WRITE ${PROJECT_BINARY_DIR}/package/version ${version})  # for portable.sh
 string(TIMESTAMP now "%a, %d %b %Y %H:%M:%S +0000" UTC)
 file(WRITE ${PROJECT_BINARY_DIR}/package/changelog
   "hauberk (${version}) unstable; urgency=medium\n\n  * The project's git history lists the changes.\n\n -- Hauberk <>  ${now}\n")

@@ -1,5 +1,9 @@
 #include "wire/checksum.hpp"
 
+#if defined(__aarch64__)
+#include <sys/auxv.h>
+#endif
+
 #include <array>
 #include <cstring>
 
@@ -23,6 +27,24 @@ std::uint32_t by_table(std::span<const std::byte> bytes, std::uint32_t sum) {
 }
 
 #if defined(__x86_64__)
+const bool has_instruction = __builtin_cpu_supports("sse4.2") != 0;
+std::uint64_t add_eight(std::uint64_t sum, std::uint64_t eight) {
+  __asm__ volatile("crc32q %1, %0" : "+r"(sum) : "r"(eight));
+  return sum;
+}
+#elif defined(__aarch64__)
+const bool has_instruction = (::getauxval(AT_HWCAP) & HWCAP_CRC32) != 0;
+std::uint64_t add_eight(std::uint64_t sum, std::uint64_t eight) {
+  __asm__ volatile(".arch_extension crc\n\tcrc32cx %w0, %w0, %x1" : "+r"(sum) : "r"(eight));
+  return sum;
+}
+#else
+constexpr bool has_instruction = false;
+std::uint64_t add_eight(std::uint64_t sum, std::uint64_t eight) {
+  return by_table(std::as_bytes(std::span(&eight, 1)), static_cast<std::uint32_t>(sum));
+}
+#endif
+
 // The processor's own instruction takes eight bytes at a time, and its next one can begin long before it has
 // an answer: so three parts of `lane_bytes` are summed side by side. Three of them are a little less than 1
 // KiB, a common size.
@@ -57,31 +79,23 @@ void prefetch_lanes(std::span<const std::byte> bytes) {
     __builtin_prefetch(&bytes[ahead_bytes + at]);
 }
 
-__attribute__((target("sse4.2"))) std::uint32_t by_processor(std::span<const std::byte> bytes,
-                                                             std::uint32_t sum) {
+std::uint32_t by_processor(std::span<const std::byte> bytes, std::uint32_t sum) {
   std::uint64_t first = sum;
   for (; bytes.size() >= 3 * lane_bytes; bytes = bytes.subspan(3 * lane_bytes)) {
     prefetch_lanes(bytes);
     std::uint64_t second = 0, third = 0;
     for (const std::byte *at = bytes.data(), *end = at + lane_bytes; at != end; at += sizeof first) {
-      first = __builtin_ia32_crc32di(first, eight_at(at));
-      second = __builtin_ia32_crc32di(second, eight_at(at + lane_bytes));
-      third = __builtin_ia32_crc32di(third, eight_at(at + 2 * lane_bytes));
+      first = add_eight(first, eight_at(at));
+      second = add_eight(second, eight_at(at + lane_bytes));
+      third = add_eight(third, eight_at(at + 2 * lane_bytes));
     }
     first =
         past_lane(past_lane(static_cast<std::uint32_t>(first)) ^ static_cast<std::uint32_t>(second)) ^ third;
   }
   for (; bytes.size() >= sizeof first; bytes = bytes.subspan(sizeof first))
-    first = __builtin_ia32_crc32di(first, eight_at(bytes.data()));
+    first = add_eight(first, eight_at(bytes.data()));
   return by_table(bytes, static_cast<std::uint32_t>(first));
 }
-const bool has_instruction = __builtin_cpu_supports("sse4.2") != 0;
-#else
-constexpr bool has_instruction = false;
-std::uint32_t by_processor(std::span<const std::byte> bytes, std::uint32_t sum) {
-  return by_table(bytes, sum);
-}
-#endif
 
 }  // namespace
 

@@ -1,5 +1,5 @@
 // The table of metrics. The Prometheus text, `group::metric`, the structs for C++ and C and
-// docs/reference/metrics.md follow from it. docs/contributing.md says how to add a metric.
+// docs/reference/metrics.md follow from it. src/extending.md says how to add a metric.
 #pragma once
 
 #include <cstdint>

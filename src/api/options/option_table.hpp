@@ -1,6 +1,6 @@
 // The table of options, whose rows are in option_rows_*.cpp. Parsing, `hauberk options`, the variables of a
 // MariaDB server and docs/reference/options.md follow from it. Rules that concern several options are in
-// config.cpp. docs/contributing.md says how to add an option.
+// config.cpp. src/extending.md says how to add an option.
 #pragma once
 
 #include <cstdint>

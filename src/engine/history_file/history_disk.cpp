@@ -17,6 +17,7 @@
 #include <fstream>
 #include <random>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -126,7 +127,7 @@ result<void> history_disk::identify() {
   if (got != static_cast<ssize_t>(page.size())) {
     if (got >= 0) errno = ENOSPC;
     const error why = trouble("write");
-    (void)::ftruncate(file_, 0);  // a part of it would be something else the next time
+    std::ignore = ::ftruncate(file_, 0);  // a part of it would be something else the next time
     return why;
   }
   return {};

@@ -16,7 +16,7 @@ namespace {
 /// One datagram to the socket that systemd names, as sd_notify(3) describes it. libsystemd would tie the
 /// portable tool to a library that many images lack.
 void notify(const std::string& state) {
-  const char* const named = std::getenv("NOTIFY_SOCKET");  // NOLINT(concurrency-mt-unsafe): nobody sets one
+  const char* const named = std::getenv("NOTIFY_SOCKET");
   const std::string_view path = named == nullptr ? "" : named;
   sockaddr_un to{.sun_family = AF_UNIX, .sun_path = {}};
   if ((!path.starts_with('/') && !path.starts_with('@')) || path.size() >= sizeof to.sun_path) return;
