@@ -33,7 +33,8 @@ class ClusterSetup : public testing::Test {
   [[nodiscard]] std::string path(const std::string& name) const { return folder_ / ("my cluster/" + name); }
 
   void SetUp() override {
-    for (const char* program : {"wsrep_sst_rsync", "wsrep_sst_mariabackup", "wsrep_sst_mysqldump", "rsync"})
+    for (const char* program :
+         {"wsrep_sst_rsync", "wsrep_sst_mariabackup", "wsrep_sst_mysqldump", "rsync", "galera_new_cluster"})
       add_program(program, "");
     std::ofstream(folder_ / "libhauberk_wsrep.so") << "only its name counts, and that it knows pc.durable";
   }
@@ -65,9 +66,32 @@ class ClusterSetup : public testing::Test {
     for (const char* file : {"/install.sh", "/90-hauberk.cnf"}) {
       std::string text = content_of(path(server + file));
       text = std::regex_replace(text, std::regex("/etc/mysql|/usr/lib/hauberk"), folder_.path());
+      text = std::regex_replace(text, std::regex("/etc/my\\.cnf"), folder_ / "absent");
       std::ofstream(path(server + file)) << std::regex_replace(text, std::regex("-o mysql -g mysql"), "");
     }
     return run("PATH=" + (folder_ / "bin") + ":$PATH sh '" + path(server + "/install.sh") + "' " + flag);
+  }
+
+  /// A made-up root, for systems other than Debian.
+  [[nodiscard]] std::string in_root(const std::string& name) const { return folder_ / ("root" + name); }
+  void add_to_root(const std::string& name, const std::string& text = "") const {
+    std::filesystem::create_directories(std::filesystem::path(in_root(name)).parent_path());
+    std::ofstream(in_root(name)) << text;
+  }
+  /// Runs install.sh in that root, with the few programs of a small image: it has neither hostname nor cmp.
+  outcome install_in_root(const std::string& member, const std::string& host = "vm7") {
+    add_program("id", "[ \"$1\" = -u ] && echo 0 || grep -qsx \"$1\" " + in_root("/users"));
+    add_program("uname", "echo " + host);
+    add_program("getent", "");
+    const outcome linked =
+        run("for one in sh dirname grep install cat mv tr cut timeout; do ln -sf $(command -v $one) " +
+            (folder_ / "bin") + "; done");
+    EXPECT_EQ(linked.status, 0) << linked.text;
+    const std::string script = std::regex_replace(content_of(path(member + "/install.sh")),
+                                                  std::regex("/etc/|/usr/lib/"), in_root("$&"));
+    std::ofstream(path(member + "/moved.sh"))
+        << std::regex_replace(script, std::regex(R"(-o \w+ -g \w+)"), "");
+    return run("PATH=" + (folder_ / "bin") + " sh '" + path(member + "/moved.sh") + "'");
   }
 
   /// Each check that is not good, as GRADE:CHECK, for the file of db1 with these lines behind it.
@@ -214,6 +238,87 @@ TEST_F(ClusterSetup, InstallerKeepsAnEditedFileButNotThatOfAnotherServer) {
   EXPECT_EQ(install("db2", "vm7", "192.0.2.1").status, 0);
   EXPECT_EQ(content_of(config), content_of(path("db2/90-hauberk.cnf")));
   EXPECT_THAT(content_of(config + ".old"), HasSubstr("# edited"));
+}
+
+TEST_F(ClusterSetup, InstallerOverridesTheGaleraFileOfRedHat) {
+  set_up({"db1", "db2"});
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("install the package mariadb-server first"));
+  add_to_root("/users", "mysql\n");
+  add_to_root("/etc/my.cnf.d/galera.cnf",
+              "[mysqld]\nwsrep_on=0\nwsrep_provider=/usr/lib64/galera/libgalera_smm.so\n");
+  add_to_root("/etc/my.cnf", "[mysqld]\n");
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("add the line '!includedir"));
+  const std::string include = "!includedir " + in_root("/etc/my.cnf.d") + "\n";
+  add_to_root("/etc/my.cnf", include);
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("install the package hauberk first"));
+  add_to_root("/usr/lib/hauberk/libhauberk_wsrep.so", "pc.durable");
+  EXPECT_THAT(install_in_root("db1", "db2").text, HasSubstr("this machine seems to be db2."));
+  EXPECT_FALSE(std::filesystem::exists(in_root("/etc/mysql")));
+
+  const std::string installed = "installed " + in_root("/etc/my.cnf.d/zz-hauberk.cnf");
+  const outcome said = install_in_root("db1");
+  EXPECT_EQ(said.status, 0);
+  EXPECT_THAT(said.text, testing::AllOf(HasSubstr(installed), testing::Not(HasSubstr("not found"))));
+  EXPECT_TRUE(std::filesystem::exists(in_root("/etc/mysql/hauberk/db1-key.pem")));
+  add_program("systemctl", "echo ExecStart=/usr/libexec/mariadbd");
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("does not run galera_recovery"));
+  add_program("systemctl", "echo ExecStartPre=/usr/bin/galera_recovery");
+  EXPECT_THAT(install_in_root("db1").text, testing::Not(HasSubstr("warning")));
+  std::ofstream(folder_ / "my.cnf") << include;
+  EXPECT_THAT(doctor_text(3),
+              testing::AllOf(HasSubstr("libhauberk_wsrep.so"), testing::Not(HasSubstr("Galera's"))));
+
+  add_to_root("/etc/mysql/mariadb.conf.d/empty.cnf");  // as in MariaDB's images on Red Hat's base
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr(installed));
+  add_to_root("/etc/mysql/my.cnf");  // Debian, where someone has also made Red Hat's folder
+  EXPECT_THAT(install_in_root("db1").text,
+              HasSubstr("installed " + in_root("/etc/mysql/mariadb.conf.d/90-hauberk.cnf")));
+}
+
+TEST_F(ClusterSetup, InstallerServesAnArbitratorFromTheArchive) {
+  set_up({"--arbitrator", "arb", "db1", "db2"});
+  EXPECT_THAT(install_in_root("arb").text, HasSubstr("install the package hauberk-arbitrator first"));
+  add_to_root("/usr/lib/systemd/system/hauberk-arbitrator.service");
+  EXPECT_THAT(install_in_root("arb").text, HasSubstr("run systemd-sysusers"));
+  add_to_root("/users", "hauberk\n");
+  EXPECT_EQ(install_in_root("arb").status, 0);
+  EXPECT_EQ(content_of(in_root("/etc/hauberk/arbitrator.cnf")), content_of(path("arb/arbitrator.cnf")));
+}
+
+TEST_F(ClusterSetup, NamesThePackageWithTheScriptsForClusters) {
+  EXPECT_THAT(set_up({"db1"}), HasSubstr("12.3 on, also install mariadb-server-galera"));
+  add_to_root("/users", "mysql\n");
+  add_to_root("/etc/mysql/mariadb.conf.d/50-server.cnf");
+  add_to_root("/usr/lib/hauberk/libhauberk_wsrep.so", "pc.durable");
+  add_program("mariadb-install-db", "");
+  EXPECT_EQ(doctor_says(""), "");
+  EXPECT_EQ(install_in_root("db1").status, 0);
+  std::filesystem::remove(folder_ / "bin/galera_new_cluster");  // Red Hat
+  EXPECT_EQ(doctor_says(""), "warning:packages ");
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("install the package mariadb-server-galera"));
+  std::filesystem::remove(folder_ / "bin/wsrep_sst_rsync");  // MariaDB 12.3
+  EXPECT_EQ(doctor_says("", 3), "bad:packages ");
+  EXPECT_THAT(doctor_text(3), HasSubstr("install the package mariadb-server-galera"));
+  std::filesystem::remove(folder_ / "bin/mariadb-install-db");  // a server outside the PATH
+  EXPECT_EQ(doctor_says(""), "");
+  EXPECT_EQ(install_in_root("db1").status, 0);
+}
+
+TEST_F(ClusterSetup, KeepsTheSstScriptsOfANewClusterFromUsingTls) {
+  const std::string for_clients = "ssl-cert=/server.pem\nssl-key=/server-key.pem\n";
+  set_up({"db1"});
+  set_up({"db1"});
+  EXPECT_EQ(doctor_says(for_clients), "");
+  std::filesystem::remove(path("authority/no-script-tls.txt"));  // as an earlier version has left the folder
+  set_up({"db1"});
+  for (const std::string& lines : {for_clients, {"ssl_ca=/ca.pem"}, {"[sst]\nssl-mode=REQUIRED"}})
+    EXPECT_EQ(doctor_says(lines), "warning:ssl-mode ") << lines;
+  add_program("stunnel", "");
+  EXPECT_EQ(doctor_says(for_clients), "");
+  for (const char* program : {"mariadb-backup", "socat"}) add_program(program, "");
+  const std::string backup = "wsrep_sst_method=mariabackup\n[sst]\nssl-mode=REQUIRED\n";
+  EXPECT_EQ(doctor_says(backup), "warning:ssl-mode ");
+  EXPECT_EQ(doctor_says(for_clients + backup), "");
 }
 
 TEST_F(ClusterSetup, DoctorDoesNotSayThatAServerCanJoinIfItCannot) {

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "mesh/address.hpp"
+#include "tool/my_cnf.hpp"
 #include "tool/server_file.hpp"
 
 namespace hauberk::tool {
@@ -107,7 +108,7 @@ finding examine_provider(const std::string& path, bool is_galera) {
   if (!is_missing && !path.empty() && base::options::lower(path) != "none")
     return {grade::good, name, {}, path};
   return {grade::bad, name, "the provider's file", "'" + path + "', which is no file",
-          "install the package hauberk-wsrep, and set " + name + "=" + usual};
+          "install the package hauberk-wsrep (on Red Hat's family: hauberk), and set " + name + "=" + usual};
 }
 
 /// `bootstrap` is the setting that makes the server bootstrap, if any does.
@@ -128,6 +129,45 @@ bool is_installed(const std::string& program) {
   for (std::string folder; std::getline(folders, folder, ':');)
     if (::access((std::filesystem::path(folder) / program).c_str(), X_OK) == 0) return true;
   return false;
+}
+
+/// MariaDB 12.3 has all scripts for clusters in a package of their own, and Red Hat has some of them there.
+void examine_server_package(std::vector<finding>& found) {
+  if (!is_installed("mariadb-install-db")) return;  // the server has another PATH
+  const bool has_sst_scripts = is_installed("wsrep_sst_rsync");
+  if (has_sst_scripts && is_installed("galera_new_cluster")) return;
+  found.push_back(
+      {has_sst_scripts ? grade::warning : grade::bad, "packages", "MariaDB's scripts for clusters",
+       std::string("no ") + (has_sst_scripts ? "galera_new_cluster" : "wsrep_sst_rsync") + " in the PATH",
+       "install the package mariadb-server-galera (MariaDB's own RPM is MariaDB-server-galera)"});
+}
+
+/// The SST scripts of MariaDB 10.11.19, 11.8.9, 12.3.3 and later fail if they cannot set up the TLS that
+/// their settings ask for. Earlier ones go on without it.
+void examine_script_tls(const server_variables& set, const server_variables& script,
+                        std::vector<finding>& found) {
+  if (!is_installed("wsrep_sst_rsync")) return;
+  const auto value_of = [&](const std::string& name) {  // the server's groups come first for the scripts
+    const std::string value = set.find(name).value_or("");
+    return value.empty() ? script.find(name).value_or("") : value;
+  };
+  const auto has_any = [&](std::initializer_list<const char*> names) {
+    return std::ranges::any_of(names, [&](const char* name) { return !value_of(name).empty(); });
+  };
+  const std::string method = set.find("wsrep_sst_method").value_or("rsync"), mode = value_of("ssl_mode");
+  if (mode == "disabled") return;
+  const bool has_key = has_any({"ssl_key", "tkey", "ssl_server_key", "ssl_client_key"});
+  const bool has_ca = has_any({"ssl_ca", "ssl_capath", "tca", "tcapath", "ssl_server_ca", "ssl_client_ca"});
+  const std::string change =
+      ". The provider relays the SST over its own port, so you can set ssl-mode=DISABLED in [sst] at all "
+      "servers";
+  if (method.starts_with("rsync") && (!mode.empty() || has_key || has_ca) && !is_installed("stunnel"))
+    found.push_back({grade::warning, "ssl-mode", "DISABLED, or the program stunnel",
+                     mode.empty() ? "no value, and settings for TLS" : mode,
+                     "current versions of the rsync script fail without stunnel" + change});
+  if (method == "mariabackup" && !mode.empty() && !has_key && !has_any({"encrypt"}))
+    found.push_back({grade::warning, "ssl-mode", "DISABLED, or ssl-cert and ssl-key", mode,
+                     "current versions of the mariabackup script fail without a certificate" + change});
 }
 
 /// It says nothing if MariaDB's own scripts are not in the PATH: the server then has another one.
@@ -152,8 +192,19 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
 
 }  // namespace
 
-server_findings examine_server(const std::vector<base::options::assignment>& lines, bool has_bootstrap_option,
-                               bool is_durable) {
+std::vector<base::options::assignment> sst_script_lines(const std::string& path) {
+  const my_cnf file =
+      read_my_cnf(path, [](std::string_view group) { return group == "sst"; }).value_or(my_cnf());
+  std::vector<base::options::assignment> lines;
+  lines.reserve(file.settings.size());
+  for (const my_cnf::setting& one : file.settings)
+    lines.push_back({variable_of(one.name), one.value.value_or("")});
+  return lines;
+}
+
+server_findings examine_server(const std::vector<base::options::assignment>& lines,
+                               const std::vector<base::options::assignment>& script_lines,
+                               bool has_bootstrap_option, bool is_durable) {
   const server_variables set(lines);
   const std::string provider = set.as_written("wsrep_provider").value_or("");
   const std::optional<std::string> address = set.as_written("wsrep_cluster_address");
@@ -197,7 +248,9 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                   is_durable ? short_log
                              : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  examine_server_package(found);
   examine_sst_method(set, found);
+  examine_script_tls(set, server_variables(script_lines), found);
 
   server_findings server{
       std::move(found), {}, !bootstrap.empty(), set.as_written("user").value_or(""), {provider}};

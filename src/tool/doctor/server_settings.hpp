@@ -17,9 +17,13 @@ struct server_findings {
   std::vector<std::string> files;    ///< its option files and its provider
 };
 
+/// The lines of `[sst]` in this file, and in those that it includes.
+[[nodiscard]] std::vector<base::options::assignment> sst_script_lines(const std::string& path);
+
 /// `lines` are those of its option files, with `server_lines::all`. `has_bootstrap_option`: pc.bootstrap.
-/// `is_durable`: pc.durable, by the policy that the server goes by.
+/// `is_durable`: pc.durable, by the policy that the server goes by. `script_lines` are those of `[sst]`.
 [[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
+                                             const std::vector<base::options::assignment>& script_lines,
                                              bool has_bootstrap_option, bool is_durable);
 
 }  // namespace hauberk::tool

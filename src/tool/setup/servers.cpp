@@ -18,14 +18,13 @@ constexpr std::size_t server_name_bytes_max = 64;  ///< of a certificate's commo
 constexpr std::size_t host_bytes_max = 253;
 constexpr const char* provider_file = "/usr/lib/hauberk/libhauberk_wsrep.so";
 
-/// Where the files of a member go, and what must be there before.
+/// The folder for a member's certificates on every system, the name of its configuration in the folder that
+/// `hauberk setup` writes, and its account.
 struct destination {
-  const char *certificates, *config_folder, *config, *owner, *package;
+  const char *certificates, *config, *owner;
 };
-constexpr destination of_server{"/etc/mysql/hauberk", "/etc/mysql/mariadb.conf.d", "90-hauberk.cnf", "mysql",
-                                "mariadb-server"};
-constexpr destination of_arbitrator{"/etc/hauberk/certificates", "/etc/hauberk", "arbitrator.cnf", "hauberk",
-                                    "hauberk-arbitrator"};
+constexpr destination of_server{"/etc/mysql/hauberk", "90-hauberk.cnf", "mysql"};
+constexpr destination of_arbitrator{"/etc/hauberk/certificates", "arbitrator.cnf", "hauberk"};
 const destination& destination_of(const server& one) { return one.is_arbitrator ? of_arbitrator : of_server; }
 
 bool is_host_name(std::string_view text, std::size_t bytes_max) {
@@ -78,6 +77,47 @@ std::string host_of(const server& one) {
   return one.address.find(':') == std::string::npos ? one.address : "[" + one.address + "]";
 }
 
+/// Lines of install.sh that set `config`, and fail unless the server's packages are installed.
+std::string server_checks(bool is_durable) {
+  // An older provider would ignore the option, and InnoDB would not sync either.
+  constexpr const char* durable_check =
+      R"sh(grep -qF pc.durable $provider || fail "upgrade the package $package first: it lacks pc.durable"
+)sh";
+  return fmt::format(R"sh(config=/etc/mysql/mariadb.conf.d/{config} package=hauberk-wsrep provider={provider}
+if [ -d /etc/my.cnf.d ] && ! {{ [ -d /etc/mysql/mariadb.conf.d ] && [ -e /etc/mysql/my.cnf ]; }}; then
+  # Red Hat's family. The server reads the files in alphabetical order, and galera.cnf must not override ours.
+  config=/etc/my.cnf.d/zz-hauberk.cnf package=hauberk
+  grep -qs '^[[:space:]]*!includedir[[:space:]]*/etc/my.cnf.d' /etc/my.cnf ||
+    fail "the server would not read $config: add the line '!includedir /etc/my.cnf.d' to the end of /etc/my.cnf"
+fi
+[ -d "${{config%/*}}" ] && id mysql >/dev/null 2>&1 || fail "install the package mariadb-server first"
+if command -v mariadb-install-db >/dev/null; then  # else MariaDB's programs are not in this PATH
+  for program in wsrep_sst_rsync galera_new_cluster; do
+    command -v $program >/dev/null ||
+      fail "$program is missing: install the package mariadb-server-galera first (MariaDB's own RPM is MariaDB-server-galera)"
+  done
+fi
+[ -e $provider ] || fail "install the package $package first"
+{durable_check}if unit=$(systemctl cat mariadb 2>/dev/null) && ! echo "$unit" | grep -qE 'galera_recovery|wsrep.start.position'; then
+  echo "warning: mariadb.service does not run galera_recovery, so this server does not find its position after a crash." \
+    "See 'Start a server after a crash' in the manual" >&2
+fi
+)sh",
+                     fmt::arg("config", of_server.config), fmt::arg("provider", provider_file),
+                     fmt::arg("durable_check", is_durable ? durable_check : ""));
+}
+
+/// The same for an arbitrator. The archive has its service, but neither its folder nor its account.
+std::string arbitrator_checks() {
+  return fmt::format(R"sh(config=/etc/hauberk/{}
+[ -d /etc/hauberk ] || [ -e /usr/lib/systemd/system/hauberk-arbitrator.service ] ||
+  fail "install the package hauberk-arbitrator first (on Red Hat's family: hauberk)"
+id hauberk >/dev/null 2>&1 ||
+  fail "the user hauberk is missing: install the package hauberk-arbitrator first, or run systemd-sysusers if you use the archive"
+)sh",
+                     of_arbitrator.config);
+}
+
 /// Lines of install.sh that fail at another machine of the cluster. A machine that looks like none passes.
 std::string machine_check(const server& one, const std::vector<server>& all) {
   const auto name_and_host = [](const server& each) {
@@ -87,12 +127,13 @@ std::string machine_check(const server& one, const std::vector<server>& all) {
 short() {{ echo "${{1%%.*}}" | tr '[:upper:]' '[:lower:]'; }}
 if [ "${{1-}}" != --here ]; then
   addresses=$(hostname -I 2>/dev/null | tr -s ' ' '\n') by_address='' by_name=''
+  own_name=$(hostname 2>/dev/null || uname -n)
   for member in {members}; do
     name=${{member%,*}} host=${{member#*,}}
     if timeout 5 getent ahosts "$host" | cut -d ' ' -f 1 | grep -qFx "$addresses"; then
       by_address="$by_address $name"
     fi
-    case $(short "$(hostname)") in "$(short "$name")" | "$(short "$host")") by_name="$by_name $name" ;; esac
+    case $(short "$own_name") in "$(short "$name")" | "$(short "$host")") by_name="$by_name $name" ;; esac
   done
   found=${{by_address:-$by_name}}
   case "$found " in
@@ -170,9 +211,13 @@ wsrep_sync_wait=1
 # With OFF it overwrites that change unseen.
 loose-innodb_snapshot_isolation=ON
 )";
+  constexpr const char* script_tls_lines =
+      R"(# Otherwise a certificate for clients makes the rsync script demand stunnel. All servers need the same value.
+ssl-mode=DISABLED
+)";
   return fmt::format(
       R"(# The server {name} of a cluster that replicates with Hauberk. Check it with:
-#   hauberk doctor --config /etc/mysql/my.cnf
+#   hauberk doctor --config /etc/mysql/my.cnf    (on Red Hat's family: /etc/my.cnf)
 [galera]
 wsrep_on=ON
 wsrep_provider={provider}
@@ -187,9 +232,9 @@ innodb_autoinc_lock_mode=2
 wsrep_sst_receive_address=127.0.0.1:4444
 [sst]
 sockopt=bind=127.0.0.1
-)",
-      fmt::arg("name", one.name), fmt::arg("provider", provider_file),
-      fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
+{script_tls})",
+      fmt::arg("script_tls", chosen.disables_script_tls ? script_tls_lines : ""), fmt::arg("name", one.name),
+      fmt::arg("provider", provider_file), fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
       fmt::arg("strict", chosen.is_strict ? strict_lines : ""),
       fmt::arg("flush", is_durable ? flush_lines : ""), fmt::arg("folder", of_server.certificates),
       fmt::arg("hosts", base::join(all, ",", host_of)),
@@ -198,20 +243,14 @@ sockopt=bind=127.0.0.1
 
 std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable) {
   const destination& to = destination_of(one);
-  std::string provider_check =
-      fmt::format("[ -e {} ] || fail \"install the package hauberk-wsrep first\"\n", provider_file);
-  if (is_durable)  // an older provider would ignore the option, and InnoDB would not sync either
-    provider_check += fmt::format(
-        "grep -qF pc.durable {} || fail \"upgrade the package hauberk-wsrep first: it lacks pc.durable\"\n",
-        provider_file);
-  return fmt::format(R"sh(#!/bin/sh
+  return fmt::format(
+      R"sh(#!/bin/sh
 # Installs the key, the certificates and the configuration of {name}. It restarts nothing.
 set -eu
 cd "$(dirname "$0")"
 fail() {{ echo "install.sh: $*" >&2; exit 1; }}
 [ "$(id -u)" = 0 ] || fail "run this with sudo"
-[ -d {config_folder} ] && id {owner} >/dev/null 2>&1 || fail "install the package {package} first"
-{provider_check}{machine_check}for key in {folder}/*-key.pem; do
+{package_checks}{machine_check}for key in {folder}/*-key.pem; do
   [ ! -e "$key" ] || [ "$key" = {folder}/{name}-key.pem ] ||
     fail "this folder is for {name}, and this machine has $key. To rename the server, remove {folder} first"
 done
@@ -226,13 +265,12 @@ install -m 600 -o {owner} -g {owner} {name}-key.pem {folder}
 install -m 644 {name}.pem ca.pem {folder}
 echo "installed the key and the certificates of {name} in {folder}"
 
-config={config_folder}/{config}
 keys=$(grep -s '^[^#]*{folder}/[^/]*-key\.pem' $config || true)
 if [ -n "$keys" ] && ! echo "$keys" | grep -qF {folder}/{name}-key.pem; then
   mv $config $config.old
   echo "moved $config to $config.old: it names the key of another member"
 fi
-if [ -e $config ] && ! cmp -s {config} $config; then
+if [ -e $config ] && [ "$(cat {config})" != "$(cat $config)" ]; then  # small images have no cmp
   echo "kept $config as it is: it differs from {config} in this folder, so compare the two"
 else
   install -m 644 {config} $config
@@ -240,11 +278,9 @@ else
 fi
 echo "remove $PWD now: it holds a private key"
 )sh",
-                     fmt::arg("name", one.name), fmt::arg("machine_check", machine_check(one, all)),
-                     fmt::arg("provider_check", one.is_arbitrator ? "" : provider_check),
-                     fmt::arg("folder", to.certificates), fmt::arg("config", to.config),
-                     fmt::arg("config_folder", to.config_folder), fmt::arg("owner", to.owner),
-                     fmt::arg("package", to.package));
+      fmt::arg("name", one.name), fmt::arg("machine_check", machine_check(one, all)),
+      fmt::arg("package_checks", one.is_arbitrator ? arbitrator_checks() : server_checks(is_durable)),
+      fmt::arg("folder", to.certificates), fmt::arg("config", to.config), fmt::arg("owner", to.owner));
 }
 
 }  // namespace hauberk::tool

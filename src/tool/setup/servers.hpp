@@ -18,7 +18,8 @@ struct server {
 /// What all members of a cluster get alike.
 struct cluster_choices {
   bool is_durable = false;
-  bool is_strict = false;  ///< no stale reads, no lost updates
+  bool is_strict = false;            ///< no stale reads, no lost updates
+  bool disables_script_tls = false;  ///< the SST scripts leave encryption to the provider
 };
 
 /// Each text is NAME or NAME,ADDRESS. The arbitrators come last. Errors: bad_option.

@@ -19,9 +19,10 @@
 namespace hauberk::tool {
 namespace {
 
-constexpr const char* members_file = "members.txt";     ///< in the authority's folder
-constexpr const char* durable_file = "durable.txt";     ///< likewise
-constexpr const char* relaxed_file = "not-strict.txt";  ///< likewise
+constexpr const char* members_file = "members.txt";           ///< in the authority's folder
+constexpr const char* durable_file = "durable.txt";           ///< likewise
+constexpr const char* relaxed_file = "not-strict.txt";        ///< likewise
+constexpr const char* script_tls_file = "no-script-tls.txt";  ///< likewise
 
 /// Only its owner can enter a new one.
 result<void> make_private_folder(const std::filesystem::path& path) {
@@ -77,10 +78,13 @@ result<void> keep_note(const std::string& file, bool is_so, const std::string& t
 }
 
 /// A new member must have the settings of its cluster. The folders of earlier versions have no such files:
-/// they were strict, and not durable.
+/// they were strict, not durable, and let the SST scripts decide about TLS.
 result<void> note_choices(const ca_folder& authority, cluster_choices chosen) {
   auto good =
       keep_note(authority.file(durable_file), chosen.is_durable, "The members have pc.durable=yes.\n");
+  if (good)
+    good = keep_note(authority.file(script_tls_file), chosen.disables_script_tls,
+                     "The servers have ssl-mode=DISABLED in [sst].\n");
   if (!good) return good;
   return keep_note(authority.file(relaxed_file), !chosen.is_strict,
                    "The servers have MariaDB's default isolation.\n");
@@ -160,9 +164,12 @@ void say_what_follows(const std::filesystem::path& folder, const std::vector<ser
       << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
       << "1. Install the packages mariadb-server, hauberk and hauberk-wsrep at each server, and open its "
          "TCP port 4567 to the others.\n"
+      << "   From MariaDB 12.3 on, also install mariadb-server-galera.\n"
       << (arbitrators.empty()
               ? ""
               : "   At " + arbitrators + ", install hauberk and hauberk-arbitrator instead.\n")
+      << "   On Red Hat's family, the package hauberk has all of Hauberk, and Red Hat's MariaDB always needs "
+         "mariadb-server-galera.\n"
       << "2. Copy each folder to its server, and run its script there. At " << first << ":\n     sudo sh "
       << first << "/install.sh\n";
   if (!is_new) {
@@ -199,7 +206,8 @@ result<void> set_up(const setup_request& what) {
   const bool is_new = !exists(ca.cert);
   const std::int64_t now = std::time(nullptr);
   const cluster_choices chosen{what.is_durable.value_or(is_new || exists(authority.file(durable_file))),
-                               what.is_strict.value_or(!is_new && !exists(authority.file(relaxed_file)))};
+                               what.is_strict.value_or(!is_new && !exists(authority.file(relaxed_file))),
+                               is_new || exists(authority.file(script_tls_file))};
   if (is_new) {
     if (auto good = note_choices(authority, chosen); !good) return good;  // it may end behind the CA
     drop_lone_key(ca);
