@@ -175,9 +175,10 @@ class BinaryLogs(unittest.TestCase):
 
 class LogLines(unittest.TestCase):
     def test_a_script_that_sends_nothing_is_no_copy(self) -> None:
-        line = "WSREP: Running: 'wsrep_sst_rsync --role 'donor' --address 'a'"
-        self.assertTrue(COPY_BEGINS.search(line))
-        self.assertFalse(COPY_BEGINS.search(line + " --bypass"))
+        for words in ("Running: '", "Initiating SST/IST transfer on DONOR side ("):
+            line = f"WSREP: {words}wsrep_sst_rsync --role 'donor' --address 'a'"
+            self.assertTrue(COPY_BEGINS.search(line))
+            self.assertFalse(COPY_BEGINS.search(line + " --bypass"))
 
     def test_signs(self) -> None:
         self.assertTrue(SIGNS["crash"].match(

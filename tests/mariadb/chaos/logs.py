@@ -4,7 +4,8 @@ import re
 from .checker import Finding
 from .service import Service
 
-COPY_BEGINS = re.compile(r"Running: .*--role 'donor'(?!.*--bypass)")
+COPY_BEGINS = re.compile(  # as MariaDB 10.11 and 11.8 say it
+    r"(?:Running:|on DONOR side) .*--role 'donor'(?!.*--bypass)")
 # A server whose data differ may notice that itself and take a copy, which
 # would leave nothing for the comparison to find.
 SIGNS = {
