@@ -3,6 +3,7 @@ import contextlib
 import http.client
 import json
 import re
+import shutil
 
 from chaos.system import inside
 from steps import demand, step, wait
@@ -206,6 +207,37 @@ def two_servers_and_arbitrator(site):
             demand("it is not enabled any more", ARBITRATOR not in links)
             servers[0].wait_synced(2)
             load.check()
+
+
+def from_archive(site):
+    """two servers and an arbitrator get the portable archive, and no package"""
+    *servers, arbitrator = site.boot(3)
+    unpack = pages.installing("Other systems", 2)[1]
+    setup, _, start = pages.installing("Two servers and an arbitrator", 3)
+    with step("the manual's steps"):
+        arbitrator.run("systemctl disable --now mariadb")
+        for machine in site.machines:
+            shutil.copytree(pages.ROOT / "build/portable", machine.path("/srv/portable"))
+            machine.run(unpack)
+        arbitrator.run(setup)
+        for machine in site.machines:
+            folder = arbitrator.path(f"/srv/cluster/{machine.name}")
+            shutil.copytree(folder, machine.path(f"/srv/{machine.name}"))
+            machine.run(f"sudo sh {machine.name}/install.sh")
+        start_servers(servers)
+        arbitrator.run(start)
+        demand("it votes when systemctl returns", votes(arbitrator))
+        check_encrypted(servers[0])
+        check_durable(servers[0], 3)
+    with Load(servers) as load:
+        with survives("the archive is unpacked again under the running members, which then restart", load):
+            for machine in site.machines:
+                machine.run(unpack)
+            load.check()
+            servers[1].run(pages.readme()[4])
+            arbitrator.run(f"systemctl restart {ARBITRATOR}")
+        with survives("all machines crash", load):
+            reboot(site.machines, "crash")
 
 
 def upgrade(site):

@@ -13,7 +13,7 @@ from .machine import Site
 SUITES = {"12": "bookworm", "13": "trixie"}
 TESTS = {"contents": packages.contents, "readme": clusters.three_servers,
          "arbitrator": clusters.two_servers_and_arbitrator, "upgrade": clusters.upgrade,
-         "galera": clusters.from_galera}
+         "galera": clusters.from_galera, "archive": clusters.from_archive}
 
 
 def add_arguments(parser):
@@ -49,6 +49,9 @@ def main(given):
     folders = pages.ROOT / "build/booted" / given.debian
     if not given.built:
         build(SUITES[given.debian], folders)
+        if "archive" in given.only:
+            script = pages.installing("Other systems", 2)[0]
+            subprocess.run(["bash", "-ec", script], cwd=pages.ROOT, check=True)
     withdraw()
     results = {}
     for name in given.only:
