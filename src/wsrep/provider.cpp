@@ -10,6 +10,7 @@
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
+#include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
 
 namespace hauberk::wsrep {
@@ -255,6 +256,7 @@ bool provider::end(std::chrono::milliseconds patience) {
 abi::status provider::serve(void* applier) {
   ++appliers_;
   const std::unique_ptr<void, std::function<void(void*)>> leaving(this, [this](void*) { --appliers_; });
+  if (!has_had_applier_.exchange(true)) await_main_thread(node_.host);
   while (auto one = node_.queue.take(node_.duty)) {
     if (one->bytes != 0 && node_.applied.passed() < one->after) ++node_.counted.apply_waits;
     node_.applied.wait(one->after);

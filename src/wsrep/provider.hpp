@@ -87,6 +87,7 @@ class provider {
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};
+  std::atomic<bool> has_had_applier_{false};
   std::shared_ptr<void> health_port_;
 };
 

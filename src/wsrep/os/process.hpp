@@ -14,6 +14,9 @@ namespace hauberk::wsrep::os {
 [[nodiscard]] bool has_stop_signal();
 /// One runs, as the script that takes a copy does.
 [[nodiscard]] bool has_child_process();
+/// The main thread is blocked on this `pthread_cond_t`. A process that has changed its user may not learn
+/// from the kernel what blocks a thread, and then any blocking counts.
+[[nodiscard]] bool main_thread_waits_for(const void* condition);
 /// The address of a name that the program exports, or null.
 [[nodiscard]] void* find_symbol(const char* name);
 

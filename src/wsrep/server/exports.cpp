@@ -49,6 +49,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
 
   want(is_shutting_down, "abort_loop", "a shutdown has to wait until the server has joined its cluster");
   want(sst_method, "wsrep_sst_method", "it has to be started again to take a copy by mysqldump");
+  want(state_condition, "COND_wsrep_server_state",
+       "its start may hang with wsrep_sst_method=mysqldump or skip");
   want(on_error, "error_handler_hook",
        "DDL that fails here for a full disk is noticed only by what follows it");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");

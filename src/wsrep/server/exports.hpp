@@ -78,7 +78,8 @@ struct server_exports {
 
   const volatile bool* is_shutting_down = nullptr;
   const char* const* sst_method = nullptr;
-  const char* tables_folder = nullptr;  ///< `datadir`
+  const void* state_condition = nullptr;  ///< on which its threads wait for a wsrep state
+  const char* tables_folder = nullptr;    ///< `datadir`
   const bool* has_binary_log = nullptr;
   const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;

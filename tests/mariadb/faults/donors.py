@@ -134,6 +134,26 @@ def skipped_copy(cluster, _):
         demand(f"grastate.dat is as before: {third.saved_state()}", third.saved_state() == saved)
 
 
+@fault("late-start", "with wsrep_sst_method=mysqldump or skip a server loads the provider late in its start,"
+       " and no start hangs")
+def late_start(cluster, given):
+    first = cluster.servers[0]
+    for one in reversed(cluster.servers):
+        one.stop()
+    cores = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, {min(cores)})  # on one core the server's threads overtake each other more often
+    try:
+        for method in ("mysqldump", "skip"):
+            first.config = f"wsrep_sst_method={method}"
+            with step(f"n1 starts again and again with {method}"):
+                for _ in range(given.count or 10):
+                    first.start("--wsrep-new-cluster")
+                    first.wait_synced(1)
+                    first.stop()
+    finally:
+        os.sched_setaffinity(0, cores)
+
+
 @fault("dump", "wsrep_sst_method=mysqldump, from a donor whose clients write: a new server joins, and again"
        " in the same process after it has fallen behind the history", options="gcache.size=4M")
 def dump(cluster, _):

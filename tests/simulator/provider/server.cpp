@@ -94,6 +94,8 @@ bool has_stop_signal() { return this_server().database()->has_stop_signal(); }
 
 bool has_child_process() { return !this_server().database()->is_open(); }
 
+bool main_thread_waits_for(const void* /*condition*/) { return true; }
+
 void* find_symbol(const char* name) { return this_server().database()->find_symbol(name); }
 
 result<std::shared_ptr<void>> serve_http(const std::string& /*address*/,

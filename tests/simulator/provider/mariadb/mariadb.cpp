@@ -124,6 +124,7 @@ void* mariadb::find_symbol(const std::string& name) {
       {"mysql_real_data_home", tables_folder_.data()},
       {"error_handler_hook", static_cast<void*>(&on_error_)},
       {"abort_loop", &is_shutting_down_},
+      {"COND_wsrep_server_state", this},  // only its address is used
       {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},
       {"_Z19intern_find_sys_varPKcm", address_of(+[](const char* text, std::size_t size) -> const void* {
          const void* const found = self().source_.find_variable({text, size});
