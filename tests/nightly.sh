@@ -151,6 +151,16 @@ faults() {  # K/N
 suites() { release hauberk_wsrep; tests/mariadb/suites.sh $provider "$@"; }
 cases() { release hauberk_shared hauberk_tool hauberk_wsrep; tests/cases.sh build/release "$@"; }
 
+# Builds the portable archive, and sets `archive` to its path.
+make_archive() {
+  local one
+  cmake/portable.sh
+  archive=
+  for one in build/portable/hauberk-*."$(uname -m)".tar.gz; do [ "$archive" -nt "$one" ] || archive=$one; done
+}
+containers() { make_archive; tests/containers.sh "$archive"; }
+on_11_8() { make_archive; tests/debian13.sh "$1" "$archive" "${@:2}"; }  # COMMAND [ARGUMENT…]
+
 # ---- the steps ----
 
 names=()
@@ -183,6 +193,10 @@ step lint-style style
 shares lint 16 lint
 step embed "need; tests/consumer/embed.sh"
 for part in g++ clang++ mariadb keys; do step debian13-$part "tests/debian13.sh $part"; done
+step portable "cmake/portable.sh; tests/portable.sh"
+step containers containers
+step arm64-build "tests/arm64.sh build"
+step arm64-tests "tests/arm64.sh"
 step scan "need testssl.sh; release shared_folder; with_tool tests/scan.sh"
 step report report
 step prometheus "with_tool tests/prometheus.sh"
@@ -209,6 +223,15 @@ for k in 1 2 3; do
   step power-replicas-$k "servers chaos --rounds 100 --durable --cluster-rounds 10 --replication --log-bin yes"
 done
 step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
+# Debian 13's MariaDB, with the archive. The cases in `programs` need the library, which the archive does not have.
+step 11.8-story "on_11_8 story"
+for name in client-tls late-start; do step 11.8-$name "on_11_8 fault $name"; done
+step 11.8-cases-tool "on_11_8 cases tool"  # no server, but another OpenSSL
+shares 11.8-cases-servers 3 "on_11_8 cases servers"
+shares 11.8-cases-machines 2 "on_11_8 cases machines"
+step 11.8-chaos "on_11_8 chaos $minutes"
+as_installed="--durable --layout three --flush 2 --log-bin no --method rsync"
+step 11.8-power-all-faults "on_11_8 chaos $minutes --cluster-rounds 8 $as_installed --faults all"
 
 # ---- running them ----
 
@@ -244,7 +267,7 @@ run() {  # STEP
     [ "$(commit_here)" = "$commit" ] || commit=${commit%+}+
     echo "$commit $(date +%FT%R) $seconds" >"$passed/$1"
     rm -f "$passed/$1.failed"
-  elif [[ $1 == cases-* && $code == 77 ]]; then
+  elif [[ $1 == *cases-* && $code == 77 ]]; then
     verdict=skipped
   else
     echo "$commit" >"$passed/$1.failed"

@@ -226,6 +226,37 @@ def open_port(cluster, _):
         cluster.check_equal()
 
 
+@fault("client-tls", "the servers have certificates for their clients: with the [sst] of `hauberk setup`"
+       " an SST needs no stunnel, and without that section it passes through stunnel")
+def client_tls(cluster, _):
+    first, third = cluster.servers[0], cluster.servers[2]
+    folder = cluster.folder / "certificates"
+    subprocess.run([cluster.tool, "setup", "db1", "--dir", cluster.folder / "setup"], check=True,
+                   stdout=subprocess.DEVNULL)
+    of_setup = "[sst]" + (cluster.folder / "setup/db1/90-hauberk.cnf").read_text().partition("[sst]")[2]
+
+    def uses_stunnel(method, section):
+        for one in reversed(cluster.running()):
+            one.stop()
+        for one in (first, third):
+            one.config = (f"ssl-ca={folder}/ca.pem\nssl-cert={folder}/{one.name}.pem\n"
+                          f"ssl-key={folder}/{one.name}-key.pem\nwsrep_sst_method={method}\n{section}")
+        first.start("--wsrep-new-cluster")
+        first.wait_synced(1)
+        copies, uses = cluster.full_copies(), third.log().count("Using stunnel")
+        third.wipe()
+        third.start()
+        cluster.wait_synced(120)
+        demand("it was a full copy", cluster.full_copies() == copies + 1)
+        cluster.check_equal()
+        return third.log().count("Using stunnel") > uses
+    for method in ("rsync", "mariabackup"):
+        with step(f"n3 joins by {method}, with the section of setup"):
+            demand("it needs no stunnel", not uses_stunnel(method, of_setup))
+    with step("n3 joins by rsync, without that section"):
+        demand("it uses stunnel", uses_stunnel("rsync", ""))
+
+
 @fault("ip6-copy", "mariabackup's script is set to use IPv6: a copy works. Where the donor's script fails, the joiner's does not"
        " outlive its server", method="mariabackup")
 def ip6_copy(cluster, _):
