@@ -57,6 +57,7 @@ if(HAUBERK_WSREP)
   hauberk_package(provider hauberk-wsrep database "TLS-encrypted replication provider for MariaDB"
     "A MariaDB server loads this library in place of Galera's. Installing it\nchanges nothing until the server's configuration names it.")
   set(CPACK_DEBIAN_PROVIDER_PACKAGE_SUGGESTS hauberk)
+  set(CPACK_DEBIAN_PROVIDER_PACKAGE_RECOMMENDS "mariadb-server-galera | mariadb-server (<< 1:12.3)")  # the SST scripts
   set(CPACK_DEBIAN_PROVIDER_PACKAGE_ENHANCES mariadb-server)
   install(FILES ${debian}/70-hauberk.cnf DESTINATION /etc/mysql/mariadb.conf.d COMPONENT provider EXCLUDE_FROM_ALL)
 endif()

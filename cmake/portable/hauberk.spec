@@ -10,6 +10,8 @@ Version: %{hauberk_version}
 Release: 1
 Summary: TLS-encrypted replication provider for MariaDB, and its tool
 License: see /usr/share/doc/hauberk
+# The SST scripts. An arbitrator needs none.
+Suggests: (mariadb-server-galera or MariaDB-server-galera)
 
 %description
 A MariaDB server loads this provider in place of Galera's. The command hauberk

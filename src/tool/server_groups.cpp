@@ -62,9 +62,12 @@ group_filter server_groups(bool has_all_versions) {
       if (!installed) installed = has_all_versions ? "" : installed_version();
       return installed->empty() || version == *installed;
     }
-    if (name == "mariadb-11" || name == "mariadbd-11") {  // 10.11 has no group for its major version
+    for (const std::string_view program : {"mariadb-", "mariadbd-"}) {
+      const std::string major(name.starts_with(program) ? name.substr(program.size()) : "");
+      const bool is_number = major.size() == 2 && major.find_first_not_of("0123456789") == std::string::npos;
+      if (!is_number || major < "11") continue;  // 10.11 has no group for its major version
       if (!installed) installed = has_all_versions ? "" : installed_version();
-      return installed->empty() || installed->starts_with("11.");
+      return installed->empty() || installed->starts_with(major + ".");
     }
     constexpr std::array names{"mysqld", "mariadb", "mariadbd", "server", "client-server", "galera"};
     return std::ranges::find(names, name) != names.end();

@@ -384,6 +384,13 @@ TEST_F(ClusterSetup, DoctorReadsOnlyTheGroupsOfTheInstalledVersion) {
   EXPECT_THAT(doctor_text(2), HasSubstr("plenty"));
 }
 
+TEST_F(ClusterSetup, DoctorReadsTheGroupOfAMajorVersion) {
+  set_up({"db1"});
+  add_program("mariadbd", "echo 'mariadbd  Ver 12.3.2-MariaDB for debian-linux-gnu'");
+  EXPECT_EQ(doctor_says("[mariadb-11]\ninnodb_autoinc_lock_mode=1\n"), "");
+  EXPECT_EQ(doctor_says("[mariadb-12]\ninnodb_autoinc_lock_mode=1\n"), "warning:innodb_autoinc_lock_mode ");
+}
+
 TEST_F(ClusterSetup, GivesAnArbitratorItsOwnKindOfFile) {
   EXPECT_THAT(set_up({"--arbitrator", "arb,10.0.0.3", "db1", "db2"}),
               testing::AllOf(HasSubstr("one by one: db2."), HasSubstr("enable --now hauberk-arbitrator")));
