@@ -15,14 +15,24 @@ constexpr base::duration hint_after = std::chrono::seconds(5);
 
 }  // namespace
 
-void founding::begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file) {
+void founding::begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file,
+                     bool has_only_views) {
   const saved_state& saved = kept_.saved();
   // An arbitrator has no newer data, but its file may be needed for a quorum of keepers.
   const replica::view_ptr last = saved.known.newest();
   const bool needs_arbitrator =
       last && last->keepers.is_binding() && std::ranges::any_of(last->members, &replica::member::arbitrator);
-  may_found_ = settings_.may_found && (needs_arbitrator || !obstacle().empty());
-  const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
+  const bool is_keeper =
+      settings_.needs_copy && last && file.can_claim() && file.newest().keepers.is_binding();
+  const recovered_position recovered = state_ = settings_.recovered.value_or(recovered_position{});
+  // The history began with this database's data, and nothing has changed them since (DURABLE 9).
+  if (is_keeper && recovered.history.is_nil() && has_only_views && kept_.was_always_alone())
+    state_ = file.end;
+  // One that crashed alone would wait for a state from which its file leads on.
+  const bool lacks_state =
+      is_keeper && !saved.is_safe &&
+      (state_.history.is_nil() || !file.newest().continues(state_) || state_.position + 1 < file.first);
+  may_found_ = settings_.may_found && (needs_arbitrator || lacks_state || !obstacle().empty());
   if (!settings_.bootstrap) {
     const std::vector<std::string>& names = settings_.expected_members;
     const bool has_data =
@@ -36,7 +46,7 @@ void founding::begin(const uuid& self, base::duration suspect_timeout, const rep
       founds_from_ = strand_.now + 2 * suspect_timeout;
       return;
     }
-    return strand_.replica->join_group(strand_.now, recovered);
+    return strand_.replica->join_group(strand_.now, state_);
   }
   // Who waits for its group says so after a suspect timeout. Where the state file has no say, the others have
   // longer to be reached.
@@ -204,7 +214,7 @@ std::string founding::obstacle() const {
 // Where a group may be started anew is for the state file to say (PROTOCOL 8, 17): not where somebody else
 // may have more. After a clean stop of all, the last one to leave goes on with the same history.
 void founding::start_history() {
-  recovered_position from = settings_.recovered.value_or(recovered_position{});
+  recovered_position from = state_;
   uuid history = draw_uuid();
   std::optional<position_t> last_message;
   const saved_state& saved = kept_.saved();

@@ -30,7 +30,8 @@ class founding {
     deliver_file_ = std::move(deliver);
   }
   /// Joins, or asks around first. `self` is this process, and `file` its history file.
-  void begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file);
+  void begin(const uuid& self, base::duration suspect_timeout, const replica::file_state& file,
+             bool has_only_views);
   /// This node leaves, perhaps before it has begun.
   void stop() {
     probe_.reset();
@@ -81,6 +82,7 @@ class founding {
   base::time_point founds_from_{};            // by then a live group at gmcast.peers has answered
   std::string with_history_, trouble_;        // the node for whose sake no new group begins; see `trouble`
   base::time_point hint_at_ = base::never;    // when a new node that has found no group says so
+  recovered_position state_;                  // of the application, as far as this node can tell
   bool may_found_ = false;  // `settings::may_found`, where the state file does not know better
 };
 

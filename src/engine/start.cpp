@@ -211,7 +211,8 @@ void core::begin() {
   use_policies();
   anchors_.want(false);
   if (!settings_.is_guest || settings_.stands_in)
-    founding_.begin(settings_.meshing.self, replication().suspect_timeout, past_.own.kept());
+    founding_.begin(settings_.meshing.self, replication().suspect_timeout, past_.own.kept(),
+                    past_.own.had_only_views());
   run();
 }
 

@@ -11,6 +11,7 @@ import faults.change_over
 import faults.conflicts
 import faults.donors
 import faults.exports
+import faults.first_start
 import faults.forcing
 import faults.gtids
 import faults.positions

@@ -127,6 +127,8 @@ class history_file {
   /// Its first and its last position, if it has `point` and the state file shows that the group went on from
   /// there; else zeros.
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
+  /// When it was opened: it had its history from the beginning, and that had no message yet.
+  [[nodiscard]] bool had_only_views() const { return opened_.first == 1 && opened_.last_message == 0; }
   /// When it was opened: an application had had messages behind this position.
   [[nodiscard]] bool has_delivered_beyond(position_t at) const {
     return std::min(opened_.delivered, opened_.last_message) > at;

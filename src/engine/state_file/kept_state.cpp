@@ -40,6 +40,10 @@ std::set<std::string> kept_state::others_known() const {
   return others;
 }
 
+bool kept_state::was_always_alone() const {
+  return !saved_.known.is_empty() && saved_.known.departures.empty() && others_known().empty();
+}
+
 bool kept_state::has_all(const recovered_position& what) const {
   if (saved_.last_message == 0) return what == saved_.left_at;
   return what.history == saved_.left_at.history && what.position >= saved_.last_message &&

@@ -39,6 +39,8 @@ class kept_state {
 
   /// The other members of this node's last view.
   [[nodiscard]] std::set<std::string> others_known() const;
+  /// Of a database: it has been in a group, and no other member with data ever was.
+  [[nodiscard]] bool was_always_alone() const;
   /// Whether `what` has all messages that there were when this node left, and nothing that came later: then
   /// the history went on without this file, which may be an old copy.
   [[nodiscard]] bool has_all(const recovered_position& what) const;

@@ -1,0 +1,61 @@
+# The first server of a durable cluster fails when its provider has begun the cluster, and it has not.
+import random
+import time
+
+import writer
+from faults import fault
+from steps import demand, step, wait
+
+NEW = "--wsrep-new-cluster"
+
+
+def begin_anew(cluster):
+    for one in cluster.running():
+        one.kill()
+    for one in cluster.servers:
+        one.wipe()
+    cluster.install(cluster.servers[0])
+
+
+def fail_to_start(server):
+    server.start(NEW, "--socket=/missing/socket")
+    server.wait_end()
+    demand("the server fails", server.process.returncode != 0)
+
+
+@fault("first-start", "a first start that fails can be repeated", options="pc.durable=yes")
+def first_start(cluster, given):
+    first, second, _ = cluster.servers
+    for again in ([NEW], []):
+        with step(f"n1 fails twice, and is started {'as before' if again else 'as any server'}"):
+            begin_anew(cluster)
+            fail_to_start(first)
+            fail_to_start(first)
+            first.restart(*again)
+            first.wait_synced(1)
+            writer.make_table(first)
+            second.start()
+            cluster.wait_synced()
+            cluster.check_equal()
+    for turn in range(given.count or 6):
+        delay, again = random.uniform(0, 0.3), [NEW] if turn % 2 else []
+        with step(f"n1 is killed {delay:.3f} s after its first view, and started with {again}"):
+            begin_anew(cluster)
+            views = first.log().count("view 1 of")
+            first.start(NEW)
+            wait("it begins a history", lambda: first.log().count("view 1 of") > views, every=0.005)
+            time.sleep(delay)
+            first.kill()
+            first.restart(*again)
+            first.wait_synced(1)
+    with step("with commits and without their position, it goes on only if the operator says so"):
+        first.query("CREATE DATABASE kept")
+        first.kill()
+        (first.folder / "data/grastate.dat").unlink()
+        waits = first.log().count("no node in reach has data")
+        first.start()
+        wait("it waits", lambda: first.log().count("no node in reach has data") > waits)
+        first.kill()
+        first.start(NEW)
+        first.wait_synced(1)
+        demand("it has its data", first.query("SHOW DATABASES LIKE 'kept'"))
