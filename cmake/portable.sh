@@ -29,10 +29,11 @@ export DEB_BUILD_MAINT_OPTIONS="hardening=+all reproducible=-all" DEB_CXXFLAGS_S
 flags="$(dpkg-buildflags --get CPPFLAGS) $(dpkg-buildflags --get CXXFLAGS)"
 "$here/libraries.sh" "$machine" "$architecture" "$prefix" "$flags"
 
-# `run PROGRAM…` runs a program of another architecture.
-printf '#!/bin/sh\nexec qemu-%s -L /usr/%s -E LD_LIBRARY_PATH="%s" "$@"\n' \
-  "$machine" "$triplet" "/usr/$triplet/lib:$prefix/usr/lib/$triplet" >"$build/run"
-chmod +x "$build/run"
+if [ ${#cross[@]} -gt 0 ]; then  # `run PROGRAM…` runs what is built
+  printf '#!/bin/sh\nexec qemu-%s -L "%s" %s --library-path "%s" "$@"\n' "$machine" "$prefix" \
+    "$(echo "/usr/$triplet"/lib/ld-linux-*.so.?)" "/usr/$triplet/lib:$prefix/usr/lib/$triplet" >"$build/run"
+  chmod +x "$build/run"
+fi
 
 # libgcc_s stays shared. glibc itself needs it, and a second unwinder would not understand the frames of the server's.
 linking="$(dpkg-buildflags --get LDFLAGS) -static-libstdc++ -Wl,--exclude-libs,ALL -Wl,--as-needed"

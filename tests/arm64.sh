@@ -10,14 +10,13 @@ fail() { echo "FAILED: $*" >&2; exit 1; }
 build=$PWD/build/portable-aarch64 native=$PWD/build/release
 units=(tests/unit/* wsrep)
 units=("${units[@]#tests/unit/}")
-simulators=(hauberk_sim hauberk_provider_sim)
 
 cmake/install-deps.sh
 cmake/portable.sh aarch64
 cmake/build.sh portable-aarch64 -DHAUBERK_BENCH=OFF -DBoost_NO_BOOST_CMAKE=ON -- \
-  "${units[@]/#/unit_}" "${simulators[@]}" loopback_wsrep
+  "${units[@]/#/unit_}" hauberk_sim hauberk_provider_sim loopback_wsrep
 [ "${1:-}" != build ] || exit 0
-cmake/build.sh release -- hauberk_tool "${simulators[@]}"
+cmake/build.sh release -- hauberk_tool
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -25,8 +24,10 @@ printf '#!/bin/sh\nexec "%s" "%s" "$@"\n' "$build/run" "$build/bin/hauberk" >"$w
 chmod +x "$work/hauberk"
 
 echo "=== the unit tests, and the provider as a server calls it"
-printf '%s\n' "$build"/tests/unit_* "$build"/tests/wsrep/{unit,loopback}_wsrep | grep -v '\.cmake$' |
-  xargs -d '\n' -P "$(nproc)" -I PROGRAM "$build/run" PROGRAM --gtest_brief=1
+# qemu-user has no IP_MINTTL, with which the port of an SST holds callers back.
+export GTEST_FILTER=-OwnPort.TakesACallerOfItsAccountThatSendsAndIsGone:OwnPort.HoldsAnotherAccountBackForGood
+find "$build/tests" -type f -executable \( -name 'unit_*' -o -name loopback_wsrep \) -print0 |
+  xargs -0 -P "$(nproc)" -I PROGRAM "$build/run" PROGRAM --gtest_brief=1
 
 echo "=== seeds"
 for options in "" "--wire --durable --leases" "--wire --segments"; do
@@ -40,4 +41,15 @@ HAUBERK=$work/hauberk examples/three_nodes.sh
 
 echo "=== a group changes its architecture node by node, with its state files and history files, and changes back"
 protocol=$(git grep -hoP 'protocol_max = \K[0-9]+' -- 'src/engine/*policy.hpp')
-python3 -B tests/upgrade.py "$native/bin/hauberk" "$protocol" "$work/hauberk" "$protocol" "$work" pc.durable=yes
+change() {  # FIRST OTHER
+  local folder
+  folder=$(mktemp -d -p "$work")
+  python3 -B tests/upgrade.py "$1" "$protocol" "$2" "$protocol" "$folder" pc.durable=yes
+  [ "$(cat "$folder"/*.log | grep -c 'hauberk.history has positions 1 to ')" = 6 ] ||
+    fail "not each of the six restarts has found its whole history file"
+  "$1" log "$folder/n1/hauberk.history" --messages >"$work/messages"
+  [ "$(wc -l <"$work/messages")" -gt 1000 ] || fail "the history file has too few messages"
+  "$2" log "$folder/n1/hauberk.history" --messages | cmp - "$work/messages"
+}
+change "$native/bin/hauberk" "$work/hauberk"
+change "$work/hauberk" "$native/bin/hauberk"
