@@ -175,7 +175,7 @@ abi::status resync(abi::provider* self) {
 
 abi::status sst_sent(abi::provider* self, const abi::gtid*, int code) {
   return guarded(self, abi::node_failed, [&](provider& p) {
-    p.state.given(code);
+    p.end_copy(code);
     return abi::ok;
   });
 }

@@ -310,14 +310,26 @@ abi::seqno provider::pause() {
     if (end == gate::end::passed && !node_.folder.await_aftermath())
       end = node_.has_failed() ? gate::end::lost : gate::end::timed_out;
     node_.schema.end_pause();
-    if (end == gate::end::passed) return static_cast<abi::seqno>(last);
+    if (end == gate::end::passed) {
+      paused_by_ = &os::wake_word::mine();
+      return static_cast<abi::seqno>(last);
+    }
     node_.turn.release();
     if (end == gate::end::lost) return abi::no_seqno;
     os::sleep(1ms);
   }
 }
 
-void provider::resume() { node_.turn.release(); }
+void provider::resume() {
+  if (paused_by_.exchange(nullptr) != nullptr) node_.turn.release();
+}
+
+// A server that stops gives up the donor's lock on its tables without a `resume`.
+void provider::end_copy(int code) {
+  const bool stops = node_.life().is_leaving() || is_shutting_down(node_.host);
+  if (stops && paused_by_ == &os::wake_word::mine()) resume();
+  state.given(code);
+}
 
 abi::status provider::desync() { return node_.decide(&views::desync) ? abi::ok : abi::connection_failed; }
 

@@ -48,6 +48,8 @@ class provider {
   /// Nothing is applied or committed from the returned position on until `resume`.
   abi::seqno pause();
   void resume();
+  /// The donor's script has ended.
+  void end_copy(int code);
   /// Nobody waits for this server, and it is not shown as synced, until it said `resync` as often.
   abi::status desync();
   void resync();
@@ -88,6 +90,7 @@ class provider {
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};
   std::atomic<bool> has_had_applier_{false};
+  std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
   std::shared_ptr<void> health_port_;
 };
 

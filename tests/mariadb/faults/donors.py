@@ -226,6 +226,31 @@ def half_copied(cluster, method, moments):
             cluster.check_equal()
 
 
+@fault("stopped-donor", "a donor is stopped while rsync copies it: it ends, and comes back without a copy",
+       options="pc.durable=yes")
+def stopped_donor(cluster, _):
+    first, second, third = cluster.servers
+    fill(first, 30)
+    with load(cluster, first):
+        with step("n2 ends, although it has paused for n3"):
+            third.stop()
+            third.wipe()
+            third.config = "wsrep_sst_donor=n2,"
+            known = len(second.log())
+            third.start()
+            wait("n2 has paused", lambda: "Tables flushed" in second.log()[known:], 60, 0.005)
+            second.stop(30)
+            demand("the copy was not complete", "SST sending failed" in second.log()[known:])
+        with step("both come back"):
+            copies = copies_by(first)
+            second.restart()
+            second.wait_synced()
+            demand("n2 needs no copy", copies_by(first) == copies)
+            crash(cluster, third)
+            third.wipe()
+            third.start()
+
+
 @fault("half-rsync", "a joiner's machine crashes in the middle of a copy by rsync: it comes back by itself")
 def half_rsync(cluster, _):
     half_copied(cluster, "rsync", {
