@@ -162,6 +162,11 @@ void founding::decide() {
       start_history();
       break;
     case probe::verdict::join:
+      if (may_found_ && state_.history.is_nil() && kept_.was_always_alone() &&
+          probe_->history() == kept_.saved().known.newest()->history) {
+        start_history();  // only its arbitrator is there, which has no state to give
+        break;
+      }
       settings_.log(base::level::info,
                     "pc.bootstrap=yes begins no new group: a configured peer is in one already, and this "
                     "node joins it");
@@ -178,7 +183,7 @@ recovered_position founding::departure_in(const uuid& history) const {
   if (settings_.recovered && !kept_.has_all(*settings_.recovered)) return *settings_.recovered;
   return saved.is_safe && saved.left_at.history == history
              ? saved.left_at
-             : settings_.recovered.value_or(recovered_position{});
+             : settings_.recovered.value_or(state_.history == history ? state_ : recovered_position{});
 }
 
 // Why other nodes may have more than this one, by its state file, for people; empty if none can. To have left

@@ -41,7 +41,18 @@ std::set<std::string> kept_state::others_known() const {
 }
 
 bool kept_state::was_always_alone() const {
-  return !saved_.known.is_empty() && saved_.known.departures.empty() && others_known().empty();
+  const auto is_alone = [&](const replica::view_ptr& in) {
+    if (!in) return true;
+    int lead =
+        0;  // of its weight over that of the arbitrators, which could otherwise admit a member without it
+    for (const replica::member& one : in->members) {
+      if (one.name != settings_.name && !one.arbitrator) return false;
+      lead += one.arbitrator ? -one.weight : one.weight;
+    }
+    return lead >= 0;
+  };
+  const replica::record& known = saved_.known;
+  return !known.is_empty() && known.departures.empty() && is_alone(known.decided) && is_alone(known.pending);
 }
 
 bool kept_state::has_all(const recovered_position& what) const {

@@ -1,5 +1,9 @@
 # The first server of a durable cluster fails when its provider has begun the cluster, and it has not.
+import contextlib
+import fcntl
 import random
+import shutil
+import subprocess
 import time
 
 import writer
@@ -59,3 +63,39 @@ def first_start(cluster, given):
         first.start(NEW)
         first.wait_synced(1)
         demand("it has its data", first.query("SHOW DATABASES LIKE 'kept'"))
+
+
+@contextlib.contextmanager
+def arbitrator(cluster):
+    """A new one, in the place of n3."""
+    folder = cluster.folder / "arbitrator"
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    command = [cluster.tool, "node", "--stay", "--config", cluster.servers[2].folder / "my.cnf", "--options",
+               f"pc.arbitrator=yes;node.state_dir={folder}"]
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
+                          stderr=subprocess.DEVNULL) as process:
+        try:
+            yield
+        finally:
+            process.kill()
+
+
+@fault("first-start-arbitrator", "the same if an arbitrator has joined already", options="pc.durable=yes")
+def with_arbitrator(cluster, _):
+    first, second, _ = cluster.servers
+    begin_anew(cluster)
+    with step("n1 is killed while it opens its tables, and is started as before"), arbitrator(cluster):
+        known = len(first.log())
+        with open(first.folder / "data/aria_log_control", "r+") as held:
+            fcntl.lockf(held, fcntl.LOCK_EX)  # the server waits for this lock
+            first.start(NEW)
+            wait("the arbitrator is a keeper", lambda: "view 7 of" in first.log()[known:])
+            first.kill()
+        demand("n1 has noted no position", not (first.folder / "data/grastate.dat").exists())
+        first.restart(NEW)
+        first.wait_synced(2)
+        writer.make_table(first)
+        second.start()
+        second.wait_synced(3)
+        cluster.check_equal()
