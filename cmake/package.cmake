@@ -41,7 +41,12 @@ if(HAUBERK_TOOL)
   hauberk_package(tool hauberk database "tool that sets up and inspects a Hauberk cluster"
     "The command hauberk makes certificates and configuration files, and shows\nand changes a running cluster. This package also has the manual.")
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
-  install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
+  # The other pages that the manual links to.
+  file(GLOB_RECURSE pages RELATIVE ${PROJECT_SOURCE_DIR} src/*.md tests/*.md bench/*.md examples/*.md proto/*)
+  foreach(page README.md tests/mariadb/suites/differs.tsv ${pages})
+    get_filename_component(folder ${page} DIRECTORY)
+    install(FILES ${page} DESTINATION share/doc/hauberk/${folder} COMPONENT tool EXCLUDE_FROM_ALL)
+  endforeach()
   install(FILES ${debian}/hauberk-monitor.service DESTINATION lib/systemd/system COMPONENT tool EXCLUDE_FROM_ALL)
 
   hauberk_package(arbitrator hauberk-arbitrator database "arbitrator service for a Hauberk cluster"

@@ -59,6 +59,7 @@ for package in libprotobuf-dev liblz4-dev libzstd-dev libcpp-httplib-dev libboos
 done
 
 version=$(cat "$build/package/version")
+echo "$version" >"$files/usr/share/doc/hauberk/version"
 mkdir -p build/portable
 rm -f build/portable/hauberk-*."$machine".{tar.gz,rpm}
 tar --create --gzip --sort=name --owner=root:0 --group=root:0 --directory "$files" usr \

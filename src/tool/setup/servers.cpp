@@ -205,7 +205,7 @@ innodb_flush_log_at_trx_commit=2
 )";
   constexpr const char* strict_lines = R"(
 # A read sees all that was committed before it, at any server. With 0 reads are faster, and may be stale.
-# Dumps need 0 in their session: see "Strict isolation" in the manual.
+# Dumps need 0: see "Strict isolation" in the manual.
 wsrep_sync_wait=1
 # A transaction fails with error 1020 if it changes a row that another one has changed since its snapshot.
 # With OFF it overwrites that change unseen.

@@ -238,6 +238,10 @@ def from_archive(site):
             arbitrator.run(f"systemctl restart {ARBITRATOR}")
         with survives("all machines crash", load):
             reboot(site.machines, "crash")
+    with step("the manual's command removes all that the archive has"):
+        arbitrator.run(f"systemctl disable --now {ARBITRATOR}\n" + pages.installing("Remove", 1)[0])
+        left = arbitrator.run("find /usr -path '*hauberk*'")
+        demand(f"nothing is left: {left}", not left)
 
 
 def upgrade(site):
