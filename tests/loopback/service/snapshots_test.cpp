@@ -119,19 +119,20 @@ TEST_F(Services, AFailedRestoreIsAnErrorOfTheStart) {
 }
 
 TEST_F(Services, ACopyComesFromAnotherMemberIfOneCannotWriteIt) {
-  std::atomic<int> failures_left = 0;
+  constexpr const char* refusal = "the donor cannot write a snapshot";
+  std::atomic<bool> is_full = false;
   for (const char* name : {"a", "b"})
     begin(name, {}, [&](word_list& made) {
-      made.before_snapshot = [&] {
-        if (failures_left.exchange(0) != 0) throw std::runtime_error("no space");
+      made.before_snapshot = [&] {  // a regular snapshot may come before the one for the copy
+        if (is_full && words_.said().find(refusal) == std::string::npos) throw std::runtime_error("no space");
       };
     });
   flood("a");
   EXPECT_EQ(read("b").size(), 400U);
-  failures_left = 1;
+  is_full = true;
   begin("c");
   EXPECT_EQ(read("c").size(), 400U);
-  EXPECT_THAT(words_.said(), HasSubstr("the donor cannot write a snapshot"));
+  EXPECT_THAT(words_.said(), HasSubstr(refusal));
   members_.clear();
 }
 
