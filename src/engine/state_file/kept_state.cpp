@@ -43,8 +43,8 @@ std::set<std::string> kept_state::others_known() const {
 bool kept_state::was_always_alone() const {
   const auto is_alone = [&](const replica::view_ptr& in) {
     if (!in) return true;
-    int lead =
-        0;  // of its weight over that of the arbitrators, which could otherwise admit a member without it
+    // Arbitrators with more weight than this node could admit a member without it.
+    int lead = 0;
     for (const replica::member& one : in->members) {
       if (one.name != settings_.name && !one.arbitrator) return false;
       lead += one.arbitrator ? -one.weight : one.weight;
