@@ -9,6 +9,7 @@ import faults.aborted_streams
 import faults.balancers
 import faults.change_over
 import faults.conflicts
+import faults.ddl_ends
 import faults.donors
 import faults.exports
 import faults.first_start

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "wsrep/os/process.hpp"
-#include "wsrep/server/statement.hpp"
+#include "wsrep/server/binlog_events.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -19,26 +19,12 @@ constexpr auto refused_wait_max = 30s;
 
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
 
-/// The data are events of the binary log, each with its type at byte 4 and its length at byte 9. Rows alone
-/// have none that is a statement.
-bool has_statement(const abi::buffer& events) {
-  std::span data(static_cast<const unsigned char*>(events.bytes), events.size);
-  constexpr std::size_t head_bytes = 19;
-  constexpr unsigned char query = 2, compressed_query = 165;
-  while (data.size() >= head_bytes) {
-    if (data[4] == query || data[4] == compressed_query) return true;
-    std::size_t length = 0;
-    for (std::size_t byte = 12; byte >= 9; --byte) length = length << 8U | data[byte];
-    data = data.subspan(std::clamp(length, head_bytes, data.size()));
-  }
-  return false;
-}
-
 void seal(transaction& one, const uuid& server, counters& counted) {
   wire::Message about;
   if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
   about.set_flags(one.flags);
   about.set_creates_table(one.creates_table);
+  about.set_is_compared(one.is_compared);
   if (one.source && (one.flags & abi::ends) != 0) {
     about.mutable_source()->set_domain(one.source->origin.domain);
     about.mutable_source()->set_server(one.source->origin.server);
@@ -363,6 +349,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   if (!is_new(*one)) return abi::connection_failed;
   one->client = client;
   one->flags = flags | abi::isolated;
+  one->is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
   for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
   seal(*one, of_.host.card.server, of_.counted);
@@ -376,7 +363,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
     os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end
   }
   describe(*one, about);
-  one->is_killed = is_statement_killed(of_.host.names);  // from here on the server refuses that
+  of_.ddl.begin_for_client(one->at, one->content.data(), one->is_compared);
   const std::lock_guard hold(mutex_);
   alone_[client] = one;
   of_.counted.open_changes = alone_.size();
@@ -392,11 +379,8 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     of_.counted.open_changes = alone_.size();
   }
   if (!one) return abi::ok;
-  const std::uint32_t kill =
-      one->is_killed && (error == nullptr || error->size == 0) ? error_of_kill(of_.host.names) : 0;
-  const std::string words = "Error_code: " + std::to_string(kill) + ";";
-  const abi::buffer killed{words.data(), words.size()};
-  const bool is_applied = of_.is_shared(one->at, kill != 0 ? &killed : error);
+  const bool is_applied = of_.is_shared(one->at, error);
+  of_.ddl.end();
   if (is_applied && one->source) of_.folder.doubt_for_a_while();  // its replica notes the position next
   if (is_applied && one->is_ended_by_applier) {
     of_.host.rest(of_.position());

@@ -44,7 +44,7 @@ struct transaction {
   bool has_whole_table = false;  ///< an exclusive key for one
   bool creates_table = false;
   std::optional<binlog_gtid> source;  ///< see source_position.hpp
-  bool is_killed = false;             ///< a change that runs alone, while it waited for its turn
+  bool is_compared = false;           ///< DDL: see `apply_error`
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};

@@ -1,7 +1,6 @@
 #include "wsrep/core/ballot.hpp"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <iterator>
 #include <utility>
@@ -15,21 +14,14 @@ ballot ballot::of_failure(std::string_view words) {
     words.remove_prefix(at + before.size());
     std::uint32_t code = 0;
     std::from_chars(words.data(), words.data() + words.size(), code);
-    if (code == 0) continue;
-    if (made.code != unnamed && made.others.size() < others_max) made.others.insert(made.code);
-    made.code = code;
+    if (code != 0) made.add(code);
   }
   return made;
 }
 
-bool ballot::names_the_machine() const {
-  constexpr auto of_machine = std::to_array<std::uint32_t>({
-      3, 1004, 1026, 1030,              // a file cannot be written, or the engine fails
-      20, 28, 1021, 1114,               // a disk or a table is full
-      5, 1037, 1038, 1041, 1135, 1206,  // no memory, also for a thread or for locks
-  });
-  return std::ranges::any_of(of_machine,
-                             [&](std::uint32_t one) { return code == one || others.contains(one); });
+void ballot::add(std::uint32_t error) {
+  if (code != unnamed && others.size() < others_max) others.insert(code);
+  code = error;
 }
 
 ballot ballot::unlike_all(std::uint32_t random) const {

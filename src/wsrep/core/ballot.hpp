@@ -16,12 +16,14 @@ struct ballot {
   static constexpr std::size_t others_max = 32;
 
   std::uint32_t code = 0;            ///< the last one named; 0: the change has succeeded
-  std::set<std::uint32_t> others{};  ///< those before it
+  std::set<std::uint32_t> others{};  ///< those before it. A success may name a harmless error
+  /// The failure has had no effect, so this server stays if the others have failed in another way.
+  bool accepts_any_error = false;
 
   /// From what a server says of a failure.
   [[nodiscard]] static ballot of_failure(std::string_view words);
-  /// It names a lack of room or memory, or a failing disk. That says nothing about the data.
-  [[nodiscard]] bool names_the_machine() const;
+  /// To a failure, as its last code.
+  void add(std::uint32_t error);
   /// The same failure, but like no other: so it outvotes nobody, also at servers of older versions.
   [[nodiscard]] ballot unlike_all(std::uint32_t random) const;
   [[nodiscard]] bool is_unlike_all() const noexcept { return code != error_of(code); }

@@ -47,8 +47,8 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
     if (one.is_mine) votes_.note_counted(one.sender, cast.position());
     const auto others = cast.others().begin();
     const int count = std::min(cast.others_size(), static_cast<int>(ballot::others_max));
-    votes_.count(one.sender, cast.position(), {cast.code(), {others, others + count}}, applied,
-                 cast.by_code());
+    votes_.count(one.sender, cast.position(),
+                 {cast.code(), {others, others + count}, cast.accepts_any_error()}, applied, cast.by_code());
   }
   if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;
   stay_.returned = 0;

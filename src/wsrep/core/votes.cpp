@@ -15,7 +15,8 @@ constexpr std::size_t remembered_max = 1024;
 std::string how_it_went(const std::string& where, std::uint32_t code) {
   if (code == 0) return " succeeded " + where + ", and failed at most servers";
   return " failed " + where + " with error " + std::to_string(ballot::error_of(code)) +
-         (ballot{code}.is_unlike_all() ? ", for a lack of space or memory" : ", and not so at other servers");
+         (ballot{code}.is_unlike_all() ? ", which does not follow from the data"
+                                       : ", and not so at other servers");
 }
 
 template <typename Map>
@@ -25,10 +26,25 @@ void forget_oldest(Map& of) {
 
 }  // namespace
 
+// One error can be a failure at one server and harmless at another, by `wsrep_ignore_apply_errors`.
 bool votes::poll::is_against(const ballot& one) const {
-  if (one.has_failed() != (end == tally::failed)) return true;
-  return !majority.empty() &&
-         std::ranges::none_of(majority, [&](const ballot& each) { return one.is_like(each); });
+  const auto is_alike = [&](const ballot& each) { return one.is_like(each); };
+  if (end == tally::failed && !one.has_failed()) return std::ranges::none_of(majority, is_alike);
+  if (end == tally::failed)
+    return !one.accepts_any_error && !majority.empty() && std::ranges::none_of(majority, is_alike);
+  return one.has_failed() && std::ranges::any_of(ballots, [&](const auto& each) {
+           return !each.second.has_failed() && !each.second.others.contains(one.code);
+         });
+}
+
+void votes::pass_over(position_t at, std::uint32_t error) {
+  harmless_[at] = error;
+  forget_oldest(harmless_);
+}
+
+ballot votes::success_at(position_t at) const {
+  const auto harmless = harmless_.find(at);
+  return harmless == harmless_.end() ? ballot() : ballot{0, {harmless->second}};
 }
 
 void votes::cast(position_t at, const ballot& own) {
@@ -52,10 +68,20 @@ votes::tally votes::conclude(position_t at) {
   const poll& one = polls_[at];
   const ballot own = own_[at];
   tally end = one.end.value_or(tally::unknown);
+  const bool has_failed_otherwise =
+      end == tally::failed && !one.majority.empty() && !own.is_like(one.majority.front());
   if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
+  if (end == tally::succeeded && !one.is_against(own)) end = tally::failed;
   // It may have succeeded at a server that has gone since.
   if (end == tally::failed && own.is_unlike_all() && voter_gone_at_ > at) end = tally::unknown;
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
+  if (end == tally::failed && has_failed_otherwise && own.accepts_any_error)
+    common_.say(log_level::warning,
+                "the change at position " + std::to_string(at) + " failed here with error " +
+                    std::to_string(ballot::error_of(own.code)) + ", and at most servers with error " +
+                    std::to_string(one.majority.front().code) +
+                    ". It has had no effect, so this server stays" +
+                    (own.is_unlike_all() ? "" : ". Its tables may have differed before: compare them"));
   if (end != tally::unknown || common_.life().has_failed()) return end;
   failures_.fail_and_restart(
       "the change at position " + std::to_string(at) + " failed here with error " +
@@ -84,6 +110,7 @@ void votes::start(const recovered_position& here) {
   voters_.clear();
   seen_.clear();
   own_.clear();
+  harmless_.clear();
   owed_.clear();
   sent_.clear();
 }
@@ -199,16 +226,16 @@ void votes::pay(position_t applied) {
     if (!own.has_failed() && at > applied) continue;
     owed_.erase(at);
     if (!own.has_failed() && own_.contains(at)) continue;
-    sent_[at] = own;
+    sent_[at] = own.has_failed() ? own : success_at(at);
+    common_.add(effect::send_ballot{at, sent_[at]});
     forget_oldest(sent_);
-    common_.add(effect::send_ballot{at, own});
   }
   is_quiet_ = owed_.empty();
   for (const auto& [at, one] : polls_) {
     if (!one.end || (one.end == tally::failed && at > applied))
       is_quiet_ = false;
     else if (one.end == tally::failed && one.is_by_voters && !own_.contains(at) &&
-             !common_.life().is_inconsistent())
+             one.is_against(success_at(at)) && !common_.life().is_inconsistent())
       fail_alone(at, 0);
   }
   for (const auto& [whose, code] : std::exchange(unlike_, {}))

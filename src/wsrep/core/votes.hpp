@@ -29,6 +29,8 @@ class votes {
   };
   /// This server has failed there, and one of its threads waits until that `is_decided`.
   void cast(position_t at, const ballot& own);
+  /// It has failed there with a harmless error. That counts as a success, and nobody waits.
+  void pass_over(position_t at, std::uint32_t error);
   [[nodiscard]] bool is_decided(position_t at) const;
   /// Ends that wait. The server fails, unless the answer is `failed`.
   tally conclude(position_t at);
@@ -71,6 +73,7 @@ class votes {
   };
   void decide(position_t at, poll& one);
   void decide_without_voters(position_t at, poll& one);
+  [[nodiscard]] ballot success_at(position_t at) const;
   void fail_alone(position_t at, std::uint32_t code);
 
   common& common_;
@@ -81,6 +84,7 @@ class votes {
   std::map<std::string, position_t, std::less<>> voters_;               // since which position they apply
   std::map<std::string, position_t, std::less<>> seen_;                 // by their answers
   std::map<position_t, ballot> own_;                                    // errors of this server
+  std::map<position_t, std::uint32_t> harmless_;                        // and those that it passed over
   std::map<position_t, ballot> owed_;                                   // ballots that are to be sent
   std::map<position_t, ballot> sent_;                                   // and that have not come back
   std::map<std::pair<position_t, std::string>, std::uint32_t> unlike_;  // ballots that nobody was told of

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 
+#include "base/format.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
-#include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
 
@@ -77,6 +77,7 @@ void node::carry_out(const effect::send_ballot& what) {
   cast.set_code(what.own.code);
   cast.mutable_others()->Add(what.own.others.begin(), what.own.others.end());
   cast.set_by_code(true);
+  cast.set_accepts_any_error(what.own.accepts_any_error);
   nothing.seal(rest);
   if (out.send(nothing) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
 }
@@ -165,16 +166,21 @@ application_progress node::progress() const noexcept {
 }
 
 bool node::is_shared(position_t at, const abi::buffer* words) {
-  const std::uint32_t ignored = take_machine_error();
-  const bool is_told = words != nullptr && words->size != 0;
-  if (!is_told && ignored == 0) return true;
+  std::optional<apply_error> failed = ddl.error_at(at, words);
+  if (!failed) return true;
+  if (const auto meaning = failed->weigh(); meaning != apply_error::meaning::voted) {
+    const bool is_harmless = meaning == apply_error::meaning::harmless;
+    if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
+    host.log(is_harmless ? log_level::info : log_level::warning,
+             fmt::format("Ignoring error {} of the statement at position {}: {}", failed->error.code, at,
+                         is_harmless ? "the schema is as if it had succeeded"
+                                     : "the servers do not compare how it ended, and may differ"));
+    return true;
+  }
   // The tables have its position already.
   if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
-  const ballot own =
-      is_told ? ballot::of_failure({static_cast<const char*>(words->bytes), words->size}) : ballot{ignored};
-  decide(&votes::cast, at,
-         ignored != 0 || own.names_the_machine() || folder.is_full() ? own.unlike_all(os::random_number())
-                                                                     : own);
+  failed->is_volume_full = folder.is_full();
+  decide(&votes::cast, at, failed->to_ballot(os::random_number()));
   {
     std::unique_lock hold(mutex_);
     decided_.wait(hold, [&] { return core_.handle(&votes::is_decided, at); });
@@ -192,10 +198,7 @@ bool node::begin_change(position_t at, bool is_of_source) {
              return data.note_abort({host.card.server, one});
            });
   };
-  if (!has_failed() && keep(note)) {
-    watch_for_machine_errors(host.names);
-    return true;
-  }
+  if (!has_failed() && keep(note)) return true;
   schema.end_change();
   return false;
 }

@@ -16,6 +16,7 @@
 #include "wsrep/commit/transaction.hpp"
 #include "wsrep/core/core.hpp"
 #include "wsrep/folder/data_folder.hpp"
+#include "wsrep/node/running_ddl.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/prepare_order.hpp"
 #include "wsrep/server/server.hpp"
@@ -49,6 +50,7 @@ class node {
   reading_duty duty;
   apply_queue queue;
   schema_hold schema;
+  running_ddl ddl{host.names};
   baton turn;  ///< taken for each event, and for as long as the server wants all to hold still
   os::mailbox<abi::status> connected;  ///< what `connect` returns
   std::stop_source joining;            ///< a new one with each `connect`
@@ -102,8 +104,8 @@ class node {
   void pay_ballots() {
     if (has_votes_) decide(&votes::pay, applied.passed());
   }
-  /// An error while applying is put to the vote. False, and the server has failed, where the others had none,
-  /// or another one.
+  /// At the end of each change. An error that is not harmless is put to the vote. False, and the server has
+  /// failed, where the others had none, or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
 
   /// Changes what grastate.dat says. False, after `fail`, where the disk refuses.

@@ -51,8 +51,14 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(sst_method, "wsrep_sst_method", "it has to be started again to take a copy by mysqldump");
   want(state_condition, "COND_wsrep_server_state",
        "its start may hang with wsrep_sst_method=mysqldump or skip");
-  want(on_error, "error_handler_hook",
-       "DDL that fails here for a full disk is noticed only by what follows it");
+  want(on_error, "error_handler_hook", "wsrep_ignore_apply_errors must not be set while DDL runs");
+  want(error_text, "thd_get_error_message", "DDL with a wrong foreign key waits for all servers");
+  constexpr const char* uncompared = "DDL that fails here alone may be noticed only by what follows it";
+  want(ignored_errors, "wsrep_ignore_apply_errors", uncompared);
+  want(skips_errors, "use_slave_mask", uncompared);
+  want(find_filter, "_Z14get_rpl_filterP25st_mysql_const_lex_string", uncompared);
+  want(filters_tables, "_ZN10Rpl_filter5is_onEv", uncompared);
+  want(filters_no_database, "_ZN10Rpl_filter11is_db_emptyEv", uncompared);
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
        "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "
@@ -100,6 +106,15 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_replicas(replication.next_row, "server_mysql_fetch_row");
   want_for_replicas(replication.free_rows, "server_mysql_free_result");
   want_for_replicas(replication.close, "server_mysql_close");
+}
+
+// Appliers get the filter of the connection without a name.
+std::optional<bool> server_exports::has_replication_filter() const {
+  if (find_filter == nullptr || filters_tables == nullptr || filters_no_database == nullptr)
+    return std::nullopt;
+  const text unnamed{"", 0};
+  void* const filter = find_filter(&unnamed);
+  return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
 }
 
 const void* server_exports::variable(std::string_view name) const {

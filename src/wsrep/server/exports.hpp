@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -87,11 +88,20 @@ struct server_exports {
   void* (*own_session)() = nullptr;
   int (*kill_level)(const void* session) = nullptr;
   unsigned (*error_number)(const void* session) = nullptr;
+  const char* (*error_text)(const void* session) = nullptr;
+  unsigned* ignored_errors = nullptr;  ///< `wsrep_ignore_apply_errors`
+  bool* skips_errors = nullptr;        ///< `slave_skip_errors` names some
   using error_hook = void (*)(unsigned code, const char* text, unsigned long flags);
   error_hook* on_error = nullptr;  ///< every error of the server passes through it
+  // `replicate_do_db` and its kin, by which appliers skip statements, too.
+  void* (*find_filter)(const text* connection) = nullptr;
+  bool (*filters_tables)(void* filter) = nullptr;
+  bool (*filters_no_database)(void* filter) = nullptr;
   gtid_exports gtids;
   replication_exports replication;
 
+  /// In its configuration. Nothing if the server does not tell.
+  [[nodiscard]] std::optional<bool> has_replication_filter() const;
   /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.
   [[nodiscard]] const void* variable(std::string_view name) const;
   /// Where the server keeps it: for that session, or else the global one. Null for no variable.

@@ -7,6 +7,7 @@
 
 #include "wsrep/server/capabilities.hpp"
 #include "wsrep/server/server_words.hpp"
+#include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -86,6 +87,11 @@ server::server(const abi::start& from)
       gtids_(folder, checked_exports().gtids,
              [this](log_level level, const std::string& text) { log(level, text); }) {
   card.founds_with = gtids_.founds_with();
+  card.compares_ddl = can_compare_ddl(names);
+  if (names.has_replication_filter().value_or(false))
+    log(log_level::warning,
+        "this server has replication filters, such as replicate_do_db, and so may skip DDL. While it is a "
+        "member, a server at which DDL fails for its schema or its rows stays in the cluster");
 }
 
 const server_exports& server::checked_exports() const {

@@ -11,45 +11,12 @@
 
 #include "base/format.hpp"
 #include "wsrep/os/files.hpp"
+#include "wsrep/server/local_session.hpp"
 
 namespace hauberk::wsrep {
 namespace {
 
 using namespace std::chrono_literals;
-
-/// Statements inside the server, as its plugins run them. For a thread that has no session.
-class local_session {
- public:
-  explicit local_session(const replication_exports& names) : names_(names) {
-    names_.begin_thread();
-    handle_ = names_.make_client(nullptr);
-    is_open_ = handle_ != nullptr && names_.connect(handle_) != nullptr;
-  }
-  local_session(const local_session&) = delete;
-  local_session& operator=(const local_session&) = delete;
-  ~local_session() {
-    if (handle_ != nullptr) names_.close(handle_);
-    names_.end_thread();
-  }
-
-  [[nodiscard]] bool run(std::string_view statement,
-                         const std::function<void(std::span<const char* const>)>& take_row = {}) const {
-    if (!is_open_ || names_.query(handle_, statement.data(), statement.size()) != 0) return false;
-    void* const rows = take_row ? names_.store_rows(handle_) : nullptr;
-    if (rows == nullptr) return !take_row;
-    while (const char* const* row = names_.next_row(rows)) take_row({row, names_.count_columns(rows)});
-    names_.free_rows(rows);
-    return true;
-  }
-  [[nodiscard]] std::string failure() const {
-    return handle_ == nullptr ? "no memory" : names_.error(handle_);
-  }
-
- private:
-  const replication_exports& names_;
-  void* handle_ = nullptr;
-  bool is_open_ = false;
-};
 
 /// A row of SHOW ALL SLAVES STATUS. Its first column is a name; where most others stand depends on the
 /// version.

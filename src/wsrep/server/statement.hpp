@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "wsrep/server/exports.hpp"
 
@@ -10,14 +11,45 @@ namespace hauberk::wsrep {
 /// By KILL, `max_statement_time` or a stop: it would fail at once.
 [[nodiscard]] bool is_statement_killed(const server_exports& names);
 
-/// At the end of one that was killed: its error if it has failed for that, else 0. The server passes on no
-/// error of DDL by default (`wsrep_ignore_apply_errors`), since most are the same at all servers. This one is
-/// not.
-[[nodiscard]] std::uint32_t error_of_kill(const server_exports& names);
+struct statement_error {
+  std::uint32_t code = 0;  ///< 0: it has not failed, or the server does not tell
+  std::string text{};
+};
+/// At the end of a client's statement, or of an applier's under `reported_errors`.
+[[nodiscard]] statement_error error_of_statement(const server_exports& names);
 
-/// For the same reason: from now on, errors of this thread that come from a lack of room or memory are noted.
-void watch_for_machine_errors(const server_exports& names);
-/// Ends that. The first such error; 0 if there was none.
-[[nodiscard]] std::uint32_t take_machine_error();
+/// `wsrep_ignore_apply_errors`: which errors the server keeps from its provider.
+struct ignored_errors {
+  static constexpr unsigned needless_drops = 1, all_ddl = 4;
+  unsigned bits = 0;
+
+  [[nodiscard]] static ignored_errors of(const server_exports& names);
+  [[nodiscard]] bool has_needless_drops() const noexcept { return (bits & (needless_drops | all_ddl)) != 0; }
+  [[nodiscard]] bool has_all_ddl() const noexcept { return (bits & all_ddl) != 0; }
+};
+
+/// An applier leaves no trace of an error that it has ignored. So while this lives, the server ignores no
+/// error of DDL, and the provider decides (`core/apply_error.hpp`). One lives at a time, as DDL runs alone.
+class reported_errors {
+ public:
+  explicit reported_errors(const server_exports& names);
+  reported_errors(const reported_errors&) = delete;
+  reported_errors& operator=(const reported_errors&) = delete;
+  ~reported_errors();
+
+  /// What the operator has set.
+  [[nodiscard]] ignored_errors setting() const noexcept { return setting_; }
+
+ private:
+  void stop_ignoring();
+  static void before_error(unsigned code, const char* text, unsigned long flags);
+
+  const server_exports& names_;
+  ignored_errors setting_;
+  bool has_skipped_ = false;  // by `slave_skip_errors`
+};
+
+/// False if its appliers may pass over DDL, or an error of it, unnoticed.
+[[nodiscard]] bool can_compare_ddl(const server_exports& names);
 
 }  // namespace hauberk::wsrep

@@ -14,6 +14,7 @@ std::string server_card::text() const {
   made.set_protocol(protocol);
   made.set_started(started);
   made.set_has_arbitrators_last(has_arbitrators_last);
+  made.set_compares_ddl(compares_ddl);
   if (founds_with) {
     made.set_gtid_domain(founds_with->domain);
     made.set_gtid_server(founds_with->server);
@@ -36,6 +37,7 @@ server_card server_card::of(const member& one) {
     made.server = parse_uuid(one.id).value_or(uuid{});
     made.name = one.name;
   }
+  made.compares_ddl = one.arbitrator || said.compares_ddl();
   return made;
 }
 

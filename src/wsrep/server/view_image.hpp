@@ -25,6 +25,7 @@ struct server_card {
   std::uint64_t started = 0;  ///< ms since 1970
   std::optional<gtid_origin> founds_with{};
   bool has_arbitrators_last = true;  ///< earlier versions have them first
+  bool compares_ddl = false;         ///< it calls no DDL a success that has failed there, or was skipped
 
   /// Servers number their rows by their place in a view, and tools write to the first: the one that runs
   /// longest.

@@ -64,7 +64,11 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if ((set.flags & abi::rolls_back) != 0 && from_abi(set.about.from.server) == at.host.card.server)
     at.voided.note_applied(set.about.from.transaction);
   const auto in_server = [&] {
-    return at.host.apply(applier, handle, set.flags, data, set.about, is_last) == 0;
+    const bool is_ddl = (set.flags & abi::isolated) != 0;
+    if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared);
+    const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
+    if (is_ddl) at.ddl.end();
+    return failure == 0;
   };
   const auto finish = [&] {
     return finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last);

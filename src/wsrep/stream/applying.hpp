@@ -16,6 +16,7 @@ struct remote_set {
   position_t at = 0;
   std::uint32_t flags = 0;
   bool creates_table = false;
+  bool is_compared = false;
   std::optional<binlog_gtid> source;
   abi::meta about{};
   lasting_bytes data;

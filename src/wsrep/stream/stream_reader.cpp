@@ -212,6 +212,7 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
   remote_set set{one.at,
                  said.flags(),
                  said.creates_table(),
+                 said.is_compared(),
                  source_of(said),
                  {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
                   {server_of(one, said), said.transaction(), said.client()},

@@ -3,6 +3,7 @@ import random, re, shutil, time
 
 from cluster import free_ports
 from faults import AT_ONCE, SUSPECTED, fault, gap_below, load
+from faults.ddl_ends import error_of
 from faults.copying import fill
 from steps import demand, step, wait
 
@@ -162,3 +163,8 @@ def mixed(cluster, given):
                         one.provider = provider
                         one.restart()
                         cluster.wait_synced()
+                with step("DDL that fails everywhere removes nobody"):
+                    for each in cluster.servers:
+                        demand("it fails", error_of(each, "CREATE TABLE hot (id INT)") == 1050)
+                    for each in cluster.servers:
+                        demand(f"{each.name} takes more DDL", error_of(each, "CREATE OR REPLACE TABLE mark (id INT)") == 0)

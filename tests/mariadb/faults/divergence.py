@@ -138,17 +138,17 @@ def no_room(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v CHAR(200))")
     first.query("INSERT INTO hauberk.wide SELECT seq, '' FROM hauberk.seq_1_to_2000")
-    with step("the limit of a variable is no lack of room"):
+    with step("the limit of a variable leaves n2 with another engine"):
         second.stop()
         second.restart("--max-heap-table-size=16K")
         cluster.wait_synced()
         first.query("ALTER TABLE hauberk.wide ENGINE=MEMORY")
         first.query("ALTER TABLE hauberk.wide ENGINE=InnoDB")
-        cluster.check_equal()
-        demand("n2 has met that limit", "is full" in second.log())
+    leaves_and_returns(cluster, second)
+    demand("n2 has met that limit", "is full" in second.log())
     with small_volume(cluster, second, 100 << 20), small_volume(cluster, third, 100 << 20), \
             step("it succeeds at one: the others leave"):
         first.query("ALTER TABLE hauberk.wide ADD w LONGBLOB AS (REPEAT('x', 70000)) STORED")
         first.wait_synced(1)
         for one in (second, third):
-            demand(f"{one.name} says why", "for a lack of space or memory" in one.log())
+            demand(f"{one.name} says why", "which does not follow from the data" in one.log())

@@ -20,6 +20,8 @@ log_bin=binlog
 log_slave_updates=ON
 wsrep_gtid_mode=ON
 wsrep_gtid_domain_id=77"""
+SESSIONS = (("autocommit=0", "completion_type=CHAIN", "read_only=1"),
+            ("sql_mode=ORACLE", "sql_safe_updates=1"))
 COUNT = "SELECT v FROM e.a WHERE id = 0"
 ADD = "UPDATE e.a SET v = v + 1 WHERE id = 0"
 
@@ -45,12 +47,16 @@ def follow(cluster, how):
 
 
 def await_equal(cluster, source):
-    gtid = source.value("SELECT @@gtid_binlog_pos")
     for one in cluster.running():
-        wait(f"{one.name} is at {gtid}",
-             lambda: one.value("SELECT @@gtid_slave_pos") == gtid)
-        demand(f"{one.name} has counted as the source has",
-               one.value(COUNT, sync=True) == source.value(COUNT))
+        await_count(one, source)
+
+
+def await_count(server, source):
+    gtid = source.value("SELECT @@gtid_binlog_pos")
+    wait(f"{server.name} is at {gtid}",
+         lambda: server.value("SELECT @@gtid_slave_pos") == gtid)
+    demand(f"{server.name} has counted as the source has",
+           server.value(COUNT, sync=True) == source.value(COUNT))
 
 
 def add(source, count):
@@ -98,6 +104,19 @@ def replay_one(cluster, source):
         other.join()
 
 
+def add_without_quorum(cluster, source):
+    first = cluster.servers[0]
+    first.query("SET GLOBAL wsrep_restart_slave = ON")
+    for one in cluster.servers[1:]:
+        one.freeze()
+    wait("it refuses clients", lambda: first.status()["ready"] == "OFF", 60)
+    add(source, 1)
+    wait("its thread ends", lambda: "Node has dropped" in first.log())
+    for one in cluster.servers[1:]:
+        one.thaw()
+    cluster.wait_synced()
+
+
 @fault("source-gtids", "a replica by GTIDs goes on exactly, at any server",
        **DURABLE)
 def by_gtids(cluster, given):
@@ -116,15 +135,7 @@ def by_gtids(cluster, given):
         add(source, 1)
         await_equal(cluster, source)
     with step("a statement comes while it has no quorum"):
-        first.query("SET GLOBAL wsrep_restart_slave = ON")
-        for one in cluster.servers[1:]:
-            one.freeze()
-        wait("it refuses clients", lambda: first.status()["ready"] == "OFF", 60)
-        add(source, 1)
-        wait("its thread ends", lambda: "Node has dropped" in first.log())
-        for one in cluster.servers[1:]:
-            one.thaw()
-        cluster.wait_synced()
+        add_without_quorum(cluster, source)
         await_equal(cluster, source)
     with step("another server takes over"):
         first.stop()
@@ -134,6 +145,51 @@ def by_gtids(cluster, given):
         second.query("START SLAVE")
         add(source, 10)
         await_equal(cluster, source)
+
+
+@fault("source-settings", "a replica goes on exactly, whatever my.cnf sets"
+       " for sessions", **DURABLE)
+def with_settings(cluster, given):
+    source = follow(cluster, "slave_pos")
+    first, second, _ = cluster.servers
+
+    def restart_first(settings):
+        first.stop()
+        first.config = "\n".join(settings)
+        first.restart()
+        cluster.wait_synced()
+
+    first.query("ALTER USER root@localhost WITH MAX_STATEMENT_TIME 600")
+    for settings in SESSIONS:
+        with step(" ".join(settings)):
+            restart_first(settings)
+            add(source, 1)
+            await_count(second, source)
+            # Only now, since the replica's thread could not work with it.
+            first.query("SET GLOBAL TRANSACTION READ ONLY")
+            replay_one(cluster, source)
+            restart_first(settings)
+            add(source, 1)
+            await_count(second, source)
+    with step("and with a time limit, it resumes after a loss of the quorum"):
+        # The server could neither start nor replay with it.
+        first.query("SET GLOBAL max_statement_time = 0.000001")
+        add_without_quorum(cluster, source)
+        await_count(second, source)
+    restart_first(())
+    with step("its DDL has nothing to drop at n2"):
+        source.query("CREATE TABLE e.b (id INT)")
+        await_equal(cluster, source)
+        with second.connect() as client:
+            client.query("SET SESSION wsrep_on=OFF")
+            client.query("DROP TABLE e.b")
+        source.query("DROP TABLE e.b")
+        await_equal(cluster, source)
+        add(source, 1)
+        await_equal(cluster, source)
+    demand("no statement of the provider has failed",
+           "cannot be written" not in first.log()
+           and "could not be started" not in first.log())
 
 
 @fault("source-unknown", "a replica goes on if its commit had an unknown"

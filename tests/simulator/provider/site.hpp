@@ -23,7 +23,7 @@ namespace hauberk::simulator::provider {
   M(acknowledged) M(refused) M(fresh_read) M(part_stored) M(parts_committed) M(parts_rolled_back) \
   M(outcome_unknown) M(replayed_own) M(parts_orphaned) M(parts_recovered) M(change_half_done) M(parts_outlive_change) \
   \
-  M(table_created) M(vote_begun) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
+  M(table_created) M(vote_begun) M(failed_alone) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
   M(stepped_back) M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(checkpoint_saved) \
@@ -58,6 +58,7 @@ struct site {
   bool has_gtids = false;               ///< `wsrep_gtid_mode`, with a binary log
   bool has_source = false;              ///< the first server is the replica of one outside
   unsigned binary_log_sync_period = 0;  ///< `sync_binlog`
+  unsigned ignored_errors = 7;          ///< `wsrep_ignore_apply_errors`
   std::uint64_t appliers = 1;
   wsrep::certify_sizes sizes{};
 

@@ -107,6 +107,7 @@ class trial {
       servers_.emplace_back(site_, i, drawn_.has_arbitrator && i + 1 == drawn_.machines);
     is_starting_.resize(drawn_.machines);
     draw_servers();
+    if (seed % 5 == 0) site_.ignored_errors = 0;
     if (kind >= trial_kind::durable) draw_keepers();
     if (kind == trial_kind::sound_disks) bad_disk_.reset();
     if (kind == trial_kind::usual && seed % 3 != 0) draw_replay();
@@ -453,13 +454,16 @@ class trial {
     calm_until_ = time().now() + 2s;
     site_.has_mishap = true;
     storage& at = one.database()->store();
-    at.next_mishap = pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success});
+    at.next_mishap =
+        pick(chance_, {mishap::none, mishap::cannot_apply, mishap::lone_success, mishap::cannot_alter});
     has_had_lone_success_ = has_had_lone_success_ || at.next_mishap == mishap::lone_success;
     // After a failed sync the only copy of the tables rightly waits for an operator.
     const bool is_only_copy = drawn_.machines == (drawn_.has_arbitrator ? 2U : 1U);
     if (at.next_mishap == mishap::none)
       (chance_.percent(50) || is_only_copy ? one.disk.is_full : one.disk.fails_a_sync) = true;
-    if (mariadb* const other = servers_[any()].database()) other->run(statement::failing_alter);
+    const statement next =
+        at.next_mishap == mishap::cannot_alter ? statement::alter : statement::failing_alter;
+    if (mariadb* const other = servers_[any()].database()) other->run(next);
     time().after(1s, [&one, &at] {
       at.next_mishap = mishap::none;
       one.disk.is_full = one.disk.fails_a_sync = false;

@@ -68,8 +68,6 @@ TEST_F(Votes, MostOfThoseWhoApplyAChangeDecide) {
 
 TEST_F(Votes, FullDisksOutvoteNobody) {
   const ballot full = ballot::of_failure("Error_code: 1114; Error_code: 1005;");
-  ASSERT_TRUE(full.names_the_machine());
-  EXPECT_FALSE(ballot::of_failure("Error_code: 1005;").names_the_machine());
   one.begin(three(), true);
   one.count("a", 5, full.unlike_all(1), 5);
   one.count("b", 5, full.unlike_all(2), 5);
@@ -79,6 +77,31 @@ TEST_F(Votes, FullDisksOutvoteNobody) {
   for (const auto& [name, random] : {std::pair{"a", 1U}, {"b", 2U}, {"c", 3U}})
     one.count(name, 6, full.unlike_all(random), 5);
   EXPECT_EQ(ask(6, full.unlike_all(3)), votes::tally::failed) << "it has failed at all";
+}
+
+TEST_F(Votes, AFailureWithoutEffectStaysBesideOtherFailuresButNotBesideASuccess) {
+  one.begin(three(), true);
+  ballot killed = ballot{1317}.unlike_all(1);
+  killed.accepts_any_error = true;
+  for (const char* name : {"a", "b"}) one.count(name, 5, {1060}, 4);
+  one.count("c", 5, killed, 4);
+  EXPECT_EQ(ask(5, killed), votes::tally::failed);
+  EXPECT_THAT(said(), ElementsAre(HasSubstr("error 1317, and at most servers with error 1060")));
+  for (const char* name : {"a", "b"}) one.count(name, 6, {0}, 5);
+  EXPECT_EQ(ask(6, killed), votes::tally::succeeded);
+}
+
+TEST_F(Votes, AnErrorThatIsHarmlessAtSomeServersRemovesNobodyIfAllHaveIt) {
+  one.begin(three(), true);
+  one.pass_over(5, 1051);
+  for (const char* name : {"a", "b"}) one.count(name, 5, {1051}, 5);
+  EXPECT_THAT(take<effect::send_ballot>().at(0).own.others, ElementsAre(1051));
+  for (const char* name : {"a", "b"}) one.count(name, 6, {0, {1051}}, 5);
+  EXPECT_EQ(ask(6, {1051}), votes::tally::failed);
+  EXPECT_FALSE(shared.life().has_failed());
+  one.count("a", 7, {0, {1051}}, 6);
+  one.count("b", 7, {0}, 6);
+  EXPECT_EQ(ask(7, {1051}), votes::tally::succeeded) << "b had the table";
 }
 
 TEST_F(Votes, FullDisksDoNotWinAgainstAServerThatHasGone) {

@@ -117,10 +117,20 @@ void mariadb::load(bool is_asked) {
 void* mariadb::find_symbol(const std::string& name) {
   const std::map<std::string, void*> exported{
       {"opt_bin_log", &around_.has_gtids},
-      {"_current_thd", address_of(+[] { return self().source_.own_session(); })},
+      {"_current_thd", address_of(+[]() -> void* {
+         wsrep::os::wake_word* const mine = &wsrep::os::wake_word::mine();
+         return self().store_.ddl_thread == mine ? mine : self().source_.own_session();
+       })},
       {"sync_binlog_period", &around_.binary_log_sync_period},
       {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
-      {"thd_get_error_number", address_of(+[](const void* /*session*/) { return 0U; })},
+      {"thd_get_error_number", address_of(+[](const void* /*session*/) { return self().store_.ddl_error; })},
+      {"thd_get_error_message", address_of(+[](const void* /*session*/) { return ""; })},
+      {"wsrep_ignore_apply_errors", &store_.ignored_errors},
+      {"use_slave_mask", &skips_errors_},
+      {"_Z14get_rpl_filterP25st_mysql_const_lex_string",
+       address_of(+[](const wsrep::server_exports::text* /*name*/) -> void* { return &self(); })},
+      {"_ZN10Rpl_filter5is_onEv", address_of(+[](void* /*filter*/) { return false; })},
+      {"_ZN10Rpl_filter11is_db_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
       {"mysql_real_data_home", tables_folder_.data()},
       {"error_handler_hook", static_cast<void*>(&on_error_)},
       {"abort_loop", &is_shutting_down_},
@@ -131,8 +141,10 @@ void* mariadb::find_symbol(const std::string& name) {
          return found != nullptr ? found : &self().store_.flush_setting;
        })},
       {"_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string",
-       address_of(+[](const void* variable, void* /*session*/, int /*scope*/,
-                      const wsrep::server_exports::text* /*base*/) {
+       address_of(+[](const void* variable, void* session, int /*scope*/,
+                      const wsrep::server_exports::text* /*base*/) -> void* {
+         // Only the replica's thread has variables of its own.
+         if (session != nullptr && session != self().source_.own_session()) return nullptr;
          return const_cast<void*>(variable);  // NOLINT(*-const-cast)
        })},
       {"wsrep_gtid_mode", &around_.has_gtids},

@@ -102,6 +102,7 @@ class mariadb {
   bool is_shutting_down_ = false, is_new_cluster_;
   const char *address_ = "gcomm://n1,n2", *start_position_ = "";
   std::string tables_folder_ = data_folder;
+  bool skips_errors_ = false;
   wsrep::server_exports::error_hook on_error_ = nullptr;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;

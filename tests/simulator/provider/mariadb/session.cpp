@@ -56,13 +56,14 @@ session::answer session::alter() {
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)
     return answer::refused;
-  const std::string error = at_.change_schema(me_->id, about_);
+  const failure error = at_.change_schema(me_->id, about_);
   content_ = at_.data.content;
-  at_.write_position(*wsrep::from_abi(about_.at), error.empty());
-  if (!error.empty()) at_.home.reach(moment::vote_begun);
-  const abi::buffer words{error.data(), error.size()};
+  at_.write_position(*wsrep::from_abi(about_.at), error.code == 0);
+  if (error.code != 0) at_.home.reach(moment::vote_begun);
+  const abi::buffer words{error.words.data(), error.words.size()};
   provider_.to_execute_end(&provider_, me_->id, &words);
-  return answer::ok;
+  const bool may_have_succeeded_elsewhere = error.code != 0 && plan_.kind == statement::alter;
+  return may_have_succeeded_elsewhere ? answer::unknown : answer::ok;
 }
 
 // Rows are locked in their order, so clients do not deadlock.

@@ -59,7 +59,8 @@ int source_link::query(std::string_view text) {
 void* source_link::find_symbol(const std::string& name) {
   using wsrep::binlog_gtid;
   const std::map<std::string, void*> exported{
-      {"thd_is_slave", address_of(+[](const void* /*session*/) { return 1; })},
+      {"thd_is_slave",
+       address_of(+[](const void* /*session*/) { return own_link().own_session() != nullptr ? 1 : 0; })},
       {"opt_skip_slave_start", &skips_start_},
       {"mysqld_server_started", &has_started_},
       {"master_info_index", static_cast<void*>(&loaded_)},

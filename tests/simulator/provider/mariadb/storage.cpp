@@ -6,6 +6,7 @@
 
 #include "simulator/provider/server.hpp"
 #include "wsrep/server/server.hpp"
+#include "wsrep/server/statement.hpp"
 
 namespace hauberk::simulator::provider {
 namespace {
@@ -25,7 +26,8 @@ storage::storage(process& in, abi::provider& its_provider)
       home(in.home),
       provider(its_provider),
       data(home.disk.now.data),
-      flush_setting(home.around.syncs_commits ? 1 : 2) {
+      flush_setting(home.around.syncs_commits ? 1 : 2),
+      ignored_errors(home.around.ignored_errors) {
   // A prepared transaction has no GTID yet.
   if (home.around.has_gtids && data.ends_with_commit && threads.chance.percent(30)) data.counter = {};
 }
@@ -104,14 +106,13 @@ void storage::erase_position() {
   work();
 }
 
-bool storage::in_order(const ordered_set& set, const std::function<void()>& change,
-                       const std::string& error) {
+bool storage::in_order(const ordered_set& set, const std::function<void()>& change, const failure& error) {
   if (provider.commit_order_enter(&provider, &set.handle, &set.about) != abi::ok) return false;
   work();
   if (change) change();
-  write_position(*wsrep::from_abi(set.about.at), error.empty());
-  if (!error.empty()) home.reach(moment::vote_begun);
-  const abi::buffer words{error.data(), error.size()};
+  write_position(*wsrep::from_abi(set.about.at), error.code == 0);
+  if (error.code != 0) home.reach(moment::vote_begun);
+  const abi::buffer words{error.words.data(), error.words.size()};
   return provider.commit_order_leave(&provider, &set.handle, &set.about, &words) == abi::ok;
 }
 
@@ -141,7 +142,7 @@ void storage::commit(transaction_id which, const abi::meta& about) {
 }
 
 // One that fails takes a GTID, too.
-std::string storage::change_schema(transaction_id which, const abi::meta& about) {
+failure storage::change_schema(transaction_id which, const abi::meta& about) {
   const auto me = make_holder(holder::kind::applier, which);
   const transaction& one = home.around.book[which];
   for (const auto& [other, has] : data.parts)
@@ -150,11 +151,17 @@ std::string storage::change_schema(transaction_id which, const abi::meta& about)
       data.ended_elsewhere[other] = which;
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
   work();
-  std::string error;
+  constexpr unsigned table_exists = 1050, no_room_to_sort = 1878;
+  failure error;
   if (one.kind == statement::failing_alter) {
     ++counter.number;
-    if (next_mishap != mishap::lone_success) error = "Table exists, Error_code: 1050;";
-    if (error.empty()) next_mishap = mishap::none;
+    if (next_mishap != mishap::lone_success) error.code = table_exists;
+    if (error.code == 0) next_mishap = mishap::none;
+  } else if (one.kind == statement::alter && next_mishap == mishap::cannot_alter) {
+    ++counter.number;
+    error.code = no_room_to_sort;
+    next_mishap = mishap::none;
+    home.reach(moment::failed_alone);
   } else {
     commit(which, about);
     home.disk.sync_redo_log();
@@ -163,6 +170,10 @@ std::string storage::change_schema(transaction_id which, const abi::meta& about)
   wait([] { return false; }, stalled_until);
   work();
   unlock_all(*me);
+  ddl_thread = &wsrep::os::wake_word::mine();
+  ddl_error = error.code;
+  const bool is_ignored = wsrep::ignored_errors{ignored_errors}.has_all_ddl();
+  if (error.code != 0 && !is_ignored) error.words = "Error_code: " + std::to_string(error.code) + ";";
   return error;
 }
 
@@ -181,7 +192,8 @@ int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffe
   std::memcpy(&what, bytes.bytes, sizeof what);
   if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
     return apply_rows(set, flags, what, is_replay);
-  const std::string error = change_schema(what.id, set.about);
+  const failure error = change_schema(what.id, set.about);
+  if (error.words.empty()) ddl_error = 0;  // an applier forgets what it ignores
   return in_order(set, {}, error) ? 0 : 1;
 }
 
@@ -192,7 +204,7 @@ int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event
   const uuid from = wsrep::from_abi(set.about.from.server);
   if (begins && ends && !is_replay && next_mishap == mishap::cannot_apply) {
     next_mishap = mishap::none;
-    return in_order(set, {}, "The table is full, Error_code: 1114;") ? 0 : 1;
+    return in_order(set, {}, {1114, "The table is full, Error_code: 1114;"}) ? 0 : 1;
   }
   auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
   if (begins && !ends && !streams_.try_emplace(what.id, me).second)

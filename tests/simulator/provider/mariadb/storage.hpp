@@ -51,7 +51,12 @@ struct ordered_set {
 };
 
 /// Strikes once, at one server.
-enum class mishap : std::uint8_t { none, cannot_apply, lone_success };
+enum class mishap : std::uint8_t { none, cannot_apply, lone_success, cannot_alter };
+
+struct failure {
+  unsigned code = 0;
+  std::string words{};  ///< for the provider; empty where the server ignores the error
+};
 
 class storage {
  public:
@@ -70,6 +75,9 @@ class storage {
   std::map<transaction_id, std::shared_ptr<holder>> streaming_clients;
   time_point stalled_until{};  ///< its appliers do nothing
   mishap next_mishap = mishap::none;
+  unsigned ignored_errors;                     ///< `wsrep_ignore_apply_errors`
+  wsrep::os::wake_word* ddl_thread = nullptr;  ///< of the last DDL
+  unsigned ddl_error = 0;                      ///< what its session still shows
 
   /// Whoever has changed anything that a thread may wait for says so.
   void notify() { threads.wake(this); }
@@ -92,11 +100,11 @@ class storage {
   /// Not 0: it has failed. `is_replay`: on the thread of its own client.
   int apply(const ordered_set& set, std::uint32_t flags, const abi::buffer& bytes, bool is_replay);
   /// Takes its turn, calls `change`, and writes the position with that. False: the provider has refused.
-  bool in_order(const ordered_set& set, const std::function<void()>& change, const std::string& error = {});
+  bool in_order(const ordered_set& set, const std::function<void()>& change, const failure& error = {});
   /// All its rows, with the next GTID.
   void commit(transaction_id which, const abi::meta& about);
-  /// DDL, in its turn. Returns its error.
-  std::string change_schema(transaction_id which, const abi::meta& about);
+  /// DDL, in its turn.
+  failure change_schema(transaction_id which, const abi::meta& about);
   void write_position(const recovered_position& at, bool is_judged = true);
   void erase_position();
 

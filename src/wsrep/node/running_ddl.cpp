@@ -1,0 +1,37 @@
+#include "wsrep/node/running_ddl.hpp"
+
+#include "wsrep/server/binlog_events.hpp"
+
+namespace hauberk::wsrep {
+
+void running_ddl::begin_for_client(position_t at, const abi::buffer& events, bool is_compared) {
+  events_ = events;
+  is_compared_ = is_compared;
+  at_ = at;
+}
+
+void running_ddl::begin_for_applier(position_t at, const abi::buffer& events, bool is_compared) {
+  reported_.emplace(names_);
+  begin_for_client(at, events, is_compared);
+}
+
+void running_ddl::end() {
+  reported_.reset();
+  at_ = 0;
+}
+
+std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffer* words) const {
+  apply_error made;
+  if (words != nullptr) made.words = {static_cast<const char*>(words->bytes), words->size};
+  const bool is_ddl = at == at_;
+  if (is_ddl) made.error = error_of_statement(names_);
+  if (made.words.empty() && made.error.code == 0) return std::nullopt;
+  if (is_ddl) {
+    made.kind = ddl_kind::of(last_statement(events_));
+    made.setting = reported_ ? reported_->setting() : ignored_errors::of(names_);
+    made.is_compared = is_compared_;
+  }
+  return made;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,34 @@
+// The DDL that runs at this server, for the thread that runs it. The server's call at its end has only the
+// position, and mostly no error.
+#pragma once
+
+#include <atomic>
+#include <optional>
+
+#include "hauberk/events.hpp"
+#include "wsrep/core/apply_error.hpp"
+#include "wsrep/server/abi.hpp"
+
+namespace hauberk::wsrep {
+
+class running_ddl {
+ public:
+  explicit running_ddl(const server_exports& names) : names_(names) {}
+
+  /// `events` stay valid until `end`. A client's error is still there at the end of its statement.
+  void begin_for_client(position_t at, const abi::buffer& events, bool is_compared);
+  void begin_for_applier(position_t at, const abi::buffer& events, bool is_compared);
+  void end();
+
+  /// At the end of any change, with what the server says of it. Nothing if it has succeeded.
+  [[nodiscard]] std::optional<apply_error> error_at(position_t at, const abi::buffer* words) const;
+
+ private:
+  const server_exports& names_;
+  std::atomic<position_t> at_{0};  // only the thread at this position uses the rest
+  abi::buffer events_{nullptr, 0};
+  bool is_compared_ = false;
+  std::optional<reported_errors> reported_;
+};
+
+}  // namespace hauberk::wsrep

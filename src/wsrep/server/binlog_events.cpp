@@ -1,0 +1,64 @@
+#include "wsrep/server/binlog_events.hpp"
+
+#include <algorithm>
+#include <cstddef>
+
+namespace hauberk::wsrep {
+namespace {
+
+constexpr std::size_t event_head_bytes = 19;
+constexpr std::size_t query_event = 2, format_event = 15, compressed_query_event = 165;
+
+std::size_t little_endian(std::string_view bytes) {
+  std::size_t number = 0;
+  for (std::size_t at = bytes.size(); at != 0; --at)
+    number = number << 8U | static_cast<unsigned char>(bytes[at - 1]);
+  return number;
+}
+
+/// Each event has its type at byte 4, and its length at byte 9.
+template <typename Take>
+void each_event(const abi::buffer& events, Take take) {
+  std::string_view rest(static_cast<const char*>(events.bytes), events.size);
+  while (rest.size() >= event_head_bytes) {
+    const std::size_t length = std::clamp(little_endian(rest.substr(9, 4)), event_head_bytes, rest.size());
+    take(little_endian(rest.substr(4, 1)), rest.substr(event_head_bytes, length - event_head_bytes));
+    rest.remove_prefix(length);
+  }
+}
+
+/// Before the text are 13 bytes, the session's variables, and the default database with a zero.
+std::string_view text_of_query(std::string_view body, std::size_t checksum_bytes) {
+  constexpr std::size_t fixed_bytes = 13;
+  if (body.size() < fixed_bytes) return {};
+  const std::size_t database_bytes = little_endian(body.substr(8, 1)) + 1;
+  const std::size_t begin = fixed_bytes + little_endian(body.substr(11, 2)) + database_bytes;
+  if (body.size() < begin + checksum_bytes) return {};
+  return body.substr(begin, body.size() - begin - checksum_bytes);
+}
+
+}  // namespace
+
+bool has_statement(const abi::buffer& events) {
+  bool has_one = false;
+  each_event(events, [&](std::size_t type, std::string_view /*body*/) {
+    has_one = has_one || type == query_event || type == compressed_query_event;
+  });
+  return has_one;
+}
+
+// The event that describes the format ends with the kind of the checksums, and with room for its own.
+std::string_view last_statement(const abi::buffer& events) {
+  constexpr std::size_t crc_bytes = 4;
+  std::size_t checksum_bytes = 0;
+  std::string_view text;
+  each_event(events, [&](std::size_t type, std::string_view body) {
+    if (type == format_event && body.size() > crc_bytes)
+      checksum_bytes = body[body.size() - crc_bytes - 1] == 1 ? crc_bytes : 0;
+    if (type == query_event) text = text_of_query(body, checksum_bytes);
+    if (type == compressed_query_event) text = {};
+  });
+  return text;
+}
+
+}  // namespace hauberk::wsrep

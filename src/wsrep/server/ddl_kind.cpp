@@ -1,0 +1,163 @@
+#include "wsrep/server/ddl_kind.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <initializer_list>
+#include <string>
+
+namespace hauberk::wsrep {
+namespace {
+
+/// Reads a statement from its beginning: words in capitals, quoted texts, and single signs.
+class sql_words {
+ public:
+  explicit sql_words(std::string_view statement) : rest_(statement) { advance(); }
+
+  [[nodiscard]] bool is_at_end() const { return word_.empty() || word_ == ";"; }
+  [[nodiscard]] bool is(std::initializer_list<std::string_view> any) const {
+    return std::ranges::find(any, word_) != any.end();
+  }
+  /// Passes the word if it is one of these.
+  bool take(std::initializer_list<std::string_view> any) {
+    const bool is_there = is(any);
+    if (is_there) advance();
+    return is_there;
+  }
+  /// A name, perhaps behind that of its database.
+  void take_name() {
+    advance();
+    if (take({"."})) advance();
+  }
+  /// Passes all up to that word outside of brackets, and the word. False if there is none.
+  bool take_through(std::string_view wanted) {
+    for (int depth = 0; !is_at_end(); advance()) {
+      if (depth == 0 && take({wanted})) return true;
+      if (is({"("})) ++depth;
+      if (is({")"})) --depth;
+    }
+    return false;
+  }
+
+  void advance() {
+    while (skip_space_or_comment()) {
+    }
+    const std::size_t length = rest_.empty() ? 0 : length_of_word();
+    word_ = rest_.substr(0, std::min(length, keyword_bytes_max));
+    for (char& one : word_)
+      if (one >= 'a' && one <= 'z') one = static_cast<char>(one - 'a' + 'A');
+    rest_.remove_prefix(length);
+  }
+
+ private:
+  static constexpr std::size_t keyword_bytes_max = 16;
+
+  static bool is_of_word(char one) {
+    const bool is_letter = (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z');
+    const bool is_beyond_ascii = static_cast<unsigned char>(one) >= 0x80U;
+    return is_letter || is_beyond_ascii || (one >= '0' && one <= '9') || one == '_' || one == '$';
+  }
+
+  [[nodiscard]] std::size_t length_of_word() const {
+    const char first = rest_.front();
+    if (is_of_word(first))
+      return static_cast<std::size_t>(std::ranges::find_if_not(rest_, is_of_word) - rest_.begin());
+    if (first != '`' && first != '\'' && first != '"') return 1;
+    for (std::size_t at = 1; at < rest_.size(); ++at) {
+      const bool is_doubled_quote = rest_[at] == first && at + 1 < rest_.size() && rest_[at + 1] == first;
+      const bool is_escape = rest_[at] == '\\' && first != '`';
+      if (is_doubled_quote || is_escape)
+        ++at;
+      else if (rest_[at] == first)
+        return at + 1;
+    }
+    return rest_.size();
+  }
+
+  void skip_through(std::string_view end) {
+    const std::size_t at = rest_.find(end);
+    rest_.remove_prefix(at == std::string_view::npos ? rest_.size() : at + end.size());
+  }
+
+  // The server runs what stands in a comment like /*!50700 … */, so only its marks are skipped.
+  bool skip_space_or_comment() {
+    const auto is_space = [](char one) { return static_cast<unsigned char>(one) <= ' '; };
+    if (rest_.empty()) return false;
+    if (is_space(rest_.front())) {
+      rest_.remove_prefix(1);
+    } else if (rest_.starts_with("/*!") || rest_.starts_with("/*M!")) {
+      skip_through("!");
+      rest_.remove_prefix(std::min(rest_.size(), rest_.find_first_not_of("0123456789")));
+    } else if (rest_.starts_with("*/")) {
+      rest_.remove_prefix(2);
+    } else if (rest_.starts_with("/*")) {
+      rest_.remove_prefix(2);
+      skip_through("*/");
+    } else if (rest_.starts_with('#') ||
+               (rest_.starts_with("--") && rest_.size() > 2 && is_space(rest_[2]))) {
+      skip_through("\n");
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  std::string_view rest_;
+  std::string word_;
+};
+
+/// Behind DROP in an ALTER TABLE.
+void take_dropped_part(sql_words& words) {
+  if (words.take({"PRIMARY"})) return void(words.take({"KEY"}));
+  words.take({"FOREIGN"});
+  words.take({"COLUMN", "INDEX", "KEY", "CONSTRAINT", "PARTITION"});
+  words.take_name();
+  words.take({"RESTRICT", "CASCADE"});
+}
+
+/// Behind ALTER TABLE. If one clause finds nothing to drop, the others are not carried out either.
+bool is_single_drop(sql_words words) {
+  if (words.take({"IF"})) words.take({"EXISTS"});
+  words.take_name();
+  if (words.take({"WAIT"})) words.advance();
+  words.take({"NOWAIT"});
+  int drops = 0;
+  for (bool has_clause = true; has_clause; has_clause = words.take({","})) {
+    if (words.take({"ALGORITHM", "LOCK"})) {
+      words.take({"="});
+      words.advance();
+    } else if (words.take({"DROP"})) {
+      take_dropped_part(words);
+      ++drops;
+    } else {
+      return false;
+    }
+  }
+  return drops == 1 && words.is_at_end();
+}
+
+bool has_list(sql_words words) { return words.take_through(","); }
+
+}  // namespace
+
+// A statement for several accounts, tables or views deals with one after the other, and so does DROP
+// DATABASE. CREATE OR REPLACE drops first.
+ddl_kind ddl_kind::of(std::string_view statement) {
+  sql_words words(statement);
+  if (words.take({"SET"})) {
+    if (!words.take({"STATEMENT"})) return {.is_atomic = words.is({"PASSWORD", "DEFAULT"})};
+    words.take_through("FOR");
+  }
+  if (words.is({"INSERT", "REPLACE", "UPDATE", "DELETE", "LOAD"})) return {.changes_rows = true};
+  if (words.take({"ANALYZE", "OPTIMIZE", "FLUSH"})) return {.changes_nothing = true, .is_atomic = true};
+  if (words.take({"DROP", "REVOKE", "UNINSTALL"}))
+    return {.only_drops = true, .is_atomic = !words.is({"DATABASE", "SCHEMA"}) && !has_list(words)};
+  if (words.take({"GRANT"})) return {.is_atomic = words.take_through("TO") && !has_list(words)};
+  const bool alters = words.is({"ALTER"});
+  if (!words.take({"ALTER", "CREATE", "RENAME", "TRUNCATE"}) || words.is({"OR"})) return {};
+  if (words.is({"USER", "ROLE"})) return {.is_atomic = !has_list(words)};
+  while (words.take({"ONLINE", "IGNORE"})) {
+  }
+  return {.only_drops = alters && words.take({"TABLE"}) && is_single_drop(words), .is_atomic = true};
+}
+
+}  // namespace hauberk::wsrep

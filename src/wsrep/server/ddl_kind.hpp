@@ -1,0 +1,23 @@
+// What a failure of a statement can mean for the schema, as far as its first words and its commas tell.
+#pragma once
+
+#include <string_view>
+
+namespace hauberk::wsrep {
+
+/// All is false for a statement that is not understood, which is the careful answer.
+struct ddl_kind {
+  /// It removes things, and goes on to the next if one is not there. Then its end is that of a success.
+  bool only_drops = false;
+  /// Like ANALYZE TABLE: it leaves schema and rows as they are.
+  bool changes_nothing = false;
+  /// If it fails, it has had no effect.
+  bool is_atomic = false;
+  /// It is no DDL, and only travels so, with `wsrep_mode=REPLICATE_MYISAM` or `REPLICATE_ARIA`.
+  bool changes_rows = false;
+
+  [[nodiscard]] static ddl_kind of(std::string_view statement);
+  bool operator==(const ddl_kind&) const = default;
+};
+
+}  // namespace hauberk::wsrep

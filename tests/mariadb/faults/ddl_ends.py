@@ -1,0 +1,244 @@
+# Servers compare how DDL ended, with the default wsrep_ignore_apply_errors.
+import contextlib
+import shutil
+import subprocess
+
+from client import SqlError
+from faults import fault, load
+from faults.divergence import leaves_and_returns
+from steps import demand, step, wait
+
+ADD_INDEX = "ALTER TABLE hauberk.wide ADD UNIQUE INDEX u (v)"
+TABLES = """CREATE TABLE a (id INT PRIMARY KEY, v INT, w CHAR(9), KEY k (v))
+INSERT INTO a VALUES (1, 1, 'long text'), (2, 1, NULL)
+CREATE TABLE b (id INT PRIMARY KEY, a INT, FOREIGN KEY (a) REFERENCES a (id))
+INSERT INTO b VALUES (7, 1)
+CREATE VIEW seen AS SELECT * FROM a
+CREATE PROCEDURE p() DO 1
+CREATE TRIGGER g BEFORE INSERT ON b FOR EACH ROW DO 1
+CREATE USER known"""
+# These follow from schema or rows, so a majority is enough.
+MISTAKES = """CREATE DATABASE hauberk
+CREATE TABLE a (id INT)
+CREATE TABLE c (id INT, id INT)
+CREATE TABLE c (id INT AUTO_INCREMENT)
+CREATE TABLE c (id INT DEFAULT 'x')
+CREATE TABLE c (t TEXT PRIMARY KEY)
+CREATE TABLE c (id INT, FOREIGN KEY (id) REFERENCES nothing (id))
+CREATE TABLE c LIKE nothing
+CREATE TABLE nowhere.c (id INT)
+CREATE INDEX k ON a (v)
+CREATE VIEW seen AS SELECT 1
+CREATE PROCEDURE p() DO 2
+CREATE TRIGGER g BEFORE INSERT ON b FOR EACH ROW DO 2
+CREATE USER known
+CREATE USER fresh, known
+ALTER TABLE a ADD v INT
+ALTER TABLE a ADD UNIQUE (v)
+ALTER TABLE a ADD KEY (nothing)
+ALTER TABLE a ADD CHECK (v > 5)
+ALTER TABLE a MODIFY w CHAR(2)
+ALTER TABLE a MODIFY w INT
+ALTER TABLE a MODIFY w CHAR(9) NOT NULL
+ALTER TABLE a MODIFY v BIGINT, ALGORITHM=INSTANT
+ALTER TABLE a DROP nothing, ADD x INT
+ALTER TABLE a DROP id
+ALTER TABLE b ADD FOREIGN KEY (id) REFERENCES a (id)
+ALTER TABLE b DROP KEY a
+ALTER TABLE nothing ADD x INT
+RENAME TABLE a TO b
+TRUNCATE a
+DROP TABLE a
+DROP TABLE nothing
+DROP USER nobody
+GRANT SELECT ON nothing TO known"""
+# What is made at the others only, and how it is dropped again.
+DROPS = (("CREATE TABLE c (id INT)", "DROP TABLE c"),
+         ("CREATE DATABASE other", "DROP DATABASE other"),
+         ("CREATE INDEX i ON a (w)", "DROP INDEX i ON a"),
+         ("ALTER TABLE a ADD x INT", "ALTER TABLE a DROP x, ALGORITHM=COPY"),
+         ("CREATE VIEW c AS SELECT 1", "DROP VIEW c"),
+         ("CREATE SEQUENCE c", "DROP SEQUENCE c"),
+         ("CREATE FUNCTION f() RETURNS INT RETURN 1", "DROP FUNCTION f"),
+         ("CREATE USER extra", "DROP USER extra"),
+         ("GRANT SELECT ON a TO known", "REVOKE SELECT ON a FROM known"))
+
+
+def error_of(server, *statements):
+    """Of the last one; 0 if it succeeds."""
+    with server.connect(database="hauberk") as client:
+        client.query("SET SESSION wsrep_sync_wait=15")
+        for one in statements[:-1]:
+            client.query(one)
+        try:
+            client.query(statements[-1])
+        except SqlError as error:
+            return error.code
+    return 0
+
+
+def run(server, *statements):
+    code = error_of(server, *statements)
+    demand(f"{statements[-1]} succeeds, not with {code}", code == 0)
+
+
+def run_alone(server, statement):
+    run(server, "SELECT * FROM hot", "SET SESSION wsrep_on=OFF", statement)
+
+
+def all_stay(cluster):
+    """A server that is outvoted has left before it applies the next DDL."""
+    run(cluster.servers[0], "CREATE OR REPLACE TABLE mark (id INT)")
+    cluster.check_equal()
+    for one in cluster.servers:
+        demand(f"{one.name} is synced", one.is_synced(len(cluster.servers)))
+
+
+def fill_wide_table(server):
+    run(server, "CREATE OR REPLACE TABLE wide"
+        " (id INT PRIMARY KEY, v CHAR(128) CHARSET latin1)")
+    for first in range(1, 80000, 10000):
+        run(server, "INSERT INTO wide SELECT seq, SHA2(seq, 512)"
+            f" FROM seq_{first}_to_{first + 9999}")
+
+
+@contextlib.contextmanager
+def without_room_to_sort(cluster, *servers):
+    """Their InnoDB has a small volume for its temporary files."""
+    small = cluster.folder / "small"
+    small.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=3M", "small", small],
+                   check=True)
+    try:
+        for one in servers:
+            one.stop()
+            one.restart(f"--tmpdir={small}")
+        cluster.wait_synced()
+        yield
+    finally:
+        subprocess.run(["umount", "--lazy", small], check=True)
+        shutil.rmtree(small)
+
+
+def come_back(cluster, *servers):
+    for one in servers:
+        wait(f"{one.name} says Inconsistent", lambda: one.status()[
+            "local_state_comment"] == "Inconsistent", 30)
+        one.stop()
+    for one in servers:
+        one.restart()
+    cluster.wait_synced()
+    cluster.check_equal()
+
+
+@fault("full-tmpdir", "a server whose tmpdir has no room for an index leaves,"
+       " and never outvotes one that has")
+def full_tmpdir(cluster, _):
+    first, second, third = cluster.servers
+    for name, client, full in (("an applier", first, [third]),
+                               ("the client's server", third, [third]),
+                               ("two of three", first, [second, third])):
+        with step(f"it fails at {name}"):
+            fill_wide_table(first)
+            with without_room_to_sort(cluster, *full):
+                code = error_of(client, ADD_INDEX)
+                demand(f"the client gets its server's result, not {code}",
+                       code == (1878 if client in full else 0))
+                come_back(cluster, *full)
+            demand("the index stays",
+                   first.query("SHOW KEYS FROM hauberk.wide"
+                               " WHERE key_name = 'u'"))
+    fill_wide_table(first)
+    with step("it fails at all"), \
+            without_room_to_sort(cluster, *cluster.servers):
+        demand("for lack of room", error_of(first, ADD_INDEX) == 1878)
+        all_stay(cluster)
+
+
+@fault("ddl-mistakes", "DDL that fails everywhere removes nobody, and does"
+       " not wait for a server that applies nothing")
+def mistakes(cluster, _):
+    first, second, third = cluster.servers
+    run(first, *TABLES.splitlines())
+    with step("n2 skips errors as a replica, and n3 ignores none"):
+        second.stop()
+        second.config = ("slave_skip_errors=all\nlc_messages=de_DE\n"
+                         "binlog_checksum=NONE")
+        second.restart()
+        cluster.wait_synced()
+        third.query("SET GLOBAL wsrep_ignore_apply_errors=0")
+    for one in cluster.servers:
+        with load(cluster, first), step(f"each mistake at {one.name}"):
+            for statement in MISTAKES.splitlines():
+                demand(f"{statement} fails", error_of(one, statement))
+        all_stay(cluster)
+    with step("the settings are as they were"):
+        shown = [one.value("SELECT @@wsrep_ignore_apply_errors")
+                 for one in cluster.servers]
+        demand(f"{shown} are 7, 7 and 0", shown == ["7", "7", "0"])
+    with step("each mistake while n3 holds a backup's lock"):
+        with third.connect() as backup:
+            backup.query("FLUSH TABLES WITH READ LOCK")
+            for statement in MISTAKES.splitlines():
+                demand(f"{statement} fails", error_of(first, statement))
+        cluster.wait_synced()
+        all_stay(cluster)
+    with step("it fails in another way at the client's server"):
+        code = error_of(first, "LOCK TABLES b WRITE",
+                        "ALTER TABLE a ADD v INT")
+        demand(f"for its lock, not with {code}", code == 1100)
+        all_stay(cluster)
+    with step("each mistake while n2 is away"):
+        second.stop()
+        for statement in MISTAKES.splitlines():
+            demand(f"{statement} fails", error_of(first, statement))
+        copies = cluster.full_copies()
+        second.restart()
+        cluster.wait_synced()
+        all_stay(cluster)
+        demand("it has caught up", cluster.full_copies() == copies)
+
+
+@fault("ddl-differs", "a server stays that has nothing to drop, and leaves"
+       " if an error leaves it with another schema")
+def differs(cluster, _):
+    first, second, third = cluster.servers
+    run(first, *TABLES.splitlines())
+    for client in (first, third):
+        with step(f"{client.name} drops what n3 lacks"):
+            for make, drop in DROPS:
+                run_alone(first, make)
+                run_alone(second, make)
+                code = error_of(client, drop)
+                demand(f"{drop} ends with {code}",
+                       (code != 0) == (client is third))
+            all_stay(cluster)
+    with step("an ALTER that n3 has nothing to drop for adds a column, too"):
+        run(first, "ALTER TABLE a ADD x INT")
+        run_alone(third, "ALTER TABLE a DROP x")
+        run(first, "ALTER TABLE a DROP x, ADD y INT")
+    leaves_and_returns(cluster, third)
+    with step("a row that only the client's server has does not fit"):
+        run_alone(third, "UPDATE a SET y = 1")
+        demand("it fails there",
+               error_of(third, "ALTER TABLE a ADD UNIQUE (y)") == 1062)
+    leaves_and_returns(cluster, third)
+    with step("it succeeds at one server alone"):
+        run_alone(third, "DELETE FROM a WHERE id = 2")
+        demand("it fails at the others",
+               error_of(first, "ALTER TABLE a ADD UNIQUE (v)") == 1062)
+    leaves_and_returns(cluster, third)
+    all_stay(cluster)
+
+
+@fault("ddl-filtered", "DDL that fails at its client's server, and that the"
+       " others filter out, removes nobody",
+       config="replicate_ignore_db=hauberk_local")
+def filtered(cluster, _):
+    first = cluster.servers[0]
+    run(first, "CREATE DATABASE hauberk_local")
+    code = error_of(first, "USE hauberk_local", "ALTER TABLE no ADD a INT")
+    demand(f"the table is not there, not {code}", code == 1146)
+    all_stay(cluster)
+    demand("the log says what that costs",
+           "has replication filters" in first.log())
