@@ -73,7 +73,7 @@ votes::tally votes::conclude(position_t at) {
   if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
   if (end == tally::succeeded && !one.is_against(own)) end = tally::failed;
   // It may have succeeded at a server that has gone since.
-  if (end == tally::failed && own.is_unlike_all() && voter_gone_at_ > at) end = tally::unknown;
+  if (end == tally::failed && own.is_unlike_all() && one.lacks_a_voter) end = tally::unknown;
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
   if (end == tally::failed && has_failed_otherwise && own.accepts_any_error)
     common_.say(log_level::warning,
@@ -172,6 +172,7 @@ void votes::count(std::string_view voter, position_t at, const ballot& cast, pos
 // majority proves anything.
 void votes::decide(position_t at, poll& one) {
   if (one.end) return;
+  one.lacks_a_voter = voter_gone_at_ > at;
   std::size_t voters = 0, succeeded = 0;
   std::vector<ballot> failures;
   for (const auto& [name, since] : voters_) {

@@ -65,6 +65,7 @@ class votes {
     std::size_t first_ballots = 0, first_errors = 0;  // of those who were members there
     std::optional<tally> end;
     bool is_by_voters = false;
+    bool lacks_a_voter = false;    // one had gone when it ended
     bool is_by_code = true;        // at all that have voted
     std::vector<ballot> majority;  // more than half of the voters, if they have failed alike
 

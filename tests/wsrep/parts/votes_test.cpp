@@ -117,6 +117,18 @@ TEST_F(Votes, FullDisksDoNotWinAgainstAServerThatHasGone) {
   EXPECT_FALSE(is_outvoted()) << "its data may be the newest";
 }
 
+TEST_F(Votes, AServerThatLeavesAfterAllHaveFailedCastsNoDoubtOnWhoCatchesUp) {
+  one.begin(three(), false);
+  const ballot unknown_engine{1286};
+  for (const auto& [name, random] : {std::pair{"a", 1U}, {"b", 2U}, {"c", 3U}})
+    one.count(name, 5, unknown_engine.unlike_all(random), 4);
+  view two = three();
+  two.members.pop_back();
+  two.start = 9;
+  one.begin(two, true);
+  EXPECT_EQ(ask(5, unknown_engine.unlike_all(4)), votes::tally::failed);
+}
+
 TEST_F(Votes, ServersWithDifferentErrorsOutvoteNobodyTogether) {
   one.begin(three(), true);
   for (const position_t at : {5U, 6U, 7U}) {
