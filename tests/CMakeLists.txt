@@ -1,4 +1,5 @@
 # One test program per ring; tests/README.md says which ring a new test belongs to.
+option(HAUBERK_ALL_TESTS "Also the tests that only somebody who changes Hauberk needs (run.sh --all)" ON)
 find_package(GTest REQUIRED)
 include(GoogleTest)
 # The default of 5 s is too short for a sanitized program on a busy machine.
@@ -47,7 +48,11 @@ foreach(room IN LISTS rooms)
   endif()
 endforeach()
 
-foreach(ring simulator scenario loopback wsrep mariadb capi abi tool monitor examples fuzz tidy consumer)
+set(rings simulator scenario loopback wsrep capi tool monitor examples)
+if(HAUBERK_ALL_TESTS)
+  list(APPEND rings mariadb abi fuzz tidy consumer)
+endif()
+foreach(ring IN LISTS rings)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${ring}/CMakeLists.txt)
     add_subdirectory(${ring})
   endif()

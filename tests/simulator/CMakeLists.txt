@@ -37,11 +37,13 @@ add_test(NAME simulator.directed COMMAND sh -c
 set_tests_properties(simulator.directed PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 
-add_executable(simulator_determinism determinism_test.cpp)
-target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
-hauberk_optimise_less(-O1 simulator_determinism)
-gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator ${HAUBERK_COMPUTES}
-  ${HAUBERK_DISCOVERY})
+if(HAUBERK_ALL_TESTS)
+  add_executable(simulator_determinism determinism_test.cpp)
+  target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
+  hauberk_optimise_less(-O1 simulator_determinism)
+  gtest_discover_tests(simulator_determinism TEST_PREFIX simulator. PROPERTIES LABELS simulator ${HAUBERK_COMPUTES}
+    ${HAUBERK_DISCOVERY})
+endif()
 
 # The provider's own object files on the same machines.
 if(TARGET hauberk_wsrep)
