@@ -62,6 +62,7 @@ class accountant {
   std::atomic<bool> gives_state{true}, is_paused{false}, is_resting{false};
   std::atomic<int> asked{0};
   std::atomic<std::size_t> messages{0};  ///< taken since it began
+  std::atomic<std::size_t> outcomes{0};  ///< own broadcasts that a loss of the quorum has ended
 
  private:
   void take(event& one) {
@@ -75,6 +76,7 @@ class accountant {
       kept_.sum += what->position;
       ++messages;
     }
+    if (std::holds_alternative<outcome>(one)) ++outcomes;
     auto* request = std::get_if<state_request>(&one);
     if (request == nullptr) return;
     ++asked;
@@ -114,13 +116,30 @@ class GroupState : public GroupTest {
       all_.back()->start(std::move(*joined));
     }
     writer_ = all_.front().get();
-    for (int i = 0; i < (is_long ? 300 : 3); ++i) send(std::string(20'000, 'a'));
+    ASSERT_TRUE(eventually([&] { return all_vote(); })) << words_.said();
+    // The group does not wait for a member that stalls, which could fall out of the window in one long burst.
+    for (std::size_t wanted = is_long ? 300 : 3; writer_->messages < wanted;) {
+      for (int i = 0; i < (is_long ? 50 : 3); ++i) send(std::string(20'000, 'a'));
+      for (const auto& one : all_) ASSERT_TRUE(eventually([&] { return has_all(*one); })) << words_.said();
+    }
     loading_ = std::thread([this] {
       for (int i = 0; !is_done_; ++i) {
         send("message " + std::to_string(i) + std::string(300, 'x'));
         std::this_thread::sleep_for(2ms);  // paces the load: nothing is waited for
       }
     });
+  }
+  /// A member without its vote gives no copy.
+  bool all_vote() {
+    return std::ranges::all_of(all_, [&](const auto& one) {
+      const std::optional<view> now = (**one).current_view();
+      return now && now->primary && now->members.size() == all_.size() &&
+             std::ranges::none_of(now->members, &member::catching_up);
+    });
+  }
+  /// Without load. A stall of the machine can cost the writer its quorum, and some of its broadcasts.
+  [[nodiscard]] bool has_all(const accountant& one) const {
+    return writer_->messages + writer_->outcomes == sent_ && one.messages == writer_->messages;
   }
   void end_load() {
     is_done_ = true;
@@ -170,13 +189,13 @@ class GroupState : public GroupTest {
   /// After the load all have the same, also those who came late.
   void expect_equal() {
     end_load();
-    const auto last = (**all_[0]).fence(patience);
-    ASSERT_TRUE(last) << last.error().text;
+    ASSERT_TRUE(eventually([&] { return has_all(*writer_); })) << words_.said();
+    const ledger wanted = writer_->kept();
     for (auto& one : all_) {
       if (one == nullptr) continue;
-      EXPECT_TRUE(eventually([&] { return one->kept().at.position == all_[0]->kept().at.position; }))
-          << words_.said();
-      EXPECT_EQ(one->kept().sum, all_[0]->kept().sum) << words_.said();
+      // A copy may be of a later position that is no message.
+      EXPECT_TRUE(eventually([&] { return one->kept().at.position >= wanted.at.position; })) << words_.said();
+      EXPECT_EQ(one->kept().sum, wanted.sum) << words_.said();
     }
   }
 
@@ -234,22 +253,25 @@ TEST_F(GroupState, AProgramChoosesWhomItAsksAndWaitsForThem) {
 TEST_F(GroupState, WhoseApplicationIsBehindIsNotAskedFirst) {
   begin(3);
   end_load();  // under which any of them may be the furthest behind for a moment
-  ASSERT_TRUE(eventually(
-      [&] { return std::ranges::all_of(all_, [&](const auto& one) { return one->messages == sent_; }); }));
-  ASSERT_TRUE((**writer_).transfer_leadership("db1", patience));
   all_[1]->is_paused = true;
   ASSERT_TRUE(eventually([&] { return all_[1]->is_resting.load(); }));
-  while ((**all_[1]).metrics().backlog_bytes == 0) {
+  while ((**all_[1]).metrics().backlog_bytes < 100'000) {
     for (int i = 0; i < 1000; ++i) send("x");
-    const std::size_t all = sent_;
-    for (const std::size_t i : {0U, 2U})
-      ASSERT_TRUE(eventually([&] { return all_[i]->messages >= all; })) << "only db2 is behind";
+    ASSERT_TRUE(eventually([&] { return has_all(*all_[2]); })) << "only db2 is behind";
   }
   ledger taken;
-  std::string giver;
-  auto joined = join_with("db1b", taker(taken, [&](const std::string& from) { giver = from; }));
+  std::vector<std::string> order;
+  host hooks = words_.hooks("db1b");
+  hooks.take_state = taker(taken);
+  // By itself a joiner gives its links a second, and goes on to the next member if one cannot give now.
+  hooks.choose_donors = [&](const std::vector<std::string>& members) -> std::vector<donor_request> {
+    if (members.size() < 3) return {};
+    order = members;
+    return {{members.front()}};
+  };
+  auto joined = group::join(config::parse(options("db1b", small_)).value(), std::nullopt, hooks);
   ASSERT_TRUE(joined) << joined.error().text << words_.said();
-  EXPECT_EQ(giver, "db3") << "by the names alone it is db2";
+  EXPECT_THAT(order, testing::ElementsAre("db3", "db1", "db2")) << "by the names alone db2 is the first";
   all_[1]->is_paused = false;
   all_.push_back(std::make_unique<accountant>(taken));
   all_.back()->start(std::move(*joined));
