@@ -2,7 +2,7 @@
 // file that all of them get; the folder itself is the state, and remembers which position of the group it is
 // of. A node that was away for too long, or is new, copies the folder of another one. It tells the hashes of
 // what it has by then, chunk by chunk, also of a file that a broken copy left half done: that does not travel
-// again.
+// again. The group does not wait for a node that stalls, so a running one may need a copy, too.
 #include <hauberk/hauberk.hpp>
 
 #include <algorithm>
@@ -14,8 +14,12 @@
 #include <iostream>
 #include <iterator>
 #include <map>
+#include <mutex>
+#include <set>
 #include <sstream>
+#include <stdexcept>
 #include <thread>
+#include <utility>
 #include <vector>
 
 namespace fs = std::filesystem;
@@ -26,16 +30,35 @@ namespace {
 std::atomic<bool> is_over{false};
 const std::string mark = ".position";  // in the folder: the history and the position that it is of
 
+/// Without destructors: the reader of standard input may wait for a line.
+[[noreturn]] void end_with(int code, const std::string& why) {
+  std::cerr << why << '\n';
+  std::_Exit(code);
+}
+
+/// A stream that has failed does nothing more, and says nothing. Its file must not pass for a whole one.
+void expect_good(const std::ios& stream, const fs::path& of) {
+  if (!stream) throw std::runtime_error(of.string() + " cannot be read or written");
+}
+
 std::string read_file(const fs::path& from) {
   std::ifstream file(from, std::ios::binary);
+  expect_good(file, from);
   return {std::istreambuf_iterator<char>(file), {}};
+}
+
+void write_file(const fs::path& at, std::string_view text) {
+  fs::create_directories(at.parent_path());
+  std::ofstream file(at, std::ios::binary);
+  file << text;
+  file.close();
+  expect_good(file, at);
 }
 
 /// The file is there as a whole or as it was, and never changed in place: a second link to it is a copy.
 void replace_file(const fs::path& at, std::string_view text) {
-  fs::create_directories(at.parent_path());
   const fs::path fresh = at.string() + "~";
-  std::ofstream(fresh, std::ios::binary).write(text.data(), static_cast<std::streamsize>(text.size()));
+  write_file(fresh, text);
   fs::rename(fresh, at);
 }
 
@@ -111,7 +134,7 @@ std::map<std::string, fs::path> files_in(const fs::path& folder) {
 }
 
 constexpr std::size_t chunk_bytes = 64U << 10U;
-constexpr std::uint64_t bytes_per_second = 16'000'000;  // of a copy: who gives it has other things to do
+constexpr std::uint64_t bytes_per_second = 4'000'000;  // of a copy: who gives it has other things to do
 
 /// The `i`th of a file; empty beyond its end.
 std::string_view chunk(std::string_view of, std::size_t i) {
@@ -160,13 +183,11 @@ void take_file(wire& in, const fs::path& into, const fs::path& former, amount& s
   const fs::path part = into.string() + "~";
   const bool is_resumed = fs::exists(part);
   const std::uint64_t size = in.number();
-  std::string has = read_file(is_resumed ? part : fs::exists(into) ? into : former);
+  const fs::path& known = is_resumed ? part : fs::exists(into) ? into : former;
+  const std::string has = fs::is_regular_file(known) ? read_file(known) : "";
   for (std::size_t i = 0; i < chunks_of(size); ++i) in.send(hash_of(chunk(has, i)));
   std::uint64_t came = 0;
-  if (!is_resumed) {
-    fs::create_directories(part.parent_path());
-    std::ofstream(part, std::ios::binary).write(has.data(), static_cast<std::streamsize>(has.size()));
-  }
+  if (!is_resumed) write_file(part, has);
   std::fstream file(part, std::ios::binary | std::ios::in | std::ios::out);
   for (std::uint64_t left = in.number(); left > 0; --left) {
     const std::uint64_t i = in.number();
@@ -177,6 +198,7 @@ void take_file(wire& in, const fs::path& into, const fs::path& former, amount& s
     came += text.size();
   }
   file.close();
+  expect_good(file, part);
   fs::resize_file(part, size);
   fs::rename(part, into);
   so_far.came += came;
@@ -191,6 +213,7 @@ hauberk::result<hauberk::recovered_position> take(hauberk::stream& from,
                                                   const hauberk::recovered_position& at,
                                                   const fs::path& folder) {
   const fs::path fresh = folder.string() + ".new", old = folder.string() + ".old";
+  fs::create_directories(fresh);
   amount all;
   try {
     wire in(from);
@@ -221,7 +244,7 @@ hauberk::result<hauberk::recovered_position> take(hauberk::stream& from,
 // ---- the folder ----
 
 std::optional<hauberk::recovered_position> position_of(const fs::path& folder) {
-  std::istringstream text(read_file(folder / mark));
+  std::ifstream text(folder / mark);
   std::string history;
   hauberk::recovered_position at;
   if (!(text >> history >> at.position)) return std::nullopt;
@@ -229,19 +252,67 @@ std::optional<hauberk::recovered_position> position_of(const fs::path& folder) {
   return at;
 }
 
-/// Reads names from standard input, until its end.
-void add_files(hauberk::group& seat) {
-  for (std::string name; std::getline(std::cin, name) && !is_over;) {
-    const std::string text = name + '\0' + read_file(name);
-    for (;;) {
-      const auto sent = seat.broadcast(std::as_bytes(std::span(text)));
-      if (sent) break;
-      if (sent.error().code != hauberk::errc::window_full &&
-          sent.error().code != hauberk::errc::not_primary) {
-        std::cerr << name << ": " << sent.error().text << '\n';
-        break;
-      }
+/// The names from standard input, each until the group has its file. They outlast this node's place there.
+class additions {
+ public:
+  void add(const std::string& name) {
+    const std::lock_guard hold(mutex_);
+    names_[++newest_] = name;
+    due_.insert(newest_);
+  }
+  /// The next one to send, with the cookie for its broadcast.
+  std::optional<std::pair<hauberk::cookie_t, std::string>> next() {
+    const std::lock_guard hold(mutex_);
+    if (due_.empty()) return std::nullopt;
+    const hauberk::cookie_t cookie = due_.extract(due_.begin()).value();
+    return std::pair(cookie, names_.at(cookie));
+  }
+  /// A file that arrives twice does no harm.
+  void repeat(hauberk::cookie_t cookie) {
+    const std::lock_guard hold(mutex_);
+    due_.insert(cookie);
+  }
+  void forget(hauberk::cookie_t cookie) {
+    const std::lock_guard hold(mutex_);
+    names_.erase(cookie);
+  }
+
+ private:
+  std::mutex mutex_;
+  hauberk::cookie_t newest_ = 0;
+  std::map<hauberk::cookie_t, std::string> names_;
+  std::set<hauberk::cookie_t> due_;
+};
+
+/// False if this node is out of the group first.
+bool send_file(hauberk::group& seat, const std::string& name, hauberk::cookie_t cookie) {
+  const std::string text = name + '\0' + read_file(name);
+  for (;;) {
+    const auto sent = seat.broadcast(std::as_bytes(std::span(text)), cookie);
+    if (sent) return true;
+    if (sent.error().code == hauberk::errc::closed) return false;
+    if (sent.error().code == hauberk::errc::window_full)
       (void)seat.wait_writable(text.size(), 1s);
+    else if (sent.error().code == hauberk::errc::not_primary)
+      (void)seat.wait_primary(1s);
+    else
+      throw std::runtime_error(sent.error().text);
+  }
+}
+
+void send_files(hauberk::group& seat, additions& wanted) {
+  while (!seat.closed()) {
+    const auto next = wanted.next();
+    if (!next) {
+      std::this_thread::sleep_for(50ms);
+      continue;
+    }
+    const auto& [cookie, name] = *next;
+    try {
+      if (!send_file(seat, name, cookie)) return wanted.repeat(cookie);
+    } catch (const std::runtime_error& why) {
+      std::cerr << name << " is not added: " << why.what() << '\n';
+      wanted.forget(cookie);
     }
   }
 }
@@ -254,29 +325,50 @@ void apply(const hauberk::message& what, const hauberk::uuid& history, const fs:
   replace_file(folder / mark, to_string(history) + " " + std::to_string(what.position));
 }
 
-void serve(hauberk::group& seat, const fs::path& folder) {
+void show(const hauberk::view& now) {
+  const auto votes = std::ranges::count_if(now.members, [](const auto& one) { return one.weight > 0; });
+  std::cout << "view " << now.number << (now.primary ? "" : ", not primary") << ", " << votes << " votes"
+            << std::endl;
+}
+
+/// The folder as it is now, in links: that takes no time and no room.
+fs::path freeze(const fs::path& folder, const std::string& for_whom) {
+  static int count = 0;  // the thread of an earlier copy may still be removing its own
+  fs::path copy = folder.string() + ".for-" + for_whom + "-" + std::to_string(++count);
+  fs::remove_all(copy);
+  fs::copy(folder, copy, fs::copy_options::recursive | fs::copy_options::create_hard_links);
+  fs::remove(copy / mark);
+  return copy;
+}
+
+/// One stay in the group.
+hauberk::farewell serve(hauberk::group& seat, const fs::path& folder, additions& wanted) {
   hauberk::uuid history = position_of(folder).value_or(hauberk::recovered_position{}).history;
-  std::vector<std::thread> others;
-  for (;;) {
-    if (is_over.exchange(false)) others.emplace_back([&] { (void)seat.leave(); });
+  std::vector<std::jthread> others;
+  others.emplace_back([&] { send_files(seat, wanted); });
+  for (bool is_leaving = false;;) {
+    if (is_over && !std::exchange(is_leaving, true)) (void)seat.begin_leaving(10s);
     auto event = seat.receive(100ms);
-    if (!event && seat.closed()) break;
     if (!event) continue;
-    if (const auto* now = std::get_if<hauberk::view>(&*event)) {
-      history = now->history;
-      std::cout << "view " << now->number << (now->primary ? "" : ", not primary") << std::endl;
-    } else if (const auto* what = std::get_if<hauberk::message>(&*event)) {
-      apply(*what, history, folder);
-    } else if (auto* asked = std::get_if<hauberk::state_request>(&*event)) {
-      const fs::path copy =
-          folder.string() + ".for-" + asked->to.peer();  // links: it takes no time and no room
-      fs::remove_all(copy);
-      fs::copy(folder, copy, fs::copy_options::recursive | fs::copy_options::create_hard_links);
-      fs::remove(copy / mark);
-      others.emplace_back(give, std::move(asked->to), copy);
+    if (const auto* out = std::get_if<hauberk::farewell>(&*event)) return *out;
+    try {
+      if (const auto* now = std::get_if<hauberk::view>(&*event)) {
+        history = now->history;
+        show(*now);
+      } else if (const auto* what = std::get_if<hauberk::message>(&*event)) {
+        apply(*what, history, folder);
+        if (what->mine()) wanted.forget(what->cookie);
+      } else if (const auto* end = std::get_if<hauberk::outcome>(&*event)) {
+        end->result == hauberk::outcome_kind::committed ? wanted.forget(end->cookie)
+                                                        : wanted.repeat(end->cookie);
+      } else if (auto* asked = std::get_if<hauberk::state_request>(&*event)) {
+        const fs::path copy = freeze(folder, asked->to.peer());
+        others.emplace_back(give, std::move(asked->to), copy);
+      }
+    } catch (const std::runtime_error& why) {
+      end_with(1, why.what());  // the folder is still that of its mark
     }
   }
-  for (auto& one : others) one.join();
 }
 
 }  // namespace
@@ -286,17 +378,27 @@ int main(int count, char** words) {
   const fs::path folder = words[1];
   fs::create_directories(folder);
   std::signal(SIGTERM, [](int) { is_over = true; });
-  const auto options = hauberk::config::parse(words[2]);
+  auto options = hauberk::config::parse(words[2]);
   if (!options) return std::cerr << options.error().text << '\n', 1;
   hauberk::host hooks;
   hooks.take_state = [&](hauberk::stream& from, const hauberk::recovered_position& at) {
     return take(from, at, folder);
   };
-  auto seat = hauberk::group::join(*options, position_of(folder), std::move(hooks));
-  if (!seat) return std::cerr << seat.error().text << '\n', 1;
-  std::cout << "joined" << std::endl;
-  std::thread([&] { add_files(*seat); }).detach();
-  serve(*seat, folder);
-  std::cout.flush();
-  std::_Exit(0);  // the reader of standard input may wait for a line
+  additions wanted;
+  std::thread([&] {
+    for (std::string name; std::getline(std::cin, name);) wanted.add(name);
+  }).detach();
+  while (!is_over) {
+    auto seat = hauberk::group::join(*options, position_of(folder), hooks);
+    // The others have written faster than it copied. The next copy brings only what has changed since.
+    if (!seat && seat.error().code == hauberk::errc::state_transfer_needed) continue;
+    if (!seat) end_with(1, seat.error().text);
+    std::cout << "joined" << std::endl;
+    const hauberk::farewell out = serve(*seat, folder, wanted);
+    if (out.reason == hauberk::errc::ok) break;
+    if (out.reason != hauberk::errc::state_transfer_needed || out.is_overruled) end_with(1, out.text);
+    std::cout << "has missed too much, and joins again" << std::endl;
+    options = hauberk::config::parse(std::string(words[2]) + "; pc.bootstrap=no");
+  }
+  end_with(0, "left");
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# A folder that is the same at three nodes; a fourth one copies it while it changes, from a node that is killed in the
-# middle of a large file. Another one goes on with that file where it was. At the end all folders are equal.
+# A folder that is the same at three nodes. One stalls while the files come, and joins again with a copy. A fourth one
+# copies the folder while it changes, from a node that is killed in the middle of a large file. Another one goes on with
+# that file where it was. At the end all folders are equal.
 #
 #   examples/shared_folder.sh [FOLDER]     default: the sources beside this script
 #
@@ -31,10 +32,15 @@ start() {  # NUMBER [MORE OPTIONS]: standard input is what it adds
   pid_of[$name]=$!
 }
 joined() { grep -q '^joined' "$work/$1.log"; }
-equal() { diff -r -x .position "$work/zero" "$work/$1" >/dev/null; }
+has_all() { diff -r -q -x .position "$source" "$work/$1" >/dev/null 2>&1; }
+all_vote() {
+  local name
+  for name in zero one two; do [[ $(grep '^view' "$work/$name.log" | tail -n 1) == *[0-9]", 3 votes" ]] || return 1; done
+}
 
 cp -r "$source" "$work/source"
 head -c 16000000 /dev/urandom >"$work/source/large"
+head -c 2000000 /dev/urandom | split --bytes 100000 - "$work/source/part-"  # more than the nodes keep in memory
 source=$work/source
 cd "$source"  # where the names are read
 mkfifo "$work/names"
@@ -43,15 +49,16 @@ start 0 pc.bootstrap=yes <"$work/names"
 until_true joined zero
 start 1 </dev/null
 start 2 </dev/null
-until_true joined one
-until_true joined two
+until_true all_vote
 
-echo "== $(find . -type f | wc -l) files go to three nodes"
+echo "== $(find . -type f | wc -l) files go to three nodes, of which one stalls. The others keep only 512 KiB for it"
+kill -STOP "${pid_of[two]}"
 find . -type f >&4
-last=$(find . -type f | tail -n 1)
-until_true test -e "$work/two/$last"
-until_true equal two
-diff -r -x .position "$source" "$work/two" || fail "this is not what was given"
+until_true has_all one
+kill -CONT "${pid_of[two]}"
+until_true has_all two
+grep -h -e 'joins again' -e 'copied from' "$work/two.log" || echo "two has caught up without a copy"
+until_true all_vote  # or the group could not lose another one
 
 echo "== a fourth one copies the folder, and whoever gives it is killed in the middle of the large file"
 start 3 </dev/null
@@ -66,7 +73,9 @@ until_true joined four
 grep -h -e 'went on with' -e 'copied from' "$work/four.log"
 resumed=$(sed -n 's/^went on with large: \([0-9]*\) of 16000000 .*/\1/p' "$work/four.log")
 [ "${resumed:-0}" -gt 900000 ] || fail "the large file should have gone on where it was, but only ${resumed:-0} bytes were kept"
-until_true equal four
-for name in one two; do [ "$name" = "$giver" ] || until_true equal "$name"; done
-! grep -h '^[0-9: .-]* hauberk error: ' "$work"/*.log || fail "taking the state over is no error"
+until_true has_all four
+for name in zero one two; do [ "$name" = "$giver" ] || until_true has_all "$name"; done
+errors() { grep -h '^[0-9: .-]* hauberk error: ' "$@"; }
+! sed '/^joined/q' "$work/four.log" | errors || fail "taking the state over is no error"
+! errors "$work"/*.log | grep -v 'out of the group: ' || fail "a node has logged an error"
 echo "the folders are equal: $(cd "$work/four" && find . -type f ! -name .position -exec cat {} + | sha256sum | cut -d ' ' -f 1)"

@@ -24,7 +24,7 @@ if(HAUBERK_TOOL)
       ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
   endforeach()
 
-  add_test(NAME shared_folder COMMAND ${PROJECT_SOURCE_DIR}/examples/shared_folder.sh)
+  add_test(NAME shared_folder COMMAND ${PROJECT_SOURCE_DIR}/examples/shared_folder.sh ${PROJECT_SOURCE_DIR}/src/replica)
   set_tests_properties(shared_folder PROPERTIES LABELS tool TIMEOUT 240 ENVIRONMENT
     "HAUBERK=$<TARGET_FILE:hauberk_tool>;SHARED_FOLDER=$<TARGET_FILE:shared_folder>"
     PASS_REGULAR_EXPRESSION "the folders are equal: [0-9a-f]+\n$")
