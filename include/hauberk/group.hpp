@@ -261,8 +261,8 @@ class HAUBERK_API group {
   result<void> watch_progress(std::function<application_progress()> ask);
 
   /// With `pc.durable=yes`: says that the application's state up to `position` is on its disk. The history
-  /// file keeps all that follows, and grows beyond `gcache.size` for that. Call it after `join` with the
-  /// recovered position, and then after each save. Until the first call, what was delivered counts as saved.
+  /// file keeps all that follows, and grows beyond `gcache.size` for that. Call it before the first `receive`
+  /// with the recovered position, and then after each save. Without it, what was delivered counts as saved.
   /// It does not wait, and does nothing in other groups. Errors: closed.
   result<void> saved(position_t position);
 

@@ -96,6 +96,7 @@ class core final : private net::handler {
   /// Not on the strand: it waits for the disk.
   result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
   void note_saved(position_t position) { past_.own.note_saved(position); }
+  void note_receiving() { past_.own.note_receiving(); }
   certificate_files& files() { return files_; }
   [[nodiscard]] const certificate_files& files() const { return files_; }
   greetings& entry() { return greetings_; }

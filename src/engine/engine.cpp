@@ -84,6 +84,7 @@ result<void> engine::wait_writable(std::uint64_t bytes, std::chrono::millisecond
 }
 
 bool engine::take(batch& into, std::chrono::milliseconds timeout) {
+  core_.note_receiving();
   const auto got = delivery_.take(into, timeout);
   if (got.was_starved) core_.wake();
   return got.any;

@@ -3,8 +3,8 @@
 // first record begins, and at which position, so a ring of any size is opened by its headers and its tail;
 // the rest is looked at when it is read.
 //
-// A ring is of version 1 until it gets a label, or unless it is encrypted. Only version 2 retains entries,
-// and is safe against a power cut. README.md has both formats.
+// A ring is of version 1 until it gets a label or has to retain entries, or unless it is encrypted. Only
+// version 2 retains entries, and is safe against a power cut. README.md has both formats.
 #pragma once
 
 #include <algorithm>
@@ -60,6 +60,8 @@ class ring final : public durable_store {
   result<void> relabel(std::string_view bytes) override;
   result<void> amend_label(std::string_view bytes) override;
   void retain_from(position_t first) override { retained_from_ = first; }
+  /// For a ring that has no label yet.
+  result<void> allow_retaining() { return is_version_2_ ? result<void>() : or_fail(upgrade()); }
   /// The proof of the last `sync` reaches the disk with the next one. This is for when none follows.
   result<void> sync_the_proof();
   /// An application may have had the entries up to here. It is kept with the proofs, and never falls but by a

@@ -103,6 +103,7 @@ class history_file {
   void warn_if_slow(base::duration patience);
   /// Any thread. See `group::saved`.
   void note_saved(position_t position) { writer_.note_saved(position); }
+  void note_receiving() { writer_.note_receiving(); }
 
   /// Up to here this node has it, or will in a moment.
   [[nodiscard]] const recovered_position& newest() const { return fed_; }

@@ -176,8 +176,18 @@ result<void> history_writer::save_what_is_cut(const replica::view& by, position_
                    settings_, keys_);
 }
 
+position_t history_writer::first_unsaved() const {
+  if (const position_t saved = saved_; saved != never_saved) return saved + 1;
+  if (is_received_ || settings_.arbitrator) return delivered_ + 1;
+  return (settings_.recovered ? settings_.recovered->position : 0) + 1;
+}
+
 result<void> history_writer::keep(history_batch what) {
-  ring_->retain_from(0);
+  // A joiner's file becomes a keeper's with what it has by then (DURABLE 11). Brought entries come without
+  // the group's view.
+  const bool retains = what.is_brought ? settings_.common.is_durable : what.by->keepers.is_on();
+  if (auto done = retains ? ring_->allow_retaining() : result<void>(); !done) return done;
+  ring_->retain_from(retains ? first_unsaved() : 0);
   if (std::exchange(settled_by_, what.by) != what.by) {
     if (settings_.common.is_durable || what.by->keepers.is_on()) {  // damage may have taken its label
       if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
@@ -196,8 +206,7 @@ result<void> history_writer::keep(history_batch what) {
 }
 
 result<void> history_writer::keep_as_keeper(history_batch what) {
-  const position_t saved = saved_;
-  ring_->retain_from((saved == never_saved ? delivered_.load() : saved) + 1);
+  ring_->retain_from(first_unsaved());
   if (!what.is_brought) {
     if (keeper_->is_later_than(*what.by)) return {};  // the replica has yet to hear of a copy
     if (auto done = save_what_is_cut(*what.by, keeper_->state().shared_with(*what.by)); !done) return done;

@@ -58,9 +58,11 @@ class history_writer {
   [[nodiscard]] position_t last() const { return last_; }
   /// Nothing may be read until more is written.
   void hide() { first_ = last_ = 0; }
-  /// A keeper retains what follows this; without it, what follows `note_delivered`.
+  /// A durable group's file retains what follows this; without it, what follows `note_delivered`.
   void note_saved(position_t position) { saved_ = position; }
   void note_delivered(position_t position) { delivered_ = position; }
+  /// Before this the application has had no turn to say what it has saved, and deliveries do not count.
+  void note_receiving() { is_received_.store(true, std::memory_order_relaxed); }
   /// Batches that wait for the disk go by it, too. True: it is another one, and `keep_wanted` is due.
   [[nodiscard]] bool want_from(position_t first) { return wanted_from_.exchange(first) != first; }
 
@@ -91,6 +93,8 @@ class history_writer {
  private:
   static constexpr position_t never_saved = ~position_t{0};
 
+  [[nodiscard]] position_t first_unsaved() const;
+
   [[nodiscard]] result<void> keep(history_batch what);
   [[nodiscard]] result<void> keep_as_keeper(history_batch what);
   [[nodiscard]] result<void> open_ring();
@@ -99,7 +103,7 @@ class history_writer {
   void fail(const error& why);
 
   const settings& settings_;
-  std::atomic<bool> is_open_{false}, is_damaged_{false};
+  std::atomic<bool> is_open_{false}, is_damaged_{false}, is_received_{false};
   std::atomic<position_t> first_{0}, last_{0};
   std::atomic<position_t> wanted_from_{0}, saved_{never_saved}, delivered_{0};
 
