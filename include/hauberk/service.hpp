@@ -31,7 +31,8 @@ class state_machine {
   /// service, at all members and at each restart, since they all apply that command.
   virtual std::string apply(std::string_view command) = 0;
   /// Writes the whole state, in any format. No command is applied meanwhile, but `service::read` goes on.
-  /// `to` throws if the disk fails. After an exception the service logs it, and tries again later.
+  /// `to` throws if the disk fails. After an exception, or if `to` is left with `failbit`, the snapshot is
+  /// not used: the service logs that, and tries again later. `<< rdbuf()` of something empty sets `failbit`.
   virtual void snapshot(std::ostream& to) const = 0;
   /// Replaces the whole state by one that `snapshot` wrote, here or at another member. The checksum has been
   /// verified. The service ends after an exception, or if `from` has failed before its end.

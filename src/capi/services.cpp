@@ -1,5 +1,7 @@
 // The calls on a service, and a state in C behind `state_machine`.
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -27,6 +29,43 @@ namespace {
 
 thread_local const void* lent_here = nullptr;  // the writer or reader of the function that runs
 
+/// The writer of a snapshot, while its function runs. A write from another thread is refused, and has to
+/// spoil the snapshot. That thread may not touch the writer, which can be gone.
+class watched_writer {
+ public:
+  explicit watched_writer(const hauberk_writer* one) : one_(one) {
+    const std::lock_guard hold(all().mutex);
+    all().is_spoilt[one_] = false;
+  }
+  watched_writer(const watched_writer&) = delete;
+  watched_writer& operator=(const watched_writer&) = delete;
+  ~watched_writer() {
+    const std::lock_guard hold(all().mutex);
+    all().is_spoilt.erase(one_);
+  }
+
+  static void spoil(const hauberk_writer* any) {
+    const std::lock_guard hold(all().mutex);
+    if (const auto at = all().is_spoilt.find(any); at != all().is_spoilt.end()) at->second = true;
+  }
+  [[nodiscard]] bool is_spoilt() const {
+    const std::lock_guard hold(all().mutex);
+    return all().is_spoilt.at(one_);
+  }
+
+ private:
+  struct table {
+    std::mutex mutex;
+    std::map<const hauberk_writer*, bool> is_spoilt;
+  };
+  static table& all() {
+    static auto* const made = new table;  // a service may still write while statics are destroyed
+    return *made;
+  }
+
+  const hauberk_writer* const one_;
+};
+
 /// Calls a function of the state, and throws if that has failed.
 template <typename Channel, typename Call>
 void call_with(Channel channel, Call call) {
@@ -35,6 +74,17 @@ void call_with(Channel channel, Call call) {
   lent_here = outer;
   if (!channel.failure.empty()) throw std::runtime_error(channel.failure);
   if (code != 0) throw std::runtime_error("it has returned " + std::to_string(code));
+}
+
+template <typename Call>
+void write_snapshot(std::ostream& bytes, Call call) {
+  call_with(hauberk_writer{nullptr, &bytes}, [&](hauberk_writer* to) {
+    const watched_writer watched(to);
+    const int code = call(to);
+    if (watched.is_spoilt())
+      to->failure = "hauberk_write was called on another thread, and has written nothing";
+    return code;
+  });
 }
 
 /// Runs `use`. Its error also fails the function that has the channel.
@@ -70,8 +120,7 @@ class state_in_c final : public state_machine {
     return made;
   }
   void snapshot(std::ostream& bytes) const override {
-    call_with(hauberk_writer{nullptr, &bytes},
-              [&](hauberk_writer* to) { return of_.snapshot(of_.context, to); });
+    write_snapshot(bytes, [&](hauberk_writer* to) { return of_.snapshot(of_.context, to); });
   }
   void restore(std::istream& bytes) override {
     call_with(hauberk_reader{&bytes}, [&](hauberk_reader* from) { return of_.restore(of_.context, from); });
@@ -81,8 +130,8 @@ class state_in_c final : public state_machine {
     if (made == nullptr) return {};
     const std::shared_ptr<void> frozen(made, [this](void* one) { of_.thaw(of_.context, one); });
     return [this, frozen](std::ostream& bytes) {
-      call_with(hauberk_writer{nullptr, &bytes},
-                [&](hauberk_writer* to) { return of_.snapshot_frozen(of_.context, frozen.get(), to); });
+      write_snapshot(bytes,
+                     [&](hauberk_writer* to) { return of_.snapshot_frozen(of_.context, frozen.get(), to); });
     };
   }
 
@@ -128,6 +177,7 @@ int on_service(const hauberk_service* handle, hauberk_error* error, Ask ask) noe
 using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
 
 int hauberk_write(hauberk_writer* to, const void* data, size_t size) {
+  if (to != lent_here) watched_writer::spoil(to);
   return on_channel(to, [&] {
     const auto all = bytes_at<const char>(data, size, "data");
     if (to->result != nullptr)

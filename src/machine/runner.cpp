@@ -65,10 +65,10 @@ result<void> runner::live(const std::function<void()>& has_joined) {
     set_group(std::nullopt);
     const bool is_final = out.reason == errc::evicted || out.is_overruled;
     if (is_final || stop_.stop_requested()) {
-      const bool is_saved = !saves_at_stop_ || snapshots_.save(applied_);
+      const auto saved = saves_at_stop_ ? snapshots_.save(applied_) : result<void>();
       if (is_final) return error(out.reason, out.text);
-      return is_saved ? result<void>()
-                      : error(errc::bad_file, "its last snapshot was not written: see the log");
+      return saved ? saved
+                   : error(errc::bad_file, "its last snapshot was not written: " + saved.error().text);
     }
     if (!now) return now.error();
     const bool needs_copy = out.reason == errc::state_transfer_needed;
@@ -79,7 +79,7 @@ result<void> runner::live(const std::function<void()>& has_joined) {
   return {};
 }
 
-result<void> runner::join() {
+result<void> runner::join(const history_replay& replay) {
   host hooks = around.hooks();
   hooks.stop = stop_.get_token();
   // The text of a farewell advises a program that has to act by itself. `live` says what happens instead.
@@ -104,19 +104,23 @@ result<void> runner::join() {
     }
   };
   const auto has = applied_.history.is_nil() ? std::nullopt : std::optional(applied_);
-  auto joined = group::join(options_, has, std::move(hooks));
+  auto joined = group::join(options_, has, std::move(hooks), replay);
   if (fatal) std::rethrow_exception(fatal);
   if (!joined) return joined.error();
-  (void)joined->saved(snapshots_.saved());
+  (void)joined->saved(snapshots_.saved());  // before the first `receive`
   set_group(std::move(*joined));
   return {};
 }
 
-// A join counts the position that it brings as saved, so the snapshot comes first.
+// A join counts the position that it brings as saved, so the snapshot comes first. If there is none to be
+// had, the history file has to keep all since the last one, and it keeps what a replay reads.
 bool runner::join_again() {
+  const history_replay keep_unsaved = [this](const history_reader& read) {
+    (void)read(snapshots_.saved() + 1, [](const event& /*applied_already*/) {});
+    return true;
+  };
   do {
-    if (!snapshots_.save(applied_)) continue;
-    const auto joined = join();
+    const auto joined = join(snapshots_.save(applied_) ? history_replay() : keep_unsaved);
     if (joined) return true;
     if (!stop_.stop_requested())
       around.log(log_level::warning, "the service cannot join its group yet: " + joined.error().text);

@@ -54,7 +54,7 @@ class runner {
 
  private:
   result<void> live(const std::function<void()>& has_joined);
-  result<void> join();
+  result<void> join(const history_replay& replay = {});
   /// False if it is told to stop first.
   bool join_again();
   farewell follow(group& in);

@@ -167,7 +167,12 @@ void snapshot_file::write(const recovered_position& at, std::string_view session
   to << first << sessions;
   write_state(to);
   if (to.bad()) throw std::runtime_error("its stream has failed");
-  buffer.finish();
+  buffer.finish();  // `<< rdbuf()` turns a failure of the disk into failbit, so that is looked at first
+  // Such a stream has dropped all that was written to it since.
+  if (!to.good())
+    throw std::runtime_error(
+        "its stream has failed, so a part may be missing. The usual cause is `<< rdbuf()` of something "
+        "empty: write its `str()` instead");
 }
 
 void snapshot_file::append(std::span<const char> bytes) {

@@ -26,7 +26,7 @@ class snapshot_file {
   /// Removes a draft.
   ~snapshot_file();
 
-  /// Fills an empty draft.
+  /// Fills an empty draft. Throws if `write_state` leaves its stream in any state but good.
   void write(const recovered_position& at, std::string_view sessions,
              const std::function<void(std::ostream&)>& write_state);
   /// Or piece by piece, with the bytes of another snapshot.

@@ -103,7 +103,7 @@ result<recovered_position> snapshots::take_copy(stream& from, const recovered_po
 }
 
 void snapshots::give_copy(state_request asked) {
-  const auto written = std::make_shared<std::promise<file_ptr>>();
+  const auto written = std::make_shared<std::promise<written_file>>();
   giving_ = {};
   giving_ = around_.start_thread([this, to = std::make_shared<stream>(std::move(asked.to)),
                                   file = written->get_future().share()] {
@@ -115,14 +115,15 @@ void snapshots::give_copy(state_request asked) {
   begin(asked.at, written);
 }
 
-result<void> snapshots::send(stream& to, const std::shared_future<file_ptr>& written) const {
+result<void> snapshots::send(stream& to, const std::shared_future<written_file>& written) const {
   const auto put = [&to](std::span<const char> bytes) { return to.write(std::as_bytes(bytes)); };
   try {
     do {
       if (auto done = put({&still_writing, 1}); !done) return done;
     } while (written.wait_for(1s) != std::future_status::ready);
-    const file_ptr& file = written.get();
-    if (!file) return error(errc::internal, "the donor cannot write a snapshot: see its log");
+    const written_file& made = written.get();
+    if (!made) return error(errc::internal, "the donor cannot write a snapshot: " + made.error().text);
+    const auto& file = *made;
     result<void> done = put({&file_follows, 1});
     std::vector<char> piece(piece_bytes);
     for (std::uint64_t offset = 0; done && offset < file->size(); offset += piece_bytes)
@@ -142,7 +143,7 @@ bool snapshots::is_due_after(const recovered_position& at, std::size_t bytes) {
   return static_cast<double>(log_bytes_) >= stretch_ * least;
 }
 
-void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<file_ptr>>& for_copy) {
+void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told) {
   writing_ = {};
   log_bytes_ = 0;
   state_machine::frozen_state frozen;
@@ -153,9 +154,9 @@ void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::p
   }
   const bool is_frozen = frozen != nullptr;
   if (!is_frozen) frozen = [this](std::ostream& to) { state_.snapshot(to); };
-  auto work = [this, at, for_copy, known = sessions_.encode(), frozen = std::move(frozen)]() mutable {
-    const file_ptr file = write(at, known, std::exchange(frozen, nullptr));
-    if (for_copy) for_copy->set_value(file);
+  auto work = [this, at, told, known = sessions_.encode(), frozen = std::move(frozen)]() mutable {
+    const written_file file = write(at, known, std::exchange(frozen, nullptr));
+    if (told) told->set_value(file);
     is_writing_ = false;
   };
   is_writing_ = true;
@@ -166,8 +167,8 @@ void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::p
   retry_at_ = clock::now() + 5s;
 }
 
-snapshots::file_ptr snapshots::write(const recovered_position& at, const std::string& known,
-                                     const state_machine::frozen_state& write_state) {
+snapshots::written_file snapshots::write(const recovered_position& at, const std::string& known,
+                                         const state_machine::frozen_state& write_state) {
   try {
     const auto file = std::make_shared<snapshot_file>(path_, snapshot_file::use::draft);
     file->write(at, known, write_state);
@@ -175,21 +176,26 @@ snapshots::file_ptr snapshots::write(const recovered_position& at, const std::st
     saved_ = at.position;
     saved_bytes_ = file->size();
     is_owed_ = false;
-    return file;
+    told_failure_.clear();
+    return std::shared_ptr<const snapshot_file>(file);
   } catch (...) {
     is_owed_ = true;
-    around_.log(log_level::error, "no snapshot was written at position " + std::to_string(at.position) +
-                                      ": " + exception_text());
-    return nullptr;
+    const std::string why = exception_text();
+    const std::string line =
+        "no snapshot was written at position " + std::to_string(at.position) + ": " + why;
+    if (std::exchange(told_failure_, line) != line) around_.log(log_level::error, line);
+    return error(errc::bad_file, why);
   }
 }
 
-bool snapshots::save(const recovered_position& at) {
+result<void> snapshots::save(const recovered_position& at) {
   finish();
-  if (path_.empty() || at.history.is_nil() || (saved_ == at.position && !is_owed_)) return true;
-  begin(at);
+  if (path_.empty() || at.history.is_nil() || (saved_ == at.position && !is_owed_)) return {};
+  const auto told = std::make_shared<std::promise<written_file>>();
+  begin(at, told);
   finish();
-  return !is_owed_;
+  const written_file made = told->get_future().get();
+  return made ? result<void>() : made.error();
 }
 
 void snapshots::finish() {

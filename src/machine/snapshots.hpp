@@ -23,7 +23,7 @@ namespace hauberk::machine {
 
 class snapshots {
  public:
-  using file_ptr = std::shared_ptr<const snapshot_file>;
+  using written_file = result<std::shared_ptr<const snapshot_file>>;
 
   snapshots(const config& options, state_machine& state, sessions& known, const surroundings& around);
 
@@ -36,10 +36,10 @@ class snapshots {
 
   /// Counts an event of that size, which has brought the state to that position.
   [[nodiscard]] bool is_due_after(const recovered_position& at, std::size_t bytes);
-  /// Returns once the state may change again. `for_copy` gets the file, or null.
-  void begin(const recovered_position& at, const std::shared_ptr<std::promise<file_ptr>>& for_copy = {});
-  /// Waits for all that runs, and saves the state at that position. False if that fails.
-  bool save(const recovered_position& at);
+  /// Returns once the state may change again. `told` gets the file, or why there is none.
+  void begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told = {});
+  /// Waits for all that runs, and saves the state at that position.
+  result<void> save(const recovered_position& at);
   /// Waits for all that runs.
   void finish();
   /// The position of the snapshot on the disk; 0 without one.
@@ -48,10 +48,10 @@ class snapshots {
  private:
   using clock = std::chrono::steady_clock;
 
-  file_ptr write(const recovered_position& at, const std::string& known,
-                 const state_machine::frozen_state& write_state);
+  written_file write(const recovered_position& at, const std::string& known,
+                     const state_machine::frozen_state& write_state);
   void restore(const snapshot_file& from, const snapshot_file::head& head);
-  result<void> send(stream& to, const std::shared_future<file_ptr>& written) const;
+  result<void> send(stream& to, const std::shared_future<written_file>& written) const;
 
   state_machine& state_;
   sessions& sessions_;
@@ -66,6 +66,7 @@ class snapshots {
   std::atomic<position_t> saved_{0};
   std::atomic<std::uint64_t> saved_bytes_{0};
   std::atomic<bool> is_owed_{true}, is_writing_{false};
+  std::string told_failure_;  ///< an idle service that keeps trying says so once
   std::jthread writing_, giving_;
 };
 

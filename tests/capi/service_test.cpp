@@ -105,6 +105,28 @@ TEST_F(CService, SubmitsReadsAndRestarts) {
   EXPECT_EQ(hauberk_service_wait(service_, &why_), HAUBERK_OK);
 }
 
+TEST_F(CService, UsesNoSnapshotThatLacksAWriteWhateverItsFunctionReturns) {
+  hauberk_state_machine state = counter();
+  state.snapshot = [](void* context, hauberk_writer* to) {
+    EXPECT_EQ(std::async(std::launch::async, hauberk_write, to, &of(context).sum_, 8).get(), HAUBERK_MISUSE);
+    return 0;
+  };
+  ASSERT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "four"), "4");
+  EXPECT_EQ(hauberk_service_stop(service_, 30000, &why_), HAUBERK_BAD_FILE);
+  EXPECT_THAT(why_.text, testing::HasSubstr("hauberk_write was called on another thread"));
+
+  state.snapshot = [](void*, hauberk_writer* to) { return hauberk_write(to, nullptr, 8), 0; };
+  ASSERT_EQ(begin(state, ""), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "x"), "5");
+  EXPECT_EQ(hauberk_service_stop(service_, 30000, &why_), HAUBERK_BAD_FILE);
+
+  state.snapshot = [](void*, hauberk_writer* to) { return hauberk_write(to, nullptr, 0); };
+  ASSERT_EQ(begin(state, ""), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "x"), "6");
+  EXPECT_EQ(hauberk_service_stop(service_, 30000, &why_), HAUBERK_OK) << "an empty write is no failure";
+}
+
 TEST_F(CService, AnswersMistakesWithCodes) {
   hauberk_state_machine state = counter();
   state.restore = nullptr;

@@ -22,6 +22,7 @@ struct word_list : state_machine {
   }
   void snapshot(std::ostream& to) const override {
     if (before_snapshot) before_snapshot();
+    if (has_empty_part) to << std::istringstream().rdbuf();
     for (const std::string& one : words) to << one << '\n';
     ++snapshots;
   }
@@ -42,6 +43,7 @@ struct word_list : state_machine {
   std::vector<std::string> words;
   std::function<void(std::string_view)> before_apply;
   std::function<void()> before_snapshot, before_restore, while_frozen;
+  std::atomic<bool> has_empty_part{false};  ///< the stream then drops the words
   mutable std::atomic<int> snapshots{0};
   std::atomic<int> restores{0};
 };
@@ -75,11 +77,11 @@ class Services : public GroupTest {
         config::parse(options(name, "node.state_dir=" + folder_of(name) + "; " + place + common_ +
                                         (peers_.empty() ? "pc.bootstrap=yes; " : "") + more));
     if (!parsed) return parsed.error();
-    auto started = service::start(*parsed, *made.state, words_.hooks(name));
+    auto started = service::start(*parsed, *made.state, hooks_of_(name));
     if (!started) return started.error();
     made.handle = std::move(*started);
     if (!place.empty()) return {};
-    if (auto caught_up = at(name).read([] {}); !caught_up) return caught_up;
+    if (auto caught_up = at(name).read([] {}, patience); !caught_up) return caught_up;
     for (const auto& one : at(name).current_view().value_or(view{}).members)
       if (one.name == name) addresses_[name] = one.address;
     peers_ += (peers_.empty() ? "" : ",") + addresses_.at(name);
@@ -132,6 +134,7 @@ class Services : public GroupTest {
 
   const temp_dir folder_;
   std::string common_ = "gcache.size=8M; gcache.mem_size=1M; ";
+  std::function<host(const std::string&)> hooks_of_ = [this](const auto& name) { return words_.hooks(name); };
   std::map<std::string, member> members_;
   std::map<std::string, std::string> addresses_;
 };

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 
 #include "machine/sessions.hpp"
 #include "support/certificates.hpp"
@@ -79,6 +80,30 @@ TEST_F(snapshot_files, a_failed_write_counts_although_the_program_hides_it) {
   EXPECT_THROW(snapshot_file(path, snapshot_file::use::draft).write({}, {}, hides), std::runtime_error);
   EXPECT_EQ(content(), stored);
   EXPECT_FALSE(std::filesystem::exists(path + ".new"));
+}
+
+TEST_F(snapshot_files, a_stream_that_has_dropped_something_is_an_error_that_names_the_cause) {
+  const auto write = [&](const std::function<void(std::ostream&)>& state) {
+    return [&, state] { snapshot_file(path, snapshot_file::use::draft).write({}, {}, state); };
+  };
+  const auto says = [](const char* part) {
+    return testing::ThrowsMessage<std::runtime_error>(testing::HasSubstr(part));
+  };
+  EXPECT_THAT(write([](std::ostream& to) { to << std::istringstream().rdbuf() << "dropped"; }),
+              says("`<< rdbuf()` of something empty"));
+  EXPECT_THAT(write([](std::ostream& to) { to.seekp(0) << "dropped"; }), says("a part may be missing"));
+  const auto on_a_full_disk = [](std::ostream& to) {
+    const test::full_disk full(1000);
+    to << std::istringstream(std::string(1 << 20, 'x')).rdbuf();
+  };
+  EXPECT_THAT(write(on_a_full_disk), says("a write has failed"));
+}
+
+TEST_F(snapshot_files, an_empty_state_can_be_read_into_a_buffer) {
+  snapshot_file file(path, snapshot_file::use::draft);
+  file.write({}, {}, [](std::ostream&) {});
+  std::stringbuf all;
+  EXPECT_NO_THROW(file.read_state(file.read_head(), [&](std::istream& from) { from >> &all; }));
 }
 
 TEST_F(snapshot_files, a_state_that_the_program_cannot_parse_is_an_error) {
