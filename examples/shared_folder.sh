@@ -32,7 +32,7 @@ start() {  # NUMBER [MORE OPTIONS]: standard input is what it adds
   pid_of[$name]=$!
 }
 joined() { grep -q '^joined' "$work/$1.log"; }
-has_all() { diff -r -q -x .position "$source" "$work/$1" >/dev/null 2>&1; }
+has_all() { [ -e "$work/$1/$last" ] && diff -r -q -x .position "$source" "$work/$1" >/dev/null 2>&1; }
 all_vote() {
   local name
   for name in zero one two; do [[ $(grep '^view' "$work/$name.log" | tail -n 1) == *[0-9]", 3 votes" ]] || return 1; done
@@ -43,6 +43,7 @@ head -c 16000000 /dev/urandom >"$work/source/large"
 head -c 2000000 /dev/urandom | split --bytes 100000 - "$work/source/part-"  # more than the nodes keep in memory
 source=$work/source
 cd "$source"  # where the names are read
+last=$(find . -type f | tail -n 1)
 mkfifo "$work/names"
 exec 4<>"$work/names"
 start 0 pc.bootstrap=yes <"$work/names"
