@@ -57,6 +57,7 @@ void core::use_timing() {
       std::max<base::duration>(std::chrono::seconds(10), now.inactive_timeout + std::chrono::seconds(5)));
   spool_.use(now.policy);
   strand_.replica->tune(strand_.now, now);
+  fences_.publish_lease();  // it may have ended, and whoever has changed an option relies on that at once
 }
 
 // Mesh, links and lists go by what is in force and what is prepared.

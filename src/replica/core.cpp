@@ -40,7 +40,8 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       relaying_(my_, out_, my_.peers, outbox_),
       grants_(my_, out_, my_.holders, heartbeats_, pledges_),
       read_lease_(my_, out_, flow_, lag_),
-      fences_(my_, out_, heartbeats_, pledges_, read_lease_),
+      confirmation_(my_, heartbeats_, storing_),
+      fences_(my_, out_, heartbeats_, pledges_, read_lease_, confirmation_),
       election_(my_, out_, recorder_, pledges_, seed),
       matching_(my_, out_, log_),
       followers_(my_, out_),
@@ -256,6 +257,7 @@ void core::flush() {
   fences_.ask_leader();
   heartbeats_.beat_what_is_due();
   fences_.answer_rounds();
+  fences_.answer_confirmed();
   placement_.ask_heir();
   carry_out(leaving_.consider());
   placement_.ask_heir_to_leave();

@@ -19,6 +19,7 @@
 #include "replica/durable/keeper_changes.hpp"
 #include "replica/durable/refounding.hpp"
 #include "replica/durable/storing.hpp"
+#include "replica/leadership/confirmation.hpp"
 #include "replica/leadership/election.hpp"
 #include "replica/leadership/fences.hpp"
 #include "replica/leadership/followers.hpp"
@@ -213,6 +214,7 @@ class core {
   relaying relaying_;
   grants grants_;
   read_lease read_lease_;
+  confirmation confirmation_;
   fences fences_;
 
   // Epochs and the log.

@@ -113,6 +113,7 @@ struct beat {
   member_delays delays{};
   std::uint64_t takes_bytes = 0;  ///< the sender refuses larger payloads; 0 = it takes all
   std::uint32_t pledge_us = 0;    ///< how long `asks_pledge` shall last, if that is longer than usual
+  std::uint64_t asks_echo = 0;    ///< the sender waits for the echo of its first beat from this number on
 
   bool operator==(const beat&) const = default;
 };

@@ -40,8 +40,8 @@ enum class flow_policy : std::uint8_t {
 
 inline constexpr std::array<std::string_view, 3> flow_policy_names{"throttle", "demote", "evict"};
 
-/// Whether a member asks for a read lease (leases.md).
-enum class lease_policy : std::uint8_t { off, automatic, on };
+/// Whether a member asks for a read lease (leases.md). With `never` it relies on no lease of a leader either.
+enum class lease_policy : std::uint8_t { off, automatic, on, never };
 
 struct settings {
   base::duration keepalive_period = std::chrono::milliseconds(100);

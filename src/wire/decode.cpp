@@ -162,7 +162,8 @@ replica::beat take(taker& with, const Beat& from) {
            from.is_resting()},
           from.has_delays() ? take(with, from.delays()) : replica::member_delays{.takes_no_clients = true},
           from.takes_bytes(),
-          from.pledge_us()};
+          from.pledge_us(),
+          from.asks_echo()};
 }
 
 replica::fetch take(taker&, const Fetch& from) {

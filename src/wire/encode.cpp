@@ -122,6 +122,7 @@ void put(Frame& frame, const replica::beat& what) {
   into.set_is_resting(what.subscribes.is_resting);
   put(into.mutable_delays(), what.delays);
   into.set_takes_bytes(what.takes_bytes);
+  into.set_asks_echo(what.asks_echo);
 }
 
 void put(Frame& frame, const replica::fetch& what) {

@@ -72,6 +72,26 @@ TEST_F(GroupLeases, FollowTheOptionWhileTheNodeRuns) {
   EXPECT_TRUE(has_holders(0));
 }
 
+TEST_F(GroupLeases, AreNotReliedOnWithNever) {
+  form_three("gcs.read_lease=never; pc.durable=yes");
+  ASSERT_TRUE(has_keepers(3));
+  write_and_read(100);
+  for (const char* name : {"db1", "db2", "db3"})
+    EXPECT_EQ(metric(name, "hauberk_fences_at_once_total"), 0U) << name;
+}
+
+TEST_F(GroupLeases, EndAsSoonAsNeverIsSet) {
+  form_three("gcs.read_lease=yes");
+  for (const char* name : {"db2", "db1"}) {
+    ASSERT_TRUE(reads_at_once(name));
+    const std::uint64_t before = metric(name, "hauberk_fences_at_once_total");
+    ASSERT_TRUE(at(name)->set_option("gcs.read_lease", "never"));
+    EXPECT_TRUE(at(name)->fence(patience));
+    EXPECT_EQ(metric(name, "hauberk_fences_at_once_total"), before) << name;
+  }
+  EXPECT_TRUE(has_holders(1) && reads_at_once("db3"));
+}
+
 TEST_F(GroupLeases, EndBeforeTheOthersCommitWithoutTheHolder) {
   form_three("gcs.read_lease=yes");
   ASSERT_TRUE(has_holders(2) && reads_at_once("db3"));

@@ -335,6 +335,12 @@
   M(read_lease_no_abstaining, "a leader that has stepped down elects while its grants run")                 \
   M(read_lease_late_grant, "a grant revives a lease that was given back")                                   \
   M(read_lease_older_member, "grants leases in a group with an older member")                               \
+  M(read_lease_never_leased, "answers from its lease although it trusts no clock")                          \
+  M(read_lease_never_unconfirmed, "trusts no clock, but the answer of its leader")                          \
+  M(read_lease_never_old_echo, "an echo from before the question confirms a fence")                         \
+  M(read_lease_never_any_epoch, "an echo from a later epoch confirms a fence")                              \
+  M(read_lease_never_any_view, "an echo from a later view confirms a fence")                                \
+  M(read_lease_never_no_keepers, "confirms a fence without the keepers")                                    \
   M(read_lease_slow_stays, "renews the lease of a holder that stalls the commits")                          \
   /* segments */                                                                                            \
   M(segment_sent_to_all, "a sender also serves members that have a forwarder")                              \

@@ -21,6 +21,9 @@ add_test(NAME simulator.segments COMMAND sh -c
   "exec $<TARGET_FILE:hauberk_sim> --segments --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
 add_test(NAME simulator.leases COMMAND sh -c
   "$<TARGET_FILE:hauberk_sim> --leases --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300} && exec $<TARGET_FILE:hauberk_sim> --leases --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-300}")
+add_test(NAME simulator.still_clocks COMMAND sh -c
+  "$<TARGET_FILE:hauberk_sim> --leases --still-clocks --from 1 --seeds \${HAUBERK_SIM_SEEDS:-100} && exec $<TARGET_FILE:hauberk_sim> --leases --still-clocks --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-100}")
+set_tests_properties(simulator.still_clocks PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 set_tests_properties(simulator.durable simulator.segments simulator.leases PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 # Seeds that once failed, and that no other test stands for.
 foreach(run 1830005591 1830204562 "1830399590;--segments")

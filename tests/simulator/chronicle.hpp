@@ -78,6 +78,7 @@ struct entry {
 
 struct chronicle {
   time_point now;
+  bool has_clock_stood_still = false;    ///< at some machine: no promise holds that rests on a lease
   uuid history;                          ///< the newest of the chain
   std::set<uuid> histories;              ///< all of them
   std::vector<entry> log;                ///< of the newest history: position p is at p - 1

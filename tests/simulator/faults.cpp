@@ -226,7 +226,7 @@ void faults::freeze() {
   const duration most = drawn_.settings.suspect_timeout * 4;
   const duration span = 20ms + chance_.below(most);
   if (span > drawn_.settings.suspect_timeout) group_.reached().reach(state::frozen_past_suspicion);
-  group_.at(victim).pause();
+  drawn_.has_still_clocks ? group_.at(victim).pause_with_clock() : group_.at(victim).pause();
   group_.set_ailing(victim, true);
   later(span, [this, victim] {
     group_.at(victim).resume();
@@ -440,7 +440,8 @@ void faults::tune() {
   const std::uint32_t chunk_bytes = 512U << chance_.below(12);
   if (!home.is_running() || home.is_paused()) return;
   group_.reached().reach(state::retuned);
-  home.tune(chunk_bytes);
+  if (!drawn_.has_still_clocks) return home.tune(chunk_bytes);
+  home.tune(chance_.percent(60) ? replica::lease_policy::never : replica::lease_policy::on);
 }
 
 void faults::storm() {

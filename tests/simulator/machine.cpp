@@ -25,25 +25,11 @@ machine::machine(surroundings& around, machine_index index, std::int64_t drift_p
     : around_(around),
       index_(index),
       name_("n" + std::to_string(index + 1)),
-      drift_ppm_(drift_ppm),
+      clock_(around.time, uptime * (index + 1), drift_ppm),
       chance_(0),
       voice_(around.time.stream(part::hostile, index)),
       protection_(around.time, index),
       archive_(archive_bytes.at(around.time.stream(part::archive, index).below(archive_bytes.size()))) {}
-
-time_point machine::local() const {
-  const std::int64_t passed = around_.time.now().time_since_epoch().count();
-  const std::int64_t drifted = passed / 1000000 * drift_ppm_ + passed % 1000000 * drift_ppm_ / 1000000;
-  return time_point(uptime * (index_ + 1) + duration(passed + drifted));
-}
-
-time_point machine::from_local(time_point when) const {
-  const std::int64_t passed = (when - time_point(uptime * (index_ + 1))).count();
-  if (passed <= 0) return time_point{};
-  if (drift_ppm_ == 0) return time_point(duration(passed));
-  const std::int64_t rate = 1000000 + drift_ppm_;
-  return time_point(duration(passed / rate * 1000000 + passed % rate * 1000000 / rate + 2));  // not too early
-}
 
 void machine::start(const start_mode& how) {
   ++generation_;
@@ -132,6 +118,11 @@ void machine::tune(std::uint32_t chunk_bytes) {
   finish_step(local());
 }
 
+void machine::tune(replica::lease_policy read_lease) {
+  read_lease_ = read_lease;
+  tune(chunk_bytes_);
+}
+
 recovered_position machine::state() const {
   if (!is_running()) return durable_;
   const witness& who = *process_->who;
@@ -162,6 +153,7 @@ void machine::end_process(bool is_silent) {
   around_.record.handle_crash(who, process_->core.current());
   ++generation_;
   process_.reset();
+  clock_.run();
   around_.mesh.set_power(index_, !is_silent);
   around_.wires.handle_gone(index_, is_silent);
   around_.mesh.handle_gone(index_);
@@ -181,8 +173,17 @@ void machine::pause() {
   process_->is_paused = process_->who->is_paused = true;
 }
 
+void machine::pause_with_clock() {
+  if (!process_) return;
+  pause();
+  around_.time.say(name_, "its clock stands still");
+  clock_.stop();
+  around_.record.handle_clock_stopped();
+}
+
 void machine::resume() {
   if (!process_ || !process_->is_paused) return;
+  clock_.run();
   around_.time.say(name_, "thaws");
   process_->is_paused = false;  // what it believes shows only after its first step
   soon();
@@ -244,7 +245,8 @@ std::optional<errc> machine::force(bool only_half) {
 
 void machine::fence() {
   const std::uint64_t id = ++process_->fence_id;
-  around_.record.handle_fence_asked(*process_->who, id);
+  around_.record.handle_fence_asked(*process_->who, id,
+                                    settings().read_lease != replica::lease_policy::never);
   const time_point now = local();
   const replica::fence_lease lease = process_->core.lease_on_fences();
   if (now < lease.until && lease.at != 0) {  // as the engine does it, on the caller's thread
@@ -559,7 +561,7 @@ void machine::set_timer(time_point now) {
   if (next > now) process_->haste = 0;
   if (std::exchange(process_->looked_at, now) != now && next <= now) ++process_->haste;
   if (process_->haste > haste_max) throw violation("bounds", name_ + " wakes without end");
-  const time_point when = next > now ? from_local(next) : around_.time.now() + 10us;
+  const time_point when = next > now ? clock_.when_it_shows(next) : around_.time.now() + 10us;
   if (process_->wake > around_.time.now() && process_->wake <= when) return;  // that one looks again
   process_->wake = when;
   around_.time.at(when, [this, generation = generation_] {

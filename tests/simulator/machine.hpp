@@ -14,6 +14,7 @@
 #include "simulator/archive.hpp"
 #include "simulator/dialer.hpp"
 #include "simulator/hostile.hpp"
+#include "simulator/machine_clock.hpp"
 #include "simulator/network.hpp"
 #include "simulator/profile.hpp"
 #include "simulator/protection.hpp"
@@ -137,6 +138,8 @@ class machine {
   /// The next write of its state file takes so long.
   void stall_disk(duration span) { stalled_for_ = span; }
   void pause();
+  /// As a hypervisor does it: its clock stands still, too.
+  void pause_with_clock();
   void resume();
   /// How many events the application takes at most every `period`; 0 = as many as there are. So many
   /// more as `spool_room` says leave the replica all the same, and wait in a spool.
@@ -160,6 +163,8 @@ class machine {
   void ask(const replica::change& what);
   /// The operator has it cut large payloads into other pieces.
   void tune(std::uint32_t chunk_bytes);
+  /// The operator changes its `gcs.read_lease`.
+  void tune(replica::lease_policy read_lease);
   /// The operator gives this machine a policy that it has missed.
   void configure(const replica::group_policy& policy);
 
@@ -179,8 +184,7 @@ class machine {
   };
 
   [[nodiscard]] replica::settings settings() const;
-  [[nodiscard]] time_point local() const;
-  [[nodiscard]] time_point from_local(time_point when) const;
+  [[nodiscard]] time_point local() const { return clock_.now(); }
   void soon();
   void step();
   void hand_in(const input& what, time_point now);
@@ -233,7 +237,7 @@ class machine {
   surroundings& around_;
   machine_index index_;
   std::string name_;
-  std::int64_t drift_ppm_;
+  machine_clock clock_;
   base::random chance_;  // of the process that runs
   hostile_voice voice_;
   protection protection_;

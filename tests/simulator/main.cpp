@@ -34,6 +34,7 @@ struct command {
   std::uint64_t from = 1, seeds = 1, seconds = 60, jobs = 1;
   bool is_single = false, is_traced = false, is_minimised = false, is_left_large = false, is_list = false;
   bool is_wired = false, is_durable = false, is_long = false, has_segments = false, has_leases = false;
+  bool has_still_clocks = false;
   selection chosen;
 };
 
@@ -48,16 +49,17 @@ bool read_number(const char* word, std::uint64_t& to) {
 
 /// True when `word` is one of the options that stand alone.
 bool set_flag(const std::string& word, command& made) {
-  bool* flag = word == "--trace"         ? &made.is_traced
-               : word == "--minimise"    ? &made.is_minimised
-               : word == "--no-minimise" ? &made.is_left_large
-               : word == "--mutants"     ? &made.is_list
-               : word == "--wire"        ? &made.is_wired
-               : word == "--durable"     ? &made.is_durable
-               : word == "--segments"    ? &made.has_segments
-               : word == "--leases"      ? &made.has_leases
-               : word == "--long"        ? &made.is_long
-                                         : nullptr;
+  bool* flag = word == "--trace"          ? &made.is_traced
+               : word == "--minimise"     ? &made.is_minimised
+               : word == "--no-minimise"  ? &made.is_left_large
+               : word == "--mutants"      ? &made.is_list
+               : word == "--wire"         ? &made.is_wired
+               : word == "--durable"      ? &made.is_durable
+               : word == "--segments"     ? &made.has_segments
+               : word == "--leases"       ? &made.has_leases
+               : word == "--still-clocks" ? &made.has_still_clocks
+               : word == "--long"         ? &made.is_long
+                                          : nullptr;
   if (flag != nullptr) *flag = true;
   return flag != nullptr;
 }
@@ -88,6 +90,7 @@ std::optional<command> parse(int count, char** words) {
     if (target == nullptr || !read_number(words[i], *target)) return std::nullopt;
     made.is_single = made.is_single || word == "--seed";
   }
+  if (made.has_still_clocks && !made.has_leases) return std::nullopt;
   if (made.seconds == 0 || made.jobs == 0 || made.jobs > 256) return std::nullopt;
   if (made.chosen.machines > machines_max || (made.is_minimised && !made.is_single)) return std::nullopt;
   return made;
@@ -100,7 +103,7 @@ std::string same_options;  // that every replay needs, too
 std::string switches_of(const command& how) {
   return std::string(how.is_wired ? " --wire" : "") + (how.is_durable ? " --durable" : "") +
          (how.has_segments ? " --segments" : "") + (how.has_leases ? " --leases" : "") +
-         (how.is_long ? " --long" : "");
+         (how.has_still_clocks ? " --still-clocks" : "") + (how.is_long ? " --long" : "");
 }
 
 void handle_abort(int signal) {
@@ -170,6 +173,7 @@ run_options options_of(const command& how) {
   options.is_durable = how.is_durable;
   options.has_segments = how.has_segments;
   options.has_leases = how.has_leases;
+  options.has_still_clocks = how.has_still_clocks;
   options.is_long = how.is_long;
   return options;
 }
@@ -226,6 +230,7 @@ int main(int count, char** words) {
         "       with --durable the group has pc.durable=yes, and any number of its machines may die\n"
         "       with --segments its machines are in two or three segments\n"
         "       with --leases its members read much, and ask for read leases\n"
+        "       with --leases --still-clocks a pause stops the clock, and most have gcs.read_lease=never\n"
         "       with --long none of these runs is dense and short\n");
     return 2;
   }

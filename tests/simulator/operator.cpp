@@ -107,6 +107,7 @@ void operator_in_charge::choose_lease(start_mode& how, base::random chance) cons
   constexpr std::uint32_t with_leases = replica::lease_request::protocol;
   how.protocol_max = drawn_.is_upgrading && chance.percent(15) ? with_leases - 1 : with_leases;
   how.read_lease = static_cast<replica::lease_policy>(std::min<std::uint64_t>(chance.below(5), 2));
+  if (drawn_.has_still_clocks && chance.percent(60)) how.read_lease = replica::lease_policy::never;
 }
 
 void operator_in_charge::start(machine_index which) {

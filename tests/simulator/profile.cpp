@@ -290,6 +290,7 @@ std::string describe(const profile& drawn) {
   if (!drawn.segments.empty()) text += ", segments";
   for (const auto& one : drawn.segments) text += one ? " " + std::to_string(*one) : " -";
   if (drawn.has_leases) text += ", read leases";
+  if (drawn.has_still_clocks) text += ", still clocks";
   if (drawn.is_dense) text += ", dense";
   if (drawn.is_upgrading) text += ", upgrading";
   if (drawn.arbitrator) text += ", arbitrator n" + std::to_string(*drawn.arbitrator + 1);

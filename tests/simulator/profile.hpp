@@ -68,6 +68,7 @@ struct profile {
   std::optional<std::size_t> arbitrator;
   std::optional<std::size_t> bad_disk;  ///< blackouts damage its history file
   bool has_leases = false;              ///< members read much, and most of them ask for a read lease
+  bool has_still_clocks = false;        ///< with that: pauses stop the clock, and most members trust none
   segment_list segments;                ///< empty = all are in one
   bool with_codec = true;    ///< of one frame in sixteen; all of them take a fifth more time: `--wire`
   bool is_hostile = false;   ///< one machine lies: then only crashes and bounds are judged

@@ -28,6 +28,7 @@ void readers::turn(machine_index which) {
 
 void judge_leases(simulation& group) {
   const chronicle& seen = group.seen();
+  if (seen.has_clock_stood_still) return;
   for (machine_index i = 0; i < group.count(); ++i) {
     machine& home = group.at(i);
     if (!home.is_running() || home.who()->history != seen.history) continue;

@@ -70,7 +70,9 @@ void recorder::handle_asked(witness& who, std::uint64_t id, const replica::chang
     chronicle_.proposals.emplace(policy->text, policy->base);
 }
 
-void recorder::handle_fence_asked(witness& who, std::uint64_t id) { who.fences[id] = chronicle_.newest(); }
+void recorder::handle_fence_asked(witness& who, std::uint64_t id, bool trusts_clocks) {
+  who.fences[id] = trusts_clocks && chronicle_.has_clock_stood_still ? 0 : chronicle_.newest();
+}
 
 void recorder::handle_link(witness& who, const uuid& other, bool is_up) {
   chronicle_.now = time_.now();

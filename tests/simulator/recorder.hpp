@@ -31,7 +31,8 @@ class recorder {
   void handle_views(const witness& who, const replica::replica& core, const replica::status& now);
   void handle_accepted(witness& who, std::uint64_t first_ticket, const std::vector<base::buffer>& payloads);
   void handle_asked(witness& who, std::uint64_t id, const replica::change& what);
-  void handle_fence_asked(witness& who, std::uint64_t id);
+  void handle_fence_asked(witness& who, std::uint64_t id, bool trusts_clocks);
+  void handle_clock_stopped() { chronicle_.has_clock_stood_still = true; }
   void handle_event(witness& who, const replica::event& what);
   /// It has a working link made with this policy to every other member, and says so.
   void handle_proved(const witness& who, const std::string& policy) {

@@ -17,7 +17,7 @@ struct run_options {
   selection chosen;
   bool is_wired = false;    ///< every frame goes through the codec, not some
   bool is_durable = false;  ///< see `make_durable`
-  bool has_segments = false, has_leases = false;
+  bool has_segments = false, has_leases = false, has_still_clocks = false;
   bool is_long = false;  ///< no durable run is dense; else most are
 };
 

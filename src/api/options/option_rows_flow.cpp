@@ -50,8 +50,10 @@ verdict set_read_lease(draft& to, const std::string& text) {
     to.replication.read_lease = *is_on ? replica::lease_policy::on : replica::lease_policy::off;
     return good();
   }
-  if (grammar::lower(text) != "auto") return not_allowed();
-  to.replication.read_lease = replica::lease_policy::automatic;
+  const std::string small = grammar::lower(text);
+  if (small != "auto" && small != "never") return not_allowed();
+  to.replication.read_lease =
+      small == "auto" ? replica::lease_policy::automatic : replica::lease_policy::never;
   return good();
 }
 
@@ -236,13 +238,15 @@ section flow_options() {
       {.key = "gcs.read_lease",
        .type = option_type::text,
        .fallback = "no",
-       .allowed = "yes, no or auto",
+       .allowed = "yes, no, auto or never",
        .change = change_kind::node,
        .apply = set_read_lease,
-       .meaning = "whether this node answers fences by itself, and commits wait for it; auto: if that pays",
+       .meaning = "whether this node answers fences by itself, and commits wait for it; auto: if that pays; "
+                  "never: its fences rely on no clock",
        .manual =
            "Whether this node asks for a [read lease](../membership.md#read-leases). With `auto` it does "
-           "so while that saves more time than it costs."},
+           "so while that saves more time than it costs. With `never` its fences rely on no clock, even "
+           "while it leads."},
       {.key = "gcs.max_packet_size",
        .type = option_type::integer,
        .fallback = "1M",

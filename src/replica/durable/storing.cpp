@@ -186,6 +186,14 @@ time_point storing::lease() const {
   return std::min(backed, with_data.value_or(base::never));
 }
 
+// A keeper promises only after its seat has ended (DURABLE 8).
+bool storing::have_echoed(const keeper_set& keepers, std::uint64_t beat) const {
+  return keepers.agreed([&](const keeper& one) {
+    const peer* p = find(one);
+    return is_mine(one) || (p != nullptr && p->echo >= beat);
+  });
+}
+
 view_ptr storing::view_for_file() const {
   const view_ptr& now = my_.views.committed;
   if (!now || file_.id.is_nil()) return now;

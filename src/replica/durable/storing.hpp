@@ -44,6 +44,8 @@ class storing {
   [[nodiscard]] position_t counted() const;
   /// Until when no quorum of keepers can have promised a later era.
   [[nodiscard]] time_point lease() const;
+  /// A quorum of these keepers had promised no later era when this member sent the beat with that number.
+  [[nodiscard]] bool have_echoed(const keeper_set& keepers, std::uint64_t beat) const;
   /// See `replica::view_for_file`.
   [[nodiscard]] view_ptr view_for_file() const;
   /// What that member's file has for this group; its id is nil if it does not count.

@@ -1,6 +1,7 @@
 // The leader answers with all that anybody may have had when the question came, never with what was committed
 // then. It waits until that position is committed, and until a quorum has echoed, in the leader's epoch, a
-// beat that was sent after the question. With a lease it need not wait for the echoes.
+// beat that was sent after the question. With a lease it need not wait for the echoes. A member that trusts
+// no clock cannot tell whether it did, and so has each answer confirmed (LEASE 6).
 #include "replica/leadership/fences.hpp"
 
 #include <algorithm>
@@ -17,11 +18,39 @@ void fences::handle(const peer& from, const fence_request& m) {
 
 void fences::handle(const peer& from, const fence_answer& m) {
   if (m.epoch != my_.epoch() || from.process != my_.leader()) return;
-  if (open_.erase(m.id) != 0) out_.tell(fence_event{m.id, m.position});
+  take_answer({m.id, m.position});
+}
+
+void fences::ask(std::uint64_t id) {
+  open_[id] = {.round = trusts_clocks() ? 0 : confirmation_.begin_round()};
+  due_ = time_point{};
+}
+
+void fences::take_answer(const fence_event& answer) {
+  const auto asked = open_.extract(answer.id);
+  if (!asked) return;
+  if (asked.mapped().round == 0) return out_.tell(answer);
+  unconfirmed_.push_back({answer, asked.mapped().round});
+}
+
+void fences::answer_confirmed() {
+  while (!unconfirmed_.empty() && confirmation_.is_confirmed(unconfirmed_.front().round)) {
+    out_.tell(unconfirmed_.front().answer);
+    unconfirmed_.pop_front();
+  }
+}
+
+// Echoes from the next epoch say nothing about an answer from this one.
+void fences::forget_epoch() {
+  rounds_.clear();
+  for (const unconfirmed& one : std::exchange(unconfirmed_, {})) {
+    open_[one.answer.id] = {.round = one.round};
+    due_ = time_point{};
+  }
 }
 
 void fences::ask_again() {
-  for (auto& [id, asked_at] : open_) asked_at = due_ = time_point{};
+  for (auto& [id, one] : open_) one.asked_at = due_ = time_point{};
 }
 
 void fences::ask_leader() {
@@ -31,13 +60,14 @@ void fences::ask_leader() {
   const bool is_leased = my_.now < read_lease_.until();
   if (!my_.is_leader() && !is_led && !is_leased) return;
   due_ = base::never;
-  for (auto& [id, asked_at] : open_) {
+  for (auto& [id, one] : open_) {
+    time_point& asked_at = one.asked_at;
     const bool is_late = asked_at == time_point{} || my_.now >= asked_at + my_.settings.ask_again_after();
     if (is_late) {
       asked_at = my_.now;
       if (my_.is_leader())
         open_round(my_.self.process, id);
-      else if (is_leased)
+      else if (is_leased && one.round == 0)
         rounds_.push_back({my_.self.process, id, read_lease_.position(), 0, true});
       else
         out_.send_to(my_.leader(), fence_request{id});
@@ -47,6 +77,7 @@ void fences::ask_leader() {
 }
 
 fence_lease fences::lease() const {
+  if (!trusts_clocks()) return {};
   const time_point until = read_lease_.until();
   if (until == time_point{}) return pledges_.lease();
   const position_t at = read_lease_.position();
@@ -83,8 +114,8 @@ void fences::answer_rounds() {
     if (!round.is_sure && echoed < round.beat) return;
     if (round.requester != my_.self.process) {
       out_.send_to(round.requester, fence_answer{round.id, my_.epoch(), round.at});
-    } else if (open_.erase(round.id) != 0) {
-      out_.tell(fence_event{round.id, round.at});
+    } else {
+      take_answer({round.id, round.at});
     }
     rounds_.pop_front();
   }

@@ -32,6 +32,7 @@ heartbeats::news heartbeats::handle(peer& from, const beat& m, bool is_relayed) 
     else if (beats_together() && next_turn_ - my_.now < my_.settings.keepalive_period * 5 / 8)
       next_turn_ = my_.now;
   }
+  if (m.asks_echo > processes_[from].beat_received) processes_[from].awaits_echo = is_echo_awaited_ = true;
   processes_[from].beat_received = m.number;
   from.last_beat_at = my_.now;
   if (may_echo(from)) from.last_counted_beat_at = my_.now;
@@ -50,6 +51,7 @@ void heartbeats::take_echo(peer& from, const beat& m, bool is_relayed) {
   if (m.echo > from.echo && m.echo <= newest_) {
     from.echo = m.echo;
     from.echo_epoch = m.epoch;
+    from.echo_view_number = m.view_number;
   }
   if (const auto sent_at = come_back(processes_[from].beats_out, m.echo)) {
     from.alive_at = std::max(from.alive_at, *sent_at);
@@ -75,6 +77,12 @@ void heartbeats::count_rival_echoes() {
   for (auto& [process, p] : peers_) p.echoed_at = std::max(p.echoed_at, links_[p].rival_view_echo_at);
 }
 
+std::uint64_t heartbeats::ask_for_echoes() {
+  is_due_ = true;
+  asks_echo_ = newest_ + 1;
+  return asks_echo_;
+}
+
 void heartbeats::beat_all() {
   if (my_.is_idle()) return;  // whether it joins or founds is not known yet
   for (auto& [process, p] : peers_) {
@@ -90,6 +98,8 @@ void heartbeats::beat_to(peer& p) {
   // The beat may have come while a view without its sender was in my log. That view is cut, so the beat is
   // echoed now.
   if (m.echo != 0) p.last_counted_beat_at = std::max(p.last_counted_beat_at, p.last_beat_at);
+  processes_[p].awaits_echo = false;
+  m.asks_echo = asks_echo_;
   m.epoch = my_.epoch();
   m.history = my_.spoken_history();
   m.view_number = my_.views.newest ? my_.views.newest->number : 0;
@@ -126,6 +136,10 @@ void heartbeats::beat_what_is_due() {
   if (is_due_) beat_all();
   peer* leader = std::exchange(is_echo_due_, false) ? peers_.edit(my_.leader()) : nullptr;
   if (leader != nullptr && my_.is_reachable(*leader)) beat_to(*leader);
+  if (!std::exchange(is_echo_awaited_, false) || my_.is_idle()) return;
+  for (auto& [process, p] : peers_) {
+    if (processes_[p].awaits_echo && my_.is_reachable(p)) beat_to(p);
+  }
 }
 
 // A follower that beats with its leader waits a little longer for it.

@@ -50,6 +50,8 @@ class heartbeats {
   void beat_to(peer& p);
   /// Beats to all with the next flush, since somebody waits for the echoes.
   void beat_soon() { is_due_ = true; }
+  /// The same, and all are asked to echo at once. Returns a number that no earlier beat has reached.
+  [[nodiscard]] std::uint64_t ask_for_echoes();
   /// Beats to the leader with the next flush, since it waits for my echo.
   void echo_soon() { is_echo_due_ = true; }
   void beat_what_is_due();
@@ -70,6 +72,7 @@ class heartbeats {
     std::uint64_t direct_received = 0;  ///< newest beat that came over our own link
     sent_beats beats_out;               ///< sent and not yet echoed
     time_point relayed_at{};            ///< when I sent the newest beat whose echo came by relay
+    bool awaits_echo = false;           ///< it has asked for one, and has had no beat since
   };
   struct link_beats {
     sent_beats direct_out;            ///< of `beats_out`, sent over our own link
@@ -94,8 +97,10 @@ class heartbeats {
   per_process<process_beats> processes_;
   per_link<link_beats> links_;
   time_point next_turn_ = base::never;
-  bool is_due_ = false, is_echo_due_ = false;
+  bool is_due_ = false, is_echo_due_ = false, is_echo_awaited_ = false;
   std::uint64_t newest_ = 0;
+  std::uint64_t asks_echo_ =
+      0;  ///< in every beat, since of several that wait on a link only the newest is sent
 };
 
 }  // namespace hauberk::replica

@@ -96,10 +96,7 @@ void primacy::renew() {
   lease_until_ = lease_of(*my_.views.newest);
   if (my_.views.newest_at <= my_.progress.commit_known()) return;
   // The newest view is pending: the one before it must agree, too (PROTOCOL 1).
-  view_ptr before = my_.views.committed;
-  const auto& views = my_.log.views();
-  const auto at = views.find(my_.views.newest_at);
-  if (at != views.end() && at != views.begin()) before = std::prev(at)->second;
+  const view_ptr before = my_.decided_view();
   if (before) lease_until_ = std::min(lease_until_, lease_of(*before));
 }
 

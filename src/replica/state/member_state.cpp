@@ -26,6 +26,12 @@ view_ptr member_state::committed_view() const {
   return std::prev(next)->second;
 }
 
+view_ptr member_state::decided_view() const {
+  if (views.newest_at <= progress.commit_known()) return views.newest;
+  const auto at = log.views().find(views.newest_at);
+  return at == log.views().end() || at == log.views().begin() ? views.committed : std::prev(at)->second;
+}
+
 view_ptr member_state::pending_view() const {
   const auto at = log.views().upper_bound(committed());
   return at == log.views().end() || at->first > progress.held() ? nullptr : at->second;

@@ -147,6 +147,8 @@ struct member_state : role_state, log_state {
   [[nodiscard]] static bool is_parting(const view& v, const seat_id& whose);
   /// The newest view up to what is known to be committed, also when that was not acted on yet.
   [[nodiscard]] view_ptr committed_view() const;
+  /// The same, but of all views in the log, held or not: the newest one, or the one before it.
+  [[nodiscard]] view_ptr decided_view() const;
   /// The held view that is not known to be committed; null when there is none.
   [[nodiscard]] view_ptr pending_view() const;
   /// `who` is a quorum of the committed view, and of the pending one if there is one.

@@ -27,10 +27,11 @@ struct known_process {
   std::uint64_t process_serial = 0;     ///< no other peer ever has it
 
   // Written by `heartbeats`.
-  std::uint64_t echo = 0;             ///< newest of my beats that it echoed
-  epoch_t echo_epoch = 0;             ///< its epoch when it did
-  time_point echoed_at{};             ///< when I sent the newest echoed beat
-  time_point last_counted_beat_at{};  ///< when I took a beat from it that I may echo
+  std::uint64_t echo = 0;              ///< newest of my beats that it echoed
+  epoch_t echo_epoch = 0;              ///< its epoch when it did
+  std::uint64_t echo_view_number = 0;  ///< and the newest view in its log
+  time_point echoed_at{};              ///< when I sent the newest echoed beat
+  time_point last_counted_beat_at{};   ///< when I took a beat from it that I may echo
 };
 
 /// The same, with what begins anew with each link.

@@ -1,5 +1,10 @@
-# Read leases at MariaDB servers: who takes one, and what the others notice when a holder fails.
+# Read leases at MariaDB servers: who takes one, and what the others notice when a holder fails, and
+# what a read sees after its machine was paused.
+import concurrent.futures
 import contextlib
+import pathlib
+import struct
+import subprocess
 import threading
 import time
 
@@ -88,3 +93,83 @@ def read_leases(cluster, given):
                 await_lease(third)
         with step("n3 reads no more, and gives its lease up"):
             await_lease(third, False)
+
+
+class Hypervisor:
+    """Pauses a server together with its clock, as for a snapshot of its machine."""
+
+    def __init__(self, cluster):
+        library = cluster.folder / "still_clock.so"
+        source = pathlib.Path(__file__).with_name("still_clock.c")
+        subprocess.run(["cc", "-O1", "-shared", "-fPIC", "-o", library, source], check=True)
+        cluster.give(library)
+        cluster.environment["LD_PRELOAD"] = str(library)
+        self.hidden = dict.fromkeys(cluster.servers, 0)
+        for server in cluster.servers:
+            (server.folder / "paused").write_bytes(struct.pack("q", 0))
+            cluster.give(server.folder / "paused")
+            server.stop()
+            server.restart()
+            cluster.wait_synced()
+
+    @contextlib.contextmanager
+    def pause(self, server):
+        threads = pathlib.Path(f"/proc/{server.process.pid}/task")
+        server.freeze()
+        wait(f"{server.name} has stopped",
+             lambda: all("State:\tT" in one.read_text() for one in threads.glob("*/status")), 10, 0.001)
+        began = time.monotonic_ns()
+        try:
+            yield
+        finally:
+            self.hidden[server] += time.monotonic_ns() - began
+            with open(server.folder / "paused", "r+b") as file:
+                file.write(struct.pack("q", self.hidden[server]))
+            server.thaw()
+
+
+def use_leases(server, how):
+    server.query(f"SET GLOBAL wsrep_provider_options='gcs.read_lease={how}'")
+
+
+def is_stale_after_pause(cluster, hypervisor, at_leader):
+    """Whether a read misses a commit that another server has acknowledged during a pause."""
+    cluster.wait_synced()
+    paused = next(one for one in cluster.servers if (one.status()["hauberk_leader"] == "ON") == at_leader)
+    other = next(one for one in cluster.servers if one is not paused)
+    with paused.connect(timeout=60) as client, concurrent.futures.ThreadPoolExecutor(1) as beside:
+        def read():
+            return int(client.query("SELECT value FROM paused.counter")[0][0])
+        client.query("SET SESSION wsrep_sync_wait=1")
+        before = max(read() for _ in range(200))  # reads keep a lease running
+        with hypervisor.pause(paused):
+            other.query("UPDATE paused.counter SET value = value + 1", timeout=60)
+            seen = beside.submit(read)
+            time.sleep(0.1)  # the read waits in the socket, beside what the group has sent
+        try:
+            return seen.result() == before
+        except SqlError:
+            return False  # a server that has lost its place may refuse
+
+
+@fault("paused-machine", "a server is paused together with its clock: a lease lets a read miss a commit,"
+       " and with gcs.read_lease=never no read does, at a follower or at the leader")
+def paused_machine(cluster, given):
+    with step("the servers have clocks that can stand still"):
+        hypervisor = Hypervisor(cluster)
+        for statement in ("CREATE DATABASE paused", "CREATE TABLE paused.counter (value INT PRIMARY KEY)",
+                          "INSERT INTO paused.counter VALUES (0)"):
+            cluster.servers[0].query(statement)
+    with step("a read under a lease is stale"):
+        for server in cluster.servers:
+            use_leases(server, "yes")
+        wait("a read is stale", lambda: is_stale_after_pause(cluster, hypervisor, False), 120)
+    for server in cluster.servers:
+        use_leases(server, "never")
+    for at_leader, place in ((False, "a follower"), (True, "the leader")):
+        with step(f"no read at {place} is stale with gcs.read_lease=never"):
+            stale = sum(is_stale_after_pause(cluster, hypervisor, at_leader) for _ in range(10))
+            demand(f"no read misses a commit; {stale} of 10 do", stale == 0)
+    with step("all are equal"):
+        cluster.wait_synced()
+        cluster.check_equal()

@@ -19,7 +19,10 @@ class fences final : public oracle {
     if (asked == who.fences.end()) fail(who.name + " gets an answer to a fence that it did not ask for");
     // A re-formed group may go on behind what was delivered before; whose first view nobody has delivered
     // yet.
-    if (told.position < asked->second && who.history == seen_.history) {
+    // After a pause, a member may also have missed that.
+    const bool is_left_behind =
+        seen_.has_clock_stood_still && seen_.forced.empty() && seen_.histories.contains(who.history);
+    if (told.position < asked->second && (who.history == seen_.history || is_left_behind)) {
       fail(who.name + "'s fence is answered with " + std::to_string(told.position) + ", but " +
            std::to_string(asked->second) + " was delivered before it asked");
     }

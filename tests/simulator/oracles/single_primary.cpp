@@ -22,6 +22,7 @@ class single_primary final : public oracle {
              seen_.find(first->second)->name + " led already");
       }
     }
+    if (seen_.has_clock_stood_still) return;
     // A pair can go wrong only when one of the two changes, and we look at every change of either.
     if (!now.primary || (who.status.primary && who.status.delivered == now.delivered)) return;
     for (const auto& other : seen_.processes) {

@@ -222,7 +222,8 @@ class message_maker {
                              {id(), list(base::limits::members_max, [&] { return id(); }), flag()},
                              {small(), small(), flag(), flag()},
                              number(),
-                             small()};
+                             small(),
+                             number()};
       case 4:
         return replica::resume{id(), number(), seat(), number(), number(), number(), flag()};
       case 5:
