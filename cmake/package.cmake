@@ -50,7 +50,7 @@ if(HAUBERK_TOOL)
   install(FILES ${debian}/hauberk-monitor.service DESTINATION lib/systemd/system COMPONENT tool EXCLUDE_FROM_ALL)
 
   hauberk_package(arbitrator hauberk-arbitrator database "arbitrator service for a Hauberk cluster"
-    "An arbitrator votes and stores no data. It lets a cluster of two MariaDB\nservers go on when one fails, as garbd does for Galera.")
+    "An arbitrator votes and has no database. It lets a cluster of two MariaDB\nservers go on when one fails, as garbd does for Galera. In a durable cluster\nit stores the newest transactions, in clear unless you give it a key.")
   set(CPACK_DEBIAN_ARBITRATOR_PACKAGE_ARCHITECTURE all)
   set(CPACK_DEBIAN_ARBITRATOR_PACKAGE_DEPENDS "hauberk (= ${version}), systemd | systemd-sysusers")
   install(FILES ${debian}/hauberk-arbitrator.service DESTINATION lib/systemd/system COMPONENT arbitrator EXCLUDE_FROM_ALL)

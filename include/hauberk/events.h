@@ -41,7 +41,7 @@ typedef struct hauberk_member {
   const char* id;        /**< a uuid, new with each call of hauberk_join */
   const char* address;   /**< host:port that others connect to */
   uint32_t weight;       /**< its votes; 0 while it catches up, and for observers */
-  int32_t is_arbitrator; /**< it has a vote and no data */
+  int32_t is_arbitrator; /**< it has a vote, and delivers no messages */
   const hauberk_certificate* certificate;
   int32_t is_catching_up; /**< it gets its weight later; since HAUBERK_ABI 3 */
   hauberk_bytes card;     /**< what its program says of itself; since HAUBERK_ABI 4 */

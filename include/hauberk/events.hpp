@@ -36,7 +36,7 @@ struct member {
   std::string id;           ///< a uuid, new with each call of `group::join`
   std::string address;      ///< host:port that others connect to
   unsigned weight = 0;      ///< its votes; 0 while it catches up, and for observers
-  bool arbitrator = false;  ///< it has a vote and no data (`pc.arbitrator`)
+  bool arbitrator = false;  ///< it has a vote, and delivers no messages (`pc.arbitrator`)
   /// It still lacks messages that the group has, or is too slow (`gcs.fc_policy=demote`). Once it has caught
   /// up, a later view gives it its weight. False for an observer.
   bool catching_up = false;

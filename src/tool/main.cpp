@@ -99,6 +99,8 @@ void describe(CLI::App& command, arbitrator_request& arbitrator) {
       "unless\n"
       "node.state_dir names another folder. TERM and INT make it leave, and HUP loads the certificates "
       "again.\n"
+      "In a durable group its history file there has the newest transactions. They are in clear unless\n"
+      "gcache.encryption_key_file names a key.\n"
       "Example: hauberk arbitrator --config /etc/default/garb\n");
   command.add_option("--options", arbitrator.options, "options, as 'key=value; key=value'")
       ->type_name("TEXT")
@@ -386,11 +388,11 @@ int run(int argc, char** argv) {
       app.add_subcommand("setup", "make certificates and configuration for a MariaDB cluster");
   describe(*setup_command, setup);
   arbitrator_request arbitrator;
-  auto* arbitrator_command = app.add_subcommand("arbitrator", "run a member that votes and stores no data");
+  auto* arbitrator_command = app.add_subcommand("arbitrator", "run a member that votes and has no database");
   describe(*arbitrator_command, arbitrator);
   doctor_request doctor;
   auto* doctor_command =
-      app.add_subcommand("doctor", "before joining: check options, certificates and peers");
+      app.add_subcommand("doctor", "check options, certificates and peers, and what is in force");
   describe(*doctor_command, doctor);
   rotate_request rotate;
   auto* rotate_command = app.add_subcommand(

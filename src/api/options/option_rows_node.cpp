@@ -336,9 +336,9 @@ section membership_options() {
        .fallback = "no",
        .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.arbitrator; }),
-       .meaning = "this member has a vote and no data",
-       .manual = "Makes this member an [arbitrator](../membership.md#arbitrators), which votes but stores "
-                 "no data."},
+       .meaning = "this member has a vote and no database; in a durable group it stores messages",
+       .manual = "Makes this member an [arbitrator](../membership.md#arbitrators), which votes but delivers "
+                 "no messages. In a durable group it stores them in its history file."},
       {.key = "pc.wait_prim",
        .type = option_type::boolean,
        .fallback = "yes",

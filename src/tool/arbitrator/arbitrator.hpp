@@ -1,4 +1,4 @@
-// `hauberk arbitrator`: a member with a vote and no data, as a service.
+// `hauberk arbitrator`: a member with a vote and no database, as a service.
 #pragma once
 
 #include <string>

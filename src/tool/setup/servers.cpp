@@ -146,6 +146,10 @@ fi
 }
 
 std::string config_for_arbitrator(const server& one, const std::vector<server>& all, bool is_durable) {
+  constexpr const char* durable_lines =
+      R"(# The state folder then has the newest transactions, in clear unless gcache.encryption_key_file names a key.
+pc.durable = yes
+)";
   return fmt::format(
       R"(# The arbitrator {name} of a MariaDB cluster that replicates with Hauberk. Check it with:
 #   hauberk doctor --config /etc/hauberk/arbitrator.cnf
@@ -162,8 +166,8 @@ socket.ssl_identity = name
 group.name = my_wsrep_cluster
 )",
       fmt::arg("name", one.name), fmt::arg("state", arbitrator_folder),
-      fmt::arg("durable", is_durable ? "pc.durable = yes\n" : ""),
-      fmt::arg("folder", of_arbitrator.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("durable", is_durable ? durable_lines : ""), fmt::arg("folder", of_arbitrator.certificates),
+      fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "node.address = " + host_of(one) + "\n"));
 }
 
