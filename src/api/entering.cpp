@@ -75,6 +75,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.common = from.common();
   made.set_common = options::set_common;
   made.entry = {from.sockets.door, from.handshake_timeout};
+  if (from.is_server && !from.arbitrator) made.data_folder = ".";  // MariaDB works in its datadir
   made.follows_timing = made.waits_for_donors = from.is_server;
   if (from.is_server)
     made.broadcast_bytes_max =

@@ -36,6 +36,7 @@
 #include "engine/links/visitors.hpp"
 #include "engine/policy/policy_steps.hpp"
 #include "engine/policy/timing_proposal.hpp"
+#include "engine/ram_disks.hpp"
 #include "engine/reminders.hpp"
 #include "engine/state_file/kept_state.hpp"
 #include "engine/status/disputes.hpp"
@@ -186,6 +187,7 @@ class core final : private net::handler {
   // What follows when options, certificates or the group's policy change (tuning.cpp).
   [[nodiscard]] replica::settings replication() const;
   void use_timing();
+  void warn_of_ram_disks();
   void use_policies();
   void enter_policy();
   void use_certificates(std::uint64_t number);
@@ -239,7 +241,8 @@ class core final : private net::handler {
   self_report report_{settings_, strand_, numbers_, links_, spool_};
   visitors visitors_;
 
-  replica::view_ptr named_;  // whose members the mesh knows by name
+  std::vector<ram_disk_use> untold_ram_disks_;  // they matter once the group is durable
+  replica::view_ptr named_;                     // whose members the mesh knows by name
   std::function<application_progress()> ask_progress_;
   bool is_leaving_ = false;  // the application wants it, and the replica has not heard yet
   bool is_ended_ = false;    // the farewell was delivered

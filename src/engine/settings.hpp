@@ -73,6 +73,7 @@ struct settings : node_options {
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
   std::string history_file;                ///< empty = history is kept in memory alone
+  std::string data_folder;                 ///< of a database; empty = none is known
   bool is_guest = false;                   ///< has links, for streams, and no application
   /// A guest that joins, as `arbitrator`, so that its history file counts meanwhile (DURABLE 13).
   bool stands_in = false;

@@ -77,8 +77,10 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
             history_guests(settings, strand, past_.own),
             history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
             history_transfer(settings, strand, kept_, streams_, sink_of_file())},
-      visitors_(settings, strand, guard, changes_, matrix_, report_,
-                [this](bool is_trial) { return files_.load_for_visitor(is_trial); }) {
+      visitors_(
+          settings, strand, guard, changes_, matrix_, report_,
+          [this](bool is_trial) { return files_.load_for_visitor(is_trial); },
+          [this] { return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching()); }) {
   strand_.post = [this](task one) { tell(std::move(one)); };
 }
 
@@ -106,6 +108,9 @@ result<void> core::start() {
   if (auto loaded = guard_.load(); !loaded) return loaded.error();
   if (auto prepared = prepare_history(settings_); !prepared) return prepared;
   if (auto opened = kept_.open(); !opened) return opened;
+  if (!settings_.is_guest)
+    untold_ram_disks_ =
+        find_ram_disks({settings_.history_file, settings_.state_dir, {settings_.data_folder}});
   if (settings_.meshing.self.is_nil()) settings_.meshing.self = draw_uuid();
   replica::identity identity;
   identity.process = settings_.meshing.self;

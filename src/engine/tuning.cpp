@@ -60,8 +60,17 @@ void core::use_timing() {
   fences_.publish_lease();  // it may have ended, and whoever has changed an option relies on that at once
 }
 
+void core::warn_of_ram_disks() {
+  if (!replica::wants_durability(guard_.current()->policy_text)) return;
+  for (const ram_disk_use& one : std::exchange(untold_ram_disks_, {}))
+    settings_.log(
+        base::level::warning,
+        one.what + ", so a power cut can lose acknowledged commits despite pc.durable=yes: " + one.remedy);
+}
+
 // Mesh, links and lists go by what is in force and what is prepared.
 void core::use_policies() {
+  warn_of_ram_disks();
   use_timing();
   const auto has = guard_.both();
   mesh::policies allowed{has.now->policy_digest};

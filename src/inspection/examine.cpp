@@ -305,7 +305,7 @@ void examination::examine_lists() {
     return add({grade::good,
                 "crl",
                 {},
-                "no socket.ssl_crl: nobody is revoked",
+                "no socket.ssl_crl: this node has only the lists that its peers pass on",
                 "to be ready: hauberk certs revoke makes one"});
   const auto lists = lists_in_force();
   if (!lists || lists->empty())

@@ -29,6 +29,7 @@ std::optional<parsed> address_of(std::string_view text) {
 
 result<allow_list> allow_list::read(const std::vector<std::string>& entries) {
   allow_list made;
+  made.entries_ = entries;
   for (const std::string& entry : entries) {
     const std::size_t slash = entry.find('/');
     const auto address = address_of(std::string_view(entry).substr(0, slash));

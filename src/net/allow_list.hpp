@@ -19,6 +19,8 @@ class allow_list {
   static result<allow_list> read(const std::vector<std::string>& entries);
 
   [[nodiscard]] bool empty() const { return networks_.empty() && names_.empty(); }
+  /// As they were written.
+  [[nodiscard]] const std::vector<std::string>& entries() const { return entries_; }
   /// False when nobody at this address can be allowed, whatever the name. `host` is an address without port.
   [[nodiscard]] bool may_allow(std::string_view host) const;
   /// Whether a peer at this address with these names may have a link.
@@ -32,7 +34,7 @@ class allow_list {
   [[nodiscard]] bool has(std::string_view host) const;
 
   std::vector<network> networks_;
-  std::vector<std::string> names_;
+  std::vector<std::string> names_, entries_;
 };
 
 }  // namespace hauberk::net

@@ -15,7 +15,9 @@ namespace hauberk::wire {
 /// A visitor that sets `asks_links` and has these `options` also gets a `node_report`. An older node ignores
 /// the options, and sends none.
 inline constexpr std::string_view node_report_wanted = "report=yes";
-inline constexpr std::size_t membership_changes_max = 32, latency_buckets_max = 64;
+/// The same, for a report that has `settings`.
+inline constexpr std::string_view settings_wanted = "report=settings";
+inline constexpr std::size_t membership_changes_max = 32, latency_buckets_max = 64, settings_max = 64;
 
 /// The round trip of the link to one peer, as the kernel's TCP measures it.
 struct round_trip {
@@ -57,6 +59,12 @@ struct keeper_report {
   bool operator==(const keeper_report&) const = default;
 };
 
+struct setting {
+  std::string key, value;
+
+  bool operator==(const setting&) const = default;
+};
+
 /// Counters start at 0 with the process.
 struct node_report {
   position_t committed = 0, delivered = 0;
@@ -72,6 +80,7 @@ struct node_report {
   bool is_desynced = false;                ///< see `group::set_desynced`
   bool is_durable = false;
   std::vector<keeper_report> keepers;  ///< while they change, the old and the new ones
+  std::vector<setting> settings{};     ///< see engine/status/security_facts.hpp
 
   bool operator==(const node_report&) const = default;
 };

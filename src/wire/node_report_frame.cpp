@@ -27,7 +27,7 @@ void put(Frame& frame, const node_report& report) {
   HAUBERK_ASSERT(report.commit_buckets.size() <= latency_buckets_max &&
                      report.round_trips.size() <= limits::members_max &&
                      report.changes.size() <= membership_changes_max &&
-                     report.keepers.size() <= keeper_reports_max,
+                     report.keepers.size() <= keeper_reports_max && report.settings.size() <= settings_max,
                  "a node's report is bounded");
   NodeReport& into = *frame.mutable_node_report();
   into.set_committed(report.committed);
@@ -62,32 +62,40 @@ void put(Frame& frame, const node_report& report) {
     put_name(added.mutable_name(), keeper.name);
     added.set_is_present(keeper.is_present);
   }
+  for (const setting& one : report.settings) {
+    Setting& added = *into.add_settings();
+    put_name(added.mutable_key(), one.key);
+    put_text(added.mutable_value(), one.value);
+  }
 }
 
 node_report take(taker& with, const NodeReport& from) {
-  return {
-      from.committed(),
-      from.delivered(),
-      from.delivered_messages(),
-      from.delivered_bytes(),
-      with.list("the number of latency buckets", from.commit_buckets(), latency_buckets_max,
-                [](std::uint64_t count) { return count; }),
-      from.commit_sum_ns(),
-      from.is_throttled(),
-      with.name(from.waits_for()),
-      from.throttled_ns(),
-      std::clamp<std::int64_t>(from.anchors_end(), 0, last_second_of_9999),
-      with.list("the number of round trips", from.round_trips(), limits::members_max,
-                [&](const RoundTrip& trip) {
-                  return round_trip{with.id(trip.process()), trip.least_us(), trip.smoothed_us()};
-                }),
-      with.list("the number of membership changes", from.changes(), membership_changes_max,
-                [&](const MembershipChange& change) { return take_change(with, change); }),
-      from.is_desynced(),
-      from.is_durable(),
-      with.list("the number of keepers", from.keepers(), keeper_reports_max, [&](const KeeperReport& keeper) {
-        return keeper_report{with.name(keeper.name()), keeper.is_present()};
-      })};
+  return {from.committed(),
+          from.delivered(),
+          from.delivered_messages(),
+          from.delivered_bytes(),
+          with.list("the number of latency buckets", from.commit_buckets(), latency_buckets_max,
+                    [](std::uint64_t count) { return count; }),
+          from.commit_sum_ns(),
+          from.is_throttled(),
+          with.name(from.waits_for()),
+          from.throttled_ns(),
+          std::clamp<std::int64_t>(from.anchors_end(), 0, last_second_of_9999),
+          with.list("the number of round trips", from.round_trips(), limits::members_max,
+                    [&](const RoundTrip& trip) {
+                      return round_trip{with.id(trip.process()), trip.least_us(), trip.smoothed_us()};
+                    }),
+          with.list("the number of membership changes", from.changes(), membership_changes_max,
+                    [&](const MembershipChange& change) { return take_change(with, change); }),
+          from.is_desynced(),
+          from.is_durable(),
+          with.list("the number of keepers", from.keepers(), keeper_reports_max,
+                    [&](const KeeperReport& keeper) {
+                      return keeper_report{with.name(keeper.name()), keeper.is_present()};
+                    }),
+          with.list("the number of settings", from.settings(), settings_max, [&](const Setting& one) {
+            return setting{with.name(one.key()), with.reason(one.value())};
+          })};
 }
 
 }  // namespace hauberk::wire

@@ -3,13 +3,13 @@ if(HAUBERK_TOOL)
   find_package(nlohmann_json 3 REQUIRED)
   pkg_check_modules(HAUBERK_HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
   hauberk_test(tool_pieces tool pieces_test.cpp feed_test.cpp options_test.cpp option_file_test.cpp server_file_test.cpp visit_test.cpp
-    status_table_test.cpp garb_file_test.cpp my_cnf_test.cpp segments_test.cpp comparison_test.cpp
+    status_table_test.cpp garb_file_test.cpp my_cnf_test.cpp segments_test.cpp comparison_test.cpp older_node_test.cpp
     ${PROJECT_SOURCE_DIR}/tests/loopback/net/party.cpp)
   target_link_libraries(tool_pieces PRIVATE hauberk_tool_parts)
 
   hauberk_test(tool_processes tool bad_input_test.cpp certs_test.cpp doctor_test.cpp group_test.cpp member_test.cpp
     rotate_test.cpp rotate_load_test.cpp input_test.cpp history_test.cpp standard_files_test.cpp
-    setup_test.cpp arbitrator_test.cpp status_test.cpp own_policy_test.cpp bench_test.cpp process.cpp)
+    setup_test.cpp arbitrator_test.cpp status_test.cpp own_policy_test.cpp in_force_test.cpp ram_disk_test.cpp bench_test.cpp process.cpp)
   target_link_libraries(tool_processes PRIVATE nlohmann_json::nlohmann_json PkgConfig::HAUBERK_HTTPLIB)
   target_compile_definitions(tool_processes PRIVATE HAUBERK_BINARY="$<TARGET_FILE:hauberk_tool>")
   add_dependencies(tool_processes hauberk_tool)

@@ -106,7 +106,8 @@ class ClusterSetup : public testing::Test {
     std::string found;
     for (std::string line; std::getline(said, line);) {
       const auto one = nlohmann::json::parse(line);
-      if (one["event"] != "check" || one["grade"] == "good" || one["check"] == "clock") continue;
+      if (one["event"] != "check" || one["grade"] == "good") continue;
+      if (one["check"] == "clock" || one["check"] == "disk") continue;  // they depend on the machine
       found += one["grade"].get<std::string>() + ":" + one["check"].get<std::string>() + " ";
     }
     return found;

@@ -102,6 +102,11 @@ result<void> certificate_files::watch(bool wanted) {
   return {};
 }
 
+bool certificate_files::is_watching() {
+  const std::lock_guard hold(watch_mutex_);
+  return watch_ != nullptr;
+}
+
 std::unique_ptr<file_watch> certificate_files::make_watch(std::string seen) {
   return std::make_unique<file_watch>(
       guard_.files(), [this] { load_what_changed(); }, std::chrono::seconds(1), settings_.sockets.threads,

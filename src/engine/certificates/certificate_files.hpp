@@ -43,6 +43,8 @@ class certificate_files {
   void set_file(std::string tls::settings::*which, std::string path);
   /// Loads them whenever one changes, or no longer. Errors: refused in a plaintext group.
   result<void> watch(bool wanted);
+  /// It may wait for a load, so it is not for the strand.
+  [[nodiscard]] bool is_watching();
   [[nodiscard]] std::uint64_t loads() const { return loads_; }
   [[nodiscard]] std::uint64_t failures() const { return failures_; }
 

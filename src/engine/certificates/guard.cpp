@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <ctime>
+#include <filesystem>
 #include <utility>
 
 #include "base/options.hpp"
 #include "engine/certificates/watch.hpp"
 #include "engine/policy/policy.hpp"
 #include "link/greeting.hpp"
+#include "tls/files/material.hpp"
 #include "tls/policy.hpp"
 
 namespace hauberk::engine {
@@ -17,6 +19,13 @@ error no_way_back() {
   return {errc::refused,
           "socket.ssl=no is refused: this group is encrypted, and there is no way back to plaintext. For a "
           "plaintext group stop all nodes and begin a new one"};
+}
+
+/// A pipe is left to the reader that needs its content.
+std::string digest_of_crl_file(const std::string& path) {
+  if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown)) return {};
+  const auto text = tls::read_text("socket.ssl_crl", path, {});
+  return text ? tls::sha256_hex(*text) : "";
 }
 
 }  // namespace
@@ -54,6 +63,7 @@ result<protection> guard::make(const common_settings& from) const {
                      " is not allowed: at least three times evs.keepalive_period=" +
                      base::options::text_of(timing.keepalive_period));
   if (from.is_encrypted) {
+    made.crl_digest = digest_of_crl_file(from.security.crl_file);
     auto loaded = tls::context::load(from.security, std::time(nullptr), settings_.log);
     if (!loaded) return loaded.error();
     made.security = std::move(loaded.value());

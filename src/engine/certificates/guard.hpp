@@ -28,7 +28,8 @@ struct protection {
   replica::flow_policy flow = replica::flow_policy::throttle;
   group_timing timing;
   std::string policy_text, policy_digest;
-  std::string files;  ///< their state when they were read (`state_of`)
+  std::string files;       ///< their state when they were read (`state_of`)
+  std::string crl_digest;  ///< of what socket.ssl_crl had then; empty = no such file
 };
 using protection_ptr = std::shared_ptr<const protection>;
 

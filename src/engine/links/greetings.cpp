@@ -69,6 +69,11 @@ link::settings greetings::make() const {
   return made;
 }
 
+entry_rules greetings::entry() const {
+  const std::lock_guard hold(mutex_);
+  return entry_;
+}
+
 void greetings::set_entry(entry_rules rules) {
   {
     const std::lock_guard hold(mutex_);

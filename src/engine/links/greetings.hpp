@@ -29,6 +29,7 @@ class greetings {
   [[nodiscard]] link::settings make() const;
   /// See `engine::set_entry`.
   void set_entry(entry_rules rules);
+  [[nodiscard]] entry_rules entry() const;
 
  private:
   [[nodiscard]] link::face face_of(const protection& by) const;

@@ -44,6 +44,7 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
     return strand_.transport->close(
         id, error(errc::refused, "a hauberk command sends one request, and nothing else"));
   who.has_asked = true;
+  if (wanted->asks_links && wanted->options == wire::settings_wanted) return tell_settings(id);
   if (wanted->asks_links && wanted->options == wire::node_report_wanted)
     strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(report_.make())), 0}});
   if (wanted->asks_links) return tell_matrix(id);
@@ -111,6 +112,16 @@ void visitors::ask_group(net::connection_id id, const changes::maker_t& make) {
   if (strand_.is_out || !strand_.is_primary || !strand_.replica->current_view())
     return answer(id, error(errc::not_primary, settings_.name + " is not in the primary component now"));
   changes_.ask(make, [this, id](const result<std::string>& done) { answer(id, done); });
+}
+
+void visitors::tell_settings(net::connection_id id) {
+  strand_.work_beside(facts_, [this, id](const security_facts& facts) {
+    if (!all_.contains(id)) return;  // it has gone
+    wire::node_report made = report_.make();
+    for (const auto& [key, value] : facts) made.settings.push_back({key, value});
+    strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(std::move(made))), 0}});
+    tell_matrix(id);
+  });
 }
 
 // As this node knows it now. Each member is a frame of its own: all of them would not fit into one.

@@ -12,6 +12,7 @@
 #include "engine/certificates/guard.hpp"
 #include "engine/inbox.hpp"
 #include "engine/status/matrix.hpp"
+#include "engine/status/security_facts.hpp"
 #include "engine/status/self_report.hpp"
 #include "engine/strand.hpp"
 
@@ -21,16 +22,19 @@ class visitors {
  public:
   /// Loads the certificate files again, or tries to, on the worker's thread; the answer is for people.
   using loader = std::function<result<std::string>(bool is_trial)>;
+  /// On that thread, too.
+  using fact_source = std::function<security_facts()>;
 
   visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
-           const self_report& report, loader load)
+           const self_report& report, loader load, fact_source facts)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
         changes_(changes),
         matrix_(matrix),
         report_(report),
-        load_(std::move(load)) {}
+        load_(std::move(load)),
+        facts_(std::move(facts)) {}
 
   void welcome(const link_up& one);
   /// False: this is no visitor's link.
@@ -55,6 +59,7 @@ class visitors {
   bool change_policy_again(net::connection_id id, visitor& who);
   /// Asks the group for what `make` makes of the view in force; the visitor gets the answer.
   void ask_group(net::connection_id id, const changes::maker_t& make);
+  void tell_settings(net::connection_id id);
   void tell_matrix(net::connection_id id);
   void answer(net::connection_id id, const result<std::string>& what);
   void say(net::connection_id id, mesh::visitor_answer&& said);
@@ -66,6 +71,7 @@ class visitors {
   matrix& matrix_;
   const self_report& report_;
   const loader load_;
+  const fact_source facts_;
   std::map<net::connection_id, visitor> all_;
 };
 

@@ -163,8 +163,11 @@ result<void> revoke(const certs_request& where, const revoke_request& what) {
     if (auto noted = note_revoked(one, what.reason, now); !noted) return noted;
   if (auto written = write_lists(folder, what.crl_days, now); !written) return written;
   std::cout
-      << "put it at one node as socket.ssl_crl and let it read it again (socket.ssl_reload=1): the "
-         "others hear of it"
+      << "copy it to one node that it does not revoke, name it in socket.ssl_crl there, and load it:\n"
+         "  at a MariaDB server: SET GLOBAL "
+         "wsrep_provider_options='socket.ssl_crl=FILE;socket.ssl_reload=1'\n"
+         "  at hauberk node or an arbitrator: send HUP\n"
+         "the others hear of it"
       << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
       << "if this is the CA of a monitor's web clients, give it to hauberk monitor as --tls-crl instead\n";
   return {};

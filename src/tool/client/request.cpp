@@ -14,15 +14,6 @@
 namespace hauberk::tool {
 namespace {
 
-/// Where the node of these options listens, seen from its own machine.
-std::string address_of(const config::values& node) {
-  auto where = base::options::parse_address(node.listen.front());
-  const std::uint16_t port = where->port.value_or(usual_port);
-  if (where->host == "::" || where->host.empty()) where->host = "localhost";
-  if (where->host == "0.0.0.0") where->host = "127.0.0.1";
-  return base::options::join_address(where->host, port);
-}
-
 /// What the peer said that is no answer.
 error unexpected(const wire::message& got) {
   if (const auto* refused = std::get_if<mesh::goodbye>(&got))
@@ -50,6 +41,14 @@ result<mesh::hello> greet(const visitor& who, conversation& with) {
 }
 
 }  // namespace
+
+std::string address_of(const config::values& node) {
+  auto where = base::options::parse_address(node.listen.front());
+  const std::uint16_t port = where->port.value_or(usual_port);
+  if (where->host == "::" || where->host.empty()) where->host = "localhost";
+  if (where->host == "0.0.0.0") where->host = "127.0.0.1";
+  return base::options::join_address(where->host, port);
+}
 
 result<asking> asking_with(const config& options, const std::string& peer) {
   const config::values& node = options.inside();
@@ -86,6 +85,8 @@ result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_req
   if (auto done = open.say(wish); !done) return done.error();
   open.set_patience(patience);
   answer made;
+  made.greeting = *hello;
+  made.shown = open.peer();
   made.name = std::move(hello->name);
   made.process = hello->process;
   made.clock = hello->clock;

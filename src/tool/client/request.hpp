@@ -19,6 +19,9 @@ struct asking {
   std::string address;
 };
 
+/// Where the node of these options listens, seen from its own machine.
+[[nodiscard]] std::string address_of(const config::values& node);
+
 /// As the node of these options; `peer` empty: that node itself. Errors: bad_file, bad_certificate.
 [[nodiscard]] result<asking> asking_with(const config& options, const std::string& peer);
 /// The same with the options of a command line: `--config` and each `--options`.
@@ -32,6 +35,8 @@ struct answer {
   uuid process{};                             ///< the same
   std::int64_t clock = 0;                     ///< its time, in seconds since 1970; 0 = not told
   std::optional<wire::node_report> report{};  ///< where it was asked for, and the member's version has it
+  mesh::hello greeting{};
+  std::optional<tls::certificate> shown{};  ///< nothing in a plaintext group
 };
 
 /// Errors: whatever kept it from asking, or from being answered within `patience` of asking.

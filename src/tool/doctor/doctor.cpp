@@ -1,5 +1,5 @@
-// Gathers findings from the options, the node's material (inspection/examine), this machine's clock, and the
-// peers named (visit), prints each as it comes, and sums up.
+// Gathers findings from the options, the node's material (inspection/examine), this machine's clock, the node
+// if it runs (in_force), and the peers named (visit), prints each as it comes, and sums up.
 #include "tool/doctor/doctor.hpp"
 
 #include <sys/timex.h>
@@ -23,7 +23,9 @@
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
+#include "tool/doctor/disks.hpp"
 #include "tool/doctor/distances.hpp"
+#include "tool/doctor/in_force.hpp"
 #include "tool/doctor/own_address.hpp"
 #include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/visit.hpp"
@@ -77,11 +79,24 @@ class report {
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) std::cout << "           " << line << '\n';
   }
+  /// For people: it is neither good nor a fault.
+  void add_remark(const std::string& text) const {
+    if (!json_) std::cout << "         " << text << '\n';
+  }
+  void add_comparison(const comparison_with_node& made) {
+    for (const finding& one : made.all) add(running, one);
+    is_compared_ = made.is_complete;
+    has_differences_ = made.differences > 0;
+  }
   /// What the last line says instead of "this node can join".
   void doubt(std::string verdict) { doubt_ = std::move(verdict); }
   void sum_up() const {
     if (json_) {
-      print({{"event", "summary"}, {"good", counts_[0]}, {"warning", counts_[1]}, {"bad", counts_[2]}});
+      print({{"event", "summary"},
+             {"good", counts_[0]},
+             {"warning", counts_[1]},
+             {"bad", counts_[2]},
+             {"compared", is_compared_}});
       return;
     }
     const std::string verdict = has_obstacle_     ? "as it is, this node cannot join"
@@ -89,7 +104,8 @@ class report {
                                 : counts_[2] == 0 ? "this node can join"
                                                   : "this node can join, but correct what is bad first";
     std::cout << counts_[0] << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ")
-              << counts_[2] << " bad: " << verdict << '\n';
+              << counts_[2] << " bad: " << verdict
+              << (has_differences_ ? "; the running node does not go by all of these settings" : "") << '\n';
   }
   /// The peers that accept this node, and therefore have its policy.
   [[nodiscard]] std::vector<std::string> greeted() const { return greeted_; }
@@ -98,6 +114,7 @@ class report {
   }
 
   static constexpr const char* here = "here";
+  static constexpr const char* running = "running";
 
  private:
   static void print(const json& what) {
@@ -107,6 +124,7 @@ class report {
   bool json_;
   std::array<std::size_t, 3> counts_{};
   bool has_obstacle_ = false, is_bad_here_ = false;
+  bool is_compared_ = false, has_differences_ = false;  // with the running node
   std::string doubt_;
   std::vector<std::string> greeted_;
 };
@@ -217,6 +235,35 @@ bool may_be_renamed(const config& options) {
          (!node.encrypted || node.security.identity == "ca");
 }
 
+engine::durable_places places_of(const config::values& values, const server_findings& server) {
+  engine::durable_places places{"", values.state_dir, server.data_folders};
+  // A server works in its datadir.
+  const std::filesystem::path base = server.data_folders.empty() ? "" : server.data_folders.front();
+  if (!values.history_dir.empty()) places.history_file = base / values.history_dir / values.history_name;
+  return places;
+}
+
+/// A running node may be durable although its options are not, and may have its files elsewhere.
+void examine_durable_files(const engine::durable_places& places, bool is_durable, running_node node,
+                           report& into) {
+  if (!is_durable && !replica::wants_durability(node.greeting.policy_text)) return;
+  const std::vector<finding> by_options = examine_disks(places);
+  for (const finding& one : by_options) into.add(report::here, one);
+  if (!by_options.empty()) return;
+  for (const finding& one :
+       examine_disks({node.facts[engine::fact::history_file], node.facts[engine::fact::state_dir], {}}))
+    into.add(report::running, one);
+}
+
+void examine_running(const config& options, const running_node& node, const server_findings& server,
+                     report& into) {
+  if (node.is == running_node::state::absent)
+    return into.add_remark("not compared with a running node: " + node.why);
+  into.add_comparison(compare_with_node(options, node));
+  if (server.has_allow_list)
+    into.add_remark("not compared: wsrep_allowlist; the server goes by its table mysql.wsrep_allowlist");
+}
+
 /// Whether this process is the one that listens where these options say, seen from this machine.
 std::optional<bool> runs_here(const config& options, const uuid& process) {
   const auto own = asking_with(options, "");
@@ -302,6 +349,9 @@ int run_doctor(const doctor_request& what) {
   examine_history(values, all);
   const server_findings server = examine_server_file(values, what.config_file, by.common.is_durable, all);
   examine_account(values, what.config_file, server, all);
+  const running_node node = ask_running_node(*options, may_be_renamed(*options));
+  examine_durable_files(places_of(values, server), values.is_durable || by.common.is_durable, node, all);
+  examine_running(*options, node, server, all);
   if (!by.problem) {
     const engine::group_timing timing = by.common.timing;
     visitor who = visitor_of(*options, std::move(by), now);

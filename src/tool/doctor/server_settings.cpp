@@ -257,6 +257,12 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
   for (const char* needed : {"wsrep_on", "wsrep_cluster_address", "binlog_format"})
     if (!set.find(needed)) server.missing.emplace_back(needed);
   for (const auto& line : lines) server.files.push_back(line.file);
+  const std::filesystem::path tables = set.as_written("datadir").value_or("/var/lib/mysql");
+  server.data_folders.push_back(tables);
+  for (const char* name :
+       {"innodb_data_home_dir", "innodb_log_group_home_dir", "innodb_undo_directory", "aria_log_dir_path"})
+    if (const auto folder = set.as_written(name)) server.data_folders.push_back(tables / *folder);
+  server.has_allow_list = !set.find("wsrep_allowlist").value_or("").empty();
   return server;
 }
 

@@ -15,6 +15,8 @@ struct server_findings {
   bool bootstraps = false;           ///< at every start
   std::string account;               ///< its `user`; often empty
   std::vector<std::string> files;    ///< its option files and its provider
+  std::vector<std::string> data_folders{};  ///< of its tables and their logs
+  bool has_allow_list = false;              ///< `wsrep_allowlist`
 };
 
 /// The lines of `[sst]` in this file, and in those that it includes.

@@ -201,10 +201,10 @@ void visiting::judge_hello(const mesh::hello& theirs) {
 
 // ---- when TLS failed ----
 
-/// What the peer shows to anybody, and what of it stands in our way.
-void look_closer(const visitor& who, const std::string& address, std::vector<finding>& all) {
+/// Nothing if nobody listens there.
+std::optional<tls::glimpse> glimpse_at(const visitor& who, const std::string& address) {
   auto line = caller::dial(address, who.dial_patience);
-  if (!line) return;
+  if (!line) return std::nullopt;
   line->set_patience(who.patience);
   tls::glimpse look;
   std::array<std::byte, 16 * 1024> piece{};
@@ -213,7 +213,14 @@ void look_closer(const visitor& who, const std::string& address, std::vector<fin
     if (!got) break;
     look.handle_input(std::span(piece).first(*got));
   }
-  const auto chain = look.chain();
+  return look;
+}
+
+/// What the peer shows to anybody, and what of it stands in our way.
+void look_closer(const visitor& who, const std::string& address, std::vector<finding>& all) {
+  const auto look = glimpse_at(who, address);
+  if (!look) return;
+  const auto chain = look->chain();
   if (chain.empty()) {
     if (!who.security) return;
     all.push_back({grade::warning, "presents", "a TLS server with a certificate", "no certificate is shown",
@@ -228,7 +235,7 @@ void look_closer(const visitor& who, const std::string& address, std::vector<fin
   all.push_back({grade::good,
                  "presents",
                  {},
-                 link::printable(look.version() + ", " + look.cipher() + "; certificate " + own.is.subject +
+                 link::printable(look->version() + ", " + look->cipher() + "; certificate " + own.is.subject +
                                  ", names " + names + ", issuer " + own.is.issuer + ", " + own.key +
                                  ", SHA-256 " + own.is.fingerprint)});
   finding dates = tls::examine_dates("the peer's certificate", own.is, who.now);
@@ -268,6 +275,12 @@ std::vector<finding> visit(const visitor& who, const std::string& address) {
   std::vector<finding> all = one.run();
   if (one.is_speechless()) look_closer(who, address, all);
   return all;
+}
+
+std::optional<tls::certificate> certificate_shown_at(const std::string& address) {
+  const auto look = glimpse_at({}, address);
+  if (!look || look->chain().empty()) return std::nullopt;
+  return look->chain().front().is;
 }
 
 bool is_unresolved(const tls::finding& found) { return found.expected == resolvable; }

@@ -33,6 +33,8 @@ struct visitor {
 
 /// What was found at host:port.
 [[nodiscard]] std::vector<tls::finding> visit(const visitor& who, const std::string& address);
+/// The certificate that host:port shows to anybody. It is not verified.
+[[nodiscard]] std::optional<tls::certificate> certificate_shown_at(const std::string& address);
 /// The visit has failed because the peer's name has no address.
 [[nodiscard]] bool is_unresolved(const tls::finding& found);
 

@@ -1,11 +1,16 @@
 # Security that changes under load: from plaintext to TLS, to certificates with names, to another CA. Each test does
 # what the log or docs/mariadb.md says.
+import pathlib
+import re
+import shutil
 import subprocess
+import tempfile
+import textwrap
 
 from client import SqlError
 from faults import AT_ONCE, fault, gap_below, load
 from faults.copying import donations
-from server import ACCOUNT
+from server import ACCOUNT, CONFIG
 from steps import demand, step, wait
 
 
@@ -124,6 +129,95 @@ def new_ca(cluster, _):
             for path, text in new_pair.items(): path.write_text(text)
             third.restart()
             cluster.wait_synced()
+
+
+def doctor(cluster, server):
+    return subprocess.run([cluster.tool, "doctor", "--config", server.folder / "my.cnf"], capture_output=True, text=True,
+                          timeout=90).stdout
+
+
+def revoking_steps():
+    """The blocks of that section of the manual, and the option that it adds."""
+    page = (pathlib.Path(__file__).parents[3] / "docs/certificates.md").read_text()
+    section = page.partition("## Revoke a certificate\n")[2].partition("\n## ")[0]
+    blocks = re.findall(r"```\w+\n(.*?) *```", section, re.S)
+    return [textwrap.dedent(one).strip() for one in blocks], re.findall(r"Add `(.*?)`", section)[0]
+
+
+@fault("revoke", "a certificate is revoked with the commands of docs/certificates.md: doctor names the CRL until it is in force,"
+       " and the server stays out after all have restarted")
+def revoke(cluster, _):
+    first, second, third = cluster.servers
+    folder = cluster.folder / "certificates"
+    (make, install, load_it, check), option = revoking_steps()
+
+    def here(text):
+        for theirs, ours in (("/etc/mysql/hauberk", first.folder), ("/etc/mysql", first.folder), ("sudo ", ""), ("db3", "n3"),
+                             ("--dir certs", f"--dir {folder}"), ("hauberk ", f"{cluster.tool} ")):
+            text = text.replace(theirs, str(ours))
+        return text
+
+    def run(text):  # doctor objects to the revoked peer, so its exit code does not count
+        return subprocess.run(here(text), shell=True, cwd=folder, check=text != check, capture_output=True, text=True).stdout
+
+    def is_in_force(said): return re.search(r"^good +running: in force", said, re.M)
+
+    with step("doctor finds that the configuration is in force"):
+        demand(f"it says so:\n{(said := run(check))}", is_in_force(said))
+    with step("the CRL is only in the configuration, and doctor says that FLUSH SSL has not loaded it"):
+        run(make)
+        run(install)
+        first.options = here(option)
+        (first.folder / "my.cnf").write_text(cluster.configure(first, CONFIG))
+        first.query("FLUSH SSL")
+        said = run(check)
+        demand(f"it names the CRL:\n{said}", re.search(r"^warning +running: crl: ", said, re.M) and not is_in_force(said))
+    with step("the statement shuts the server out"):
+        first.query(here(load_it))
+        for one in (first, second): one.wait_synced(2)
+        wait("it has no quorum", lambda: third.status().get("cluster_status") != "Primary")
+        demand(f"doctor is content:\n{(said := run(check))}", is_in_force(said))
+    with step("a server whose configuration names no CRL refuses it after all were killed"):
+        for one in cluster.servers: one.kill()
+        second.restart()
+        wait("it names the revocation", lambda: re.search(r"^bad.* acceptance: .*revoked", doctor(cluster, third), re.M))
+    with step("the two go on"):
+        first.restart()
+        cluster.wait_synced()
+        demand(f"doctor is content:\n{(said := run(check))}", is_in_force(said))
+
+
+@fault("ram-disk", "the log and doctor name a history file and tables on a RAM disk once the cluster is durable, and not before")
+def ram_disk(cluster, _):
+    first, second, third = cluster.servers
+    ram = pathlib.Path(tempfile.mkdtemp(prefix="hauberk-", dir="/dev/shm"))
+    expected = {second: f"the history file {ram}/hauberk.galera.cache is on a RAM disk", third: f"the data folder {ram}/data"}
+    try:
+        with step("one has its history file there, and one only its tables"):
+            cluster.give(ram)
+            second.stop()
+            second.options = f"gcache.dir={ram}"
+            second.restart()
+            cluster.wait_synced()
+            third.stop()
+            subprocess.run(["cp", "-a", third.folder / "data", ram], check=True)
+            third.config = f"datadir={ram}/data\nwsrep_data_home_dir={third.folder}/data"
+            third.restart()
+            cluster.wait_synced()
+            for one in expected: demand(f"{one.name} has no warning", "RAM disk" not in one.log() + doctor(cluster, one))
+        with step("both warn when the cluster becomes durable"):
+            set_options(first, "pc.durable=yes")
+            for one, words in expected.items():
+                wait(f"{one.name} warns", lambda: any("[Warning]" in line for line in lines_with(one, words)))
+                demand(f"so does doctor:\n{(said := doctor(cluster, one))}", f"warning  disk: {words}" in said)
+        with step("and at the next start"):
+            second.stop()
+            second.restart()
+            cluster.wait_synced()
+            demand("it warns once more", len(lines_with(second, expected[second])) == 2)
+    finally:
+        for one in cluster.running(): one.kill()
+        shutil.rmtree(ram)
 
 
 @fault("other-account", "while a copy is made, the donor's port for it leads to the joiner for the server's own account, and for no"

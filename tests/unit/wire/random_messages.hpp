@@ -325,8 +325,12 @@ class message_maker {
             list(32, change),
             flag(),
             flag(),
+            list(64,
+                 [&] {
+                   return keeper_report{name(), flag()};
+                 }),
             list(64, [&] {
-              return keeper_report{name(), flag()};
+              return setting{name(), text(999)};
             })};
   }
   /// Without the characters that only names may have.
