@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "wsrep/calls/health.hpp"
+#include "wsrep/folder/change_over.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
@@ -17,11 +18,19 @@ namespace hauberk::wsrep {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+galera_cache settled_cache(const abi::start& from) {
+  const std::string folder = from.folder != nullptr ? from.folder : "";
+  galera_cache cache(folder, split_options(from.options != nullptr ? from.options : ""));
+  if (const auto done = settle_change_over(folder, cache); !done) throw std::runtime_error(done.error().text);
+  return cache;
+}
+
+}  // namespace
+
 provider::provider(const abi::start& from, const certify_sizes& sizes)
-    : sizes_(sizes),
-      node_(from),
-      options_(node_.host.options),
-      cache_(node_.host.folder, split_options(node_.host.options)) {
+    : sizes_(sizes), cache_(settled_cache(from)), node_(from), options_(node_.host.options) {
   const std::optional<saved_position> saved = node_.folder.file.load();
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   if (saved && saved->is_own && (saved->is_in_doubt || saved->history.is_nil()) &&
@@ -213,7 +222,10 @@ std::optional<rebuilt_index> provider::rebuild(const history_reader& read, posit
 
 result<void> provider::forget_groups(const config& how) const {
   const std::string own_state = *how.get("node.state_dir") + "/" + *how.get("node.state_file");
-  for (const std::string& older : {own_state, node_.host.folder + "/gvwstate.dat"})
+  // Its end may have entries at positions that Galera has used for others.
+  const std::string history_folder = *how.get("gcache.dir");
+  const std::string history = history_folder.empty() ? "" : history_folder + "/" + *how.get("gcache.name");
+  for (const std::string& older : {history, own_state, node_.host.folder + "/gvwstate.dat"})
     if (!os::remove_file(older))
       return error(errc::bad_file, older + " cannot be removed: " + os::last_cause());
   return {};
@@ -240,6 +252,7 @@ abi::status provider::disconnect() {
     if (!left && has_quorum) node_.host.log(log_level::warning, left.error().text);
   }
   reader_.reset();
+  drop_outdated_cache(node_.folder.file, cache_);
   return abi::ok;
 }
 

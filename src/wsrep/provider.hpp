@@ -78,10 +78,10 @@ class provider {
   result<void> forget_groups(const config& how) const;
 
   const certify_sizes sizes_;
+  galera_cache cache_;  // before all that reads the folder: see `settle_change_over`
   os::mapped_file page_;
   node node_;
   live_options options_;
-  galera_cache cache_;
 
   mutable os::mutex coming_and_going_;
   std::optional<config> at_start_;  // what it connected with

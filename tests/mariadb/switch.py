@@ -1,5 +1,6 @@
 # A cluster that changes between Galera's provider and ours, with its data and its configuration: all are stopped, `wsrep_provider`
-# is another one, all are started. Nobody takes a copy who does not lack anything.
+# is another one, all are started. On the way to ours nobody takes a copy who does not lack anything. Galera gives one to each
+# server that has missed a view.
 import re
 
 import hot_rows
@@ -22,6 +23,8 @@ def tell_switch(cluster, galera):
     change.to(ours, "Hauberk", "132", founder_last=True)
     change.to(theirs, "Galera", "321", as_service=True)
     change.to(ours, "Hauberk", "231", as_service=True)
+    change.long_after_the_last_write(theirs, "Galera")
+    change.to(ours, "Hauberk", "123")
     change.with_one_behind(theirs, "Galera")
     change.with_one_behind(ours, "Hauberk")
     change.after_crash(theirs, "Galera")
@@ -34,9 +37,21 @@ class Change:
 
     def to(self, provider, name, order, **how):
         """They stop in this order."""
-        with step(f"{name}: all stop, {', '.join('n' + one for one in order)}, and go on without a copy") as now:
+        with step(f"{name}: all stop, {', '.join('n' + one for one in order)}, and go on") as now:
             for one in order: self.servers[int(one) - 1].stop()
             self.go_on(provider, now, **how)
+
+    def long_after_the_last_write(self, provider, name):
+        first, second, third = self.servers
+        with step(f"{name}: views and changes of the policy follow the last write, and n3 is killed") as now:
+            for compression in ("lz4", "none") * 3: first.query(f"SET GLOBAL wsrep_provider_options='socket.ssl_compression={compression}'")
+            third.kill()
+            for one in (first, second): one.wait_synced(2)
+            for one in (second, first): one.stop()
+            for one in (second, first):
+                saved, tables = one.saved_state(), one.recover().split(",")[0]
+                demand(f"{one.name} has saved the position of its tables, {tables}: {saved}", f"{saved['uuid']}:{saved['seqno']}" == tables)
+            self.go_on(provider, now, as_service=True)
 
     def with_one_behind(self, provider, name):
         first, second, third = self.servers
@@ -78,10 +93,9 @@ class Change:
             founder.wait_synced(1)
             for one in others: start(one)
         self.cluster.wait_synced(120)
-        if behind is None:
+        if behind is None and provider == self.cluster.provider:
             demand(f"nobody took a copy: {self.cluster.full_copies() - copies} did", self.cluster.full_copies() == copies)
-            if provider == self.cluster.provider:
-                demand("no script for copies ran", self.scripts() == scripts)
+            demand("no script for copies ran", self.scripts() == scripts)
         self.check_history(before[founder.name], now)
         write_everywhere(self.cluster)
         now.note(f"{self.cluster.check_equal()} things are equal")

@@ -32,6 +32,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
   now_.is_own = true;
   now_.history = here_ ? here_->history : uuid{};
+  if (here_ && now_.position && now_.tables) reached_ = {here_->history, *now_.tables};
   may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them
 }
 
@@ -78,6 +79,7 @@ bool folder_state::begin_copy() {
   is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = false;
   may_have_earlier_parts_ = true;
   now_ = {};
+  reached_ = {};
   dropped_.clear();
   here_.reset();
   return save();
@@ -243,8 +245,9 @@ bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
   here_ = recovered_position{now_.history, at};
   if (!disk_.sync()) return false;
   now_.position = std::min(at, last_message);
-  now_.tables = at;
+  now_.tables = reached_.history == now_.history ? std::max(at, reached_.position) : at;
   now_.may_found = is_last && at >= last_message;  // the 1 overrides every check
+  written_.reset();                                // older versions wrote the same with another seqno
   return save();
 }
 

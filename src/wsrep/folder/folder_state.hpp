@@ -163,6 +163,8 @@ class folder_state {
   std::optional<saved_position> written_;
   saved_position now_;
   std::optional<recovered_position> here_;
+  // Of the tables at the start. They keep it while the server is shown the views before it again.
+  recovered_position reached_{};
   std::string remark_;
   std::vector<uuid> part_senders_;
   std::vector<aborted_stream> dropped_;

@@ -71,11 +71,18 @@ std::uint64_t number_in(const std::string& text) {
   return made;
 }
 
+/// Empty if there is no such file.
+std::map<std::string, std::string, std::less<>> head_of(const open_file& file) {
+  std::array<char, text_bytes> page{};
+  if (!file.read(0, page.data(), page.size())) return {};
+  return fields_of({page.data(), ::strnlen(page.data(), page.size())});
+}
+
+bool is_galeras(const std::string& path) { return head_of(open_file(path)).contains("GID"); }
+
 /// Where the oldest entry is; nothing where the cache was not closed in order at this position.
 std::optional<std::uint64_t> first_entry(const open_file& file, const recovered_position& at) {
-  std::array<char, text_bytes> page{};
-  if (!file.read(0, page.data(), page.size())) return std::nullopt;
-  auto said = fields_of({page.data(), ::strnlen(page.data(), page.size())});
+  auto said = head_of(file);
   const std::uint64_t first = number_in(said["offset"]);
   const bool is_whole = said["Version"] == "2" && said["synced"] == "1" &&
                         said["GID"] == to_string(at.history) && number_in(said["seqno_max"]) == at.position;
@@ -123,13 +130,25 @@ galera_cache::galera_cache(const std::string& folder,
                            const std::vector<std::pair<std::string, std::string>>& options) {
   std::string in = folder, name = "galera.cache";
   for (const auto& [key, value] : options) {
+    if (value.empty()) continue;
     if (key == "gcache.dir") in = value;
     if (key == "gcache.name") name = value;
   }
   path_ = name.starts_with('/') ? name : in + "/" + name;
+  // Tools write back the options that we show. Galera was then given its default, unless it has that file.
+  if (name == "hauberk.galera.cache" && !is_galeras(path_)) path_ = in + "/galera.cache";
 }
 
 bool galera_cache::exists() const { return ::access(path_.c_str(), F_OK) == 0; }
+
+bool galera_cache::was_closed_empty() const {
+  auto said = head_of(open_file(path_));
+  return said["synced"] == "1" && said["seqno_max"] == "-1";
+}
+
+void galera_cache::discard() const {
+  if (is_galeras(path_)) ::unlink(path_.c_str());
+}
 
 position_t galera_cache::last_transaction(const recovered_position& at) const {
   const open_file file(path_);

@@ -17,6 +17,10 @@ class galera_cache {
   galera_cache(const std::string& folder, const std::vector<std::pair<std::string, std::string>>& options);
 
   [[nodiscard]] bool exists() const;
+  /// Galera has ended in order, and had no entry.
+  [[nodiscard]] bool was_closed_empty() const;
+  /// Removes the file, if it is Galera's.
+  void discard() const;
   /// The last transaction up to `at`, if only changes of membership follow it; else, or if the cache does not
   /// tell, `at` itself.
   [[nodiscard]] position_t last_transaction(const recovered_position& at) const;

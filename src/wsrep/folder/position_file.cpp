@@ -23,7 +23,8 @@ std::string_view trimmed(std::string_view text) {
 
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
-                           members_key = "# members:", aborted_key = "# aborted:";
+                           members_key = "# members:", aborted_key = "# aborted:",
+                           message_key = "# last message:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view source_mark = "# the change came from a source";
 constexpr std::string_view doubt_mark =
@@ -63,7 +64,10 @@ std::vector<std::string> members_of(std::string_view text) {
   return all;
 }
 
+// Galera believes `seqno`, and its joiners pass over all that is not behind the position of their tables. So
+// with a lower number here they would skip the next transactions.
 std::string text_of(const saved_position& from) {
+  const std::optional<position_t> seqno = from.position && from.tables ? from.tables : from.position;
   std::string whole;
   for (const auto& [name, weight] : from.whole)
     whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
@@ -72,11 +76,12 @@ std::string text_of(const saved_position& from) {
   std::string servers = base::join(from.servers, ",", [](const uuid& id) { return to_string(id); });
   if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
-         "\nseqno:   " + (from.position ? std::to_string(*from.position) : "-1") +
+         "\nseqno:   " + (seqno ? std::to_string(*seqno) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
          (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
+         (seqno != from.position ? fmt::format("{} {}\n", message_key, from.position.value_or(0)) : "") +
          (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") +
          (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + servers + line_of(from.members);
 }
@@ -112,6 +117,7 @@ std::optional<saved_position> position_file::load() const {
   saved_position made;
   made.is_own = false;
   bool has_history = false;
+  std::optional<position_t> last_message;
   for (std::string line; std::getline(from, line);) {
     if (trimmed(line) == own_mark) made.is_own = true;
     if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
@@ -123,6 +129,8 @@ std::optional<saved_position> position_file::load() const {
       add_aborted(trimmed(std::string_view(line).substr(aborted_key.size())), made.aborted);
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
+    if (line.starts_with(message_key))
+      last_message = position_of(trimmed(std::string_view(line).substr(message_key.size())));
     if (line.starts_with(change_key))
       made.change = position_of(trimmed(std::string_view(line).substr(change_key.size())));
     if (line.starts_with(members_key))
@@ -142,6 +150,8 @@ std::optional<saved_position> position_file::load() const {
       made.may_found = value == "1";
     }
   }
+  const bool is_as_written = made.position && made.position == made.tables;  // operators edit `seqno`
+  if (is_as_written && last_message) made.position = std::min(made.position, last_message);
   return has_history ? std::optional(made) : std::nullopt;
 }
 

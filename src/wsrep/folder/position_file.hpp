@@ -1,6 +1,6 @@
 // grastate.dat, as Galera writes it and as scripts and operators read it: where the data in this folder are,
-// once the server has stopped in order. While it runs the position stands at -1. Servers with the same data
-// say the same: changes of membership behind the last message do not count.
+// once the server has stopped in order. While it runs the position stands at -1. `seqno` is the position of
+// the tables, and a comment has that of the last message, with which the server joins.
 #pragma once
 
 #include <optional>

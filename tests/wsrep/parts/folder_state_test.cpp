@@ -10,6 +10,7 @@
 
 #include "support/certificates.hpp"
 #include "wsrep/folder/position_file.hpp"
+#include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -38,6 +39,7 @@ class FolderState : public testing::Test, protected folder_disk {
     calls.clear();
     return state;
   }
+  [[nodiscard]] std::string text() const { return os::read_file(file.path()).value_or(""); }
   [[nodiscard]] recovered_position at(position_t position) const { return {line, position}; }
 
   const uuid line = parse_uuid("5e4a500e-8129-44fa-be7f-46bd86e5d2ab").value_or(uuid());
@@ -52,6 +54,40 @@ TEST_F(FolderState, a_stop_names_its_position_only_once_the_tables_are_on_the_di
   EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
   EXPECT_EQ(start({}).here(), at(20));
   EXPECT_EQ(start(22).here(), at(20)) << "only views came after it";
+}
+
+// Its joiners skip all that is not behind their tables.
+TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
+  ASSERT_TRUE(run().stop(22, 20, true));
+  EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n"));
+  folder_state again = start({});
+  ASSERT_TRUE(again.open() && again.show(line, {}) && again.stop(21, 20, false));
+  EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n")) << "tables do not go back";
+  EXPECT_EQ(start(22).here(), at(20));
+
+  ASSERT_TRUE(again.begin_copy());
+  again.end_copy(at(9));
+  ASSERT_TRUE(again.show(line, {}) && again.stop(9, 9, false));
+  EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   9\n"));
+}
+
+TEST_F(FolderState, a_seqno_that_an_operator_has_written_counts) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  const std::string written = text();
+  std::ofstream(file.path()) << written << "seqno: 21\n";
+  EXPECT_EQ(start({}).here(), at(21));
+  std::ofstream(file.path()) << written << "seqno: -1\n";
+  EXPECT_TRUE(start({}).is_unplaced());
+}
+
+TEST_F(FolderState, a_file_with_the_last_message_as_its_seqno_keeps_its_meaning_and_is_mended) {
+  std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
+                             << "\nseqno:   20\nsafe_to_bootstrap: 0\n# written by Hauberk\n# tables: 22\n";
+  folder_state state = start(22);
+  EXPECT_EQ(state.here(), at(20));
+  EXPECT_FALSE(state.is_apart());
+  ASSERT_TRUE(state.stop(20, 20, false));
+  EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n"));
 }
 
 TEST_F(FolderState, tables_that_have_gone_on_count_more_than_the_file) {

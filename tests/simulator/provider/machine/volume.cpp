@@ -1,11 +1,32 @@
 #include "simulator/provider/machine/volume.hpp"
 
 #include <cerrno>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
 #include "simulator/provider/server.hpp"
 #include "wsrep/os/files.hpp"
+
+namespace hauberk::simulator::provider {
+
+void volume::check_for_galera(const std::string& name) const {
+  const auto file = now.files.find(position_path);
+  if (file == now.files.end()) return;
+  std::istringstream words(file->second);
+  std::string history;
+  std::int64_t seqno = -1;
+  for (std::string word; words >> word;) {
+    if (word == "uuid:") words >> history;
+    if (word == "seqno:") words >> seqno;
+  }
+  const recovered_position& at = now.data.at;
+  if (seqno >= 0 && history == to_string(at.history) && std::cmp_less(seqno, at.position))
+    fail("way_back", name + " has stopped with seqno " + std::to_string(seqno) + ", and its tables are at " +
+                         std::to_string(at.position));
+}
+
+}  // namespace hauberk::simulator::provider
 
 namespace hauberk::wsrep::os {
 namespace {

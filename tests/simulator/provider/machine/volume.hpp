@@ -45,6 +45,9 @@ class volume {
     on_disk_.files.erase(path);
   }
 
+  /// After a regular stop. Galera would believe `seqno`, and then skip all that the tables seem to have.
+  void check_for_galera(const std::string& name) const;
+
   /// The system writes what it likes before the power fails.
   void lose_power(base::random& chance) {
     if (chance.percent(30)) on_disk_.page = now.page;

@@ -294,6 +294,7 @@ void mariadb::shut_down() {
     store_.wait([this] { return (has_started_ || (appliers_ == 0 && !id_.is_nil())) && !is_reconnecting_; });
     disconnect();
     provider_.free(&provider_);
+    if (has_started_) home_.disk.check_for_galera(home_.home.name());
     home_.reach(moment::stopped);
     process_.sleep_below(50ms);
     home_.disk.sync_redo_log();
