@@ -24,6 +24,7 @@
 #include "tool/setup/setup.hpp"
 #include "tool/usage/certs_usage.hpp"
 #include "tool/usage/documents.hpp"
+#include "tool/usage/to_galera_usage.hpp"
 
 namespace {
 
@@ -312,7 +313,7 @@ void describe(CLI::App& command, history_request& log) {
       "can be read to its end. If it cannot, the command ends with 3. The node may be running.\n"
       "A file with 'lost' in its name has messages that the group went on without. Read those of MariaDB\n"
       "with: hauberk log FILE --binlog | mariadb-binlog --verbose -\n"
-      "They include transactions that were refused for a conflict, or were never acknowledged.\n"
+      "What was rolled back is left out, and what the file has no end of is marked.\n"
       "Example: hauberk log /var/lib/db1/hauberk.history\n");
   command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
   command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
@@ -387,6 +388,8 @@ int run(int argc, char** argv) {
   auto* setup_command =
       app.add_subcommand("setup", "make certificates and configuration for a MariaDB cluster");
   describe(*setup_command, setup);
+  to_galera_request to_galera;
+  const auto* to_galera_command = add_to_galera(app, to_galera);
   arbitrator_request arbitrator;
   auto* arbitrator_command = app.add_subcommand("arbitrator", "run a member that votes and has no database");
   describe(*arbitrator_command, arbitrator);
@@ -437,8 +440,8 @@ int run(int argc, char** argv) {
     }
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
-          "a command (node, status, monitor, certs, setup, arbitrator, doctor, rotate, links, member, "
-          "log, position, bench or options)");
+          "a command (node, status, monitor, certs, setup, to-galera, arbitrator, doctor, rotate, links, "
+          "member, log, position, bench or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -456,6 +459,7 @@ int run(int argc, char** argv) {
                                std::string(problem.what()) + " (see hauberk " + command + "--help)");
   }
   if (setup_command->parsed()) return run_setup(setup);
+  if (to_galera_command->parsed()) return run_to_galera(to_galera);
   if (arbitrator_command->parsed()) return run_arbitrator(arbitrator);
   if (doctor_command->parsed()) return run_doctor(doctor);
   if (rotate_command->parsed()) return run_rotate(rotate);

@@ -15,6 +15,7 @@ import faults.exports
 import faults.first_start
 import faults.forcing
 import faults.gtids
+import faults.history_log
 import faults.positions
 import faults.schema_changes
 import faults.settings
@@ -42,7 +43,7 @@ def options():
     parser.add_argument("--options", default="", help="more of wsrep_provider_options")
     commands = parser.add_subparsers(dest="command", required=True)
     commands.add_parser("story", help="from the first start to one after all were stopped").add_argument("provider")
-    switch = commands.add_parser("switch", help="from Galera's provider to this one and back, without a copy")
+    switch = commands.add_parser("switch", help="from Galera's provider to this one and back")
     switch.add_argument("provider")
     switch.add_argument("--galera", default="/usr/lib/galera/libgalera_smm.so", help="Galera's provider")
     commands.add_parser("tools", help="what monitors and cluster managers read, with their real programs").add_argument("provider")

@@ -10,7 +10,8 @@ fi
 packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
 [[ " $* " != *" balancers "* && " $* " != *" change-over "* ]] || "$(dirname "$0")/install.sh" haproxy
-[[ " $* " != *" client-tls "* && " $* " != *" fault all "* ]] || "$(dirname "$0")/install.sh" stunnel4
+[[ " $* " != *" client-tls "* && " $* " != *" fault all "* && " $* " != *" machines "* ]] ||
+  "$(dirname "$0")/install.sh" stunnel4
 if [[ " $* " == *" chaos "* || " $* " == *" cuts "* || " $* " == *" durable "* || " $* " == *" machines "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
   "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4

@@ -2,11 +2,12 @@
 // (2).
 #include "tool/admin/binlog_writer.hpp"
 
-#include <google/protobuf/io/coded_stream.h>
-
 #include <array>
 #include <string_view>
 #include <utility>
+
+#include "base/format.hpp"
+#include "tool/admin/server_message.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -18,17 +19,6 @@ std::string number(std::uint64_t value, std::size_t bytes) {
   std::string made;
   for (std::size_t i = 0; i < bytes; ++i, value >>= 8U) made += static_cast<char>(value & 0xFFU);
   return made;
-}
-
-/// The field `data` of the provider's message, which stands first (proto/wsrep.proto).
-std::string_view events_of(std::span<const std::byte> payload) {
-  constexpr std::uint32_t data_tag = 1U << 3U | 2U;
-  const auto* const bytes = reinterpret_cast<const std::uint8_t*>(payload.data());
-  google::protobuf::io::CodedInputStream from(bytes, static_cast<int>(payload.size()));
-  std::uint32_t size = 0;
-  if (from.ReadTag() != data_tag || !from.ReadVarint32(&size)) return {};
-  const std::string_view all(reinterpret_cast<const char*>(payload.data()), payload.size());
-  return all.substr(static_cast<std::size_t>(from.CurrentPosition()), size);
 }
 
 }  // namespace
@@ -65,17 +55,25 @@ void binlog_writer::put_format() {
             number(4, 2) + version + number(0, 4) + number(head_bytes, 1) + lengths + number(0, 5));
 }
 
+void binlog_writer::put_query(const std::string& text) {
+  put_event(query_event, std::string(14, '\0') + text);
+}
+
 // A change of the schema brings a format of its own, and is no transaction.
-void binlog_writer::add(position_t at, std::span<const std::byte> payload) {
-  const std::string_view events = events_of(payload);
-  if (events.size() < head_bytes) return;
-  if (events[type_at] == format_event) {
-    to_ << events;
-    return put_format();
-  }
-  put_event(query_event, std::string(14, '\0') + "BEGIN");
-  to_ << events;
-  put_event(xid_event, number(at, 8));
+void binlog_writer::add(position_t at, std::span<const std::byte> payload, bool is_committed) {
+  const std::optional<server_message> said = server_message::of(payload);
+  if (!said || said->events.size() < head_bytes) return;
+  const std::string mark =
+      is_committed ? ""
+                   : fmt::format(" /* position {}: the file does not say whether this was committed */", at);
+  const bool is_change = said->events[type_at] == format_event;
+  if (!is_change || !is_committed) put_query("BEGIN" + mark);
+  to_ << said->events;
+  if (is_change) put_format();
+  if (!is_committed)
+    put_query("ROLLBACK" + mark);
+  else if (!is_change)
+    put_event(xid_event, number(at, 8));
 }
 
 }  // namespace hauberk::tool

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -16,6 +17,7 @@
 #include "history/ring.hpp"
 #include "tls/files/key_file.hpp"
 #include "tool/admin/binlog_writer.hpp"
+#include "tool/admin/endings.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -33,6 +35,7 @@ struct contents {
   std::uint64_t messages = 0, payload_bytes = 0, views = 0;
   position_t read_upto = 0;
   std::string damage;  ///< why it was read no further
+  ending_counts transactions;
 };
 
 void count(const replica::past& record, contents& into) {
@@ -50,7 +53,51 @@ void count(const replica::past& record, contents& into) {
   into.read_upto = record.last();
 }
 
-using message_taker = std::function<void(const replica::message_event&)>;
+using message_taker = std::function<void(position_t at, std::span<const std::byte> payload, ending how)>;
+
+/// Returns why it was read no further; empty at its end.
+std::string each_record(const history::ring& all, const std::function<void(const replica::past&)>& take) {
+  auto from = all.read(all.first());
+  for (;;) {
+    const auto record = from.next();
+    if (!record) return record.error().text;
+    if (!*record) return {};
+    take(**record);
+  }
+}
+
+void tell_endings(const replica::past& record, position_t first, endings& to) {
+  engine::each_event(
+      record, first,
+      [&](const replica::message_event& one) {
+        to.take_message(one.position, one.sender, unwrap(one.payload.bytes()).bytes);
+      },
+      [&](const replica::filler_event& one) {
+        if (one.what) to.take_view(one.position, *one.what);
+      });
+}
+
+// A transaction may end anywhere behind its rows, so the whole file is read ahead, once for each span.
+void list_messages(const history::ring& all, endings ends, const message_taker& take, contents& into) {
+  const auto take_message = [&](const replica::message_event& one) {
+    if (!ends.covers(one.position)) {
+      ends = endings(all.first(), one.position);
+      each_record(all, [&](const replica::past& record) { tell_endings(record, all.first(), ends); });
+      ends.finish();
+    }
+    if (const ending how = ends.of(one.position); how != ending::rolled_back)
+      take(one.position, unwrap(one.payload.bytes()).bytes, how);
+  };
+  position_t listed_upto = 0;
+  const std::string damage = each_record(all, [&](const replica::past& record) {
+    if (record.last() > into.read_upto) return;  // a running node may have completed it meanwhile
+    engine::each_event(record, all.first(), take_message, [](const replica::filler_event& /*one*/) {});
+    listed_upto = record.last();
+  });
+  if (damage.empty()) return;
+  into.damage = damage;
+  into.read_upto = listed_upto;
+}
 
 result<contents> read(const history_request& what, const message_taker& take) {
   auto disk = open_unlocked(what.file, what.key_file);
@@ -67,13 +114,15 @@ result<contents> read(const history_request& what, const message_taker& take) {
   made.last = all.last();
   made.history = all.history();
   if (made.first == 0) return made;
-  auto from = all.read(made.first);
-  for (auto record = from.next();; record = from.next()) {
-    if (!record) made.damage = record.error().text;
-    if (!record || !*record) return made;
-    count(**record, made);
-    if (take) engine::each_event(**record, made.first, take, [](const replica::filler_event& /*one*/) {});
-  }
+  endings ends(made.first, made.first);
+  const std::string damage = each_record(all, [&](const replica::past& record) {
+    count(record, made);
+    tell_endings(record, made.first, ends);
+  });
+  if (!damage.empty()) made.damage = damage;
+  made.transactions = ends.finish();
+  if (take) list_messages(all, std::move(ends), take, made);
+  return made;
 }
 
 std::string size_text(std::uint64_t bytes) {
@@ -92,6 +141,9 @@ void print(const std::string& path, const contents& what) {
   std::cout << "history   " << to_string(what.history) << "\n"
             << "positions " << what.first << " to " << what.last << "\n"
             << "messages  " << what.messages << ", " << size_text(what.payload_bytes) << "\n";
+  if (const ending_counts& all = what.transactions; all != ending_counts())
+    std::cout << "MariaDB   " << all.committed << " transactions committed, " << all.rolled_back
+              << " rolled back, " << all.unknown << " without their end\n";
   if (what.members)
     std::cout << "members   " << base::join(what.members->members, ", ", &replica::member::name)
               << ", since position " << what.members_at << "\n";
@@ -100,8 +152,8 @@ void print(const std::string& path, const contents& what) {
               << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");
 }
 
-void print_message(position_t at, std::span<const std::byte> payload) {
-  std::string line = std::to_string(at) + " ";
+void print_message(position_t at, std::span<const std::byte> payload, ending how) {
+  std::string line = std::to_string(at) + (how == ending::unknown ? "? " : " ");
   for (const std::byte each : payload) {
     const auto one = std::to_integer<unsigned>(each);
     line += one < 0x20 || one > 0x7e || one == '\\' ? fmt::format("\\x{:02x}", one)
@@ -122,7 +174,11 @@ void print_json(const std::string& path, const contents& what) {
                               {"members", nlohmann::ordered_json::array()},
                               {"damage", what.damage},
                               {"version", what.version},
-                              {"encrypted", what.is_encrypted}};
+                              {"encrypted", what.is_encrypted},
+                              {"transactions",
+                               {{"committed", what.transactions.committed},
+                                {"rolled_back", what.transactions.rolled_back},
+                                {"unknown", what.transactions.unknown}}}};
   if (what.members)
     for (const replica::member& one : what.members->members) line["members"].push_back(one.name);
   std::cout << line.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) << "\n";
@@ -143,15 +199,20 @@ result<std::unique_ptr<engine::history_disk>> open_unlocked(const std::string& f
 
 int run_history(const history_request& what) {
   std::optional<binlog_writer> binlog;
-  const message_taker take = [&](const replica::message_event& one) {
-    const std::span<const std::byte> payload = unwrap(one.payload.bytes()).bytes;
-    if (!what.binlog) return print_message(one.position, payload);
-    (binlog ? *binlog : binlog.emplace(std::cout)).add(one.position, payload);
+  const message_taker take = [&](position_t at, std::span<const std::byte> payload, ending how) {
+    if (!what.binlog) return print_message(at, payload, how);
+    (binlog ? *binlog : binlog.emplace(std::cout)).add(at, payload, how != ending::unknown);
   };
   const bool is_summary = !what.messages && !what.binlog;
   const auto found = read(what, is_summary ? message_taker() : take);
   if (!found) return logger("info").said(bad_material, found.error().text);
   if (is_summary) what.json ? print_json(what.file, *found) : print(what.file, *found);
+  if (what.binlog && !binlog) binlog.emplace(std::cout);  // mariadb-binlog refuses an empty input
+  if (!is_summary && found->transactions.unknown != 0)
+    logger("info")(
+        log_level::warning,
+        fmt::format("the file does not say how {} of its transactions ended: they are marked{}",
+                    found->transactions.unknown, what.binlog ? ", and end with ROLLBACK" : " with '?'"));
   if (!is_summary && !found->damage.empty())
     logger("info")(log_level::warning,
                    fmt::format("behind position {}: {}", found->read_upto, found->damage));

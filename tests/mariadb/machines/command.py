@@ -6,13 +6,14 @@ from chaos.system import Broken, withdraw
 from client import Lost, SqlError
 from steps import Failed
 
-from . import addresses, waiting
+from . import addresses, waiting, way_back
 from .machine import Site
 
 TESTS = {"loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
          "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
          "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
-         "cut-off": waiting.cut_off, "galera": waiting.galera, "upgrade": addresses.upgrade}
+         "cut-off": waiting.cut_off, "galera": waiting.galera, "upgrade": addresses.upgrade,
+         "way-back": way_back.three_servers, "way-back-arbitrator": way_back.with_arbitrator}
 
 
 def add_arguments(parser):

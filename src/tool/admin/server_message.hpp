@@ -1,0 +1,38 @@
+// What the tool reads of a message of the provider for MariaDB: `Message` in proto/wsrep.proto.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "hauberk/types.hpp"
+
+namespace hauberk::tool {
+
+/// It points into the payload.
+struct server_message {
+  /// Those of the wsrep interface.
+  enum flag : std::uint8_t { ends = 1, rolls_back = 2, isolated = 4, begins = 64 };
+
+  std::string_view events;  ///< of a binary log
+  std::string_view server;  ///< with `transaction`, it names a transaction that is sent in parts
+  std::uint64_t transaction = 0, flags = 0, lapses = 0;
+  std::uint64_t paths = 0;  ///< how many rows and tables it touches
+  position_t seen = 0;
+  /// Of the positions in this range, `refused` have failed certification.
+  position_t told_after = 0, told_upto = 0;
+  std::vector<position_t> refused;
+  /// Not 0: it asks the group to void all from there on.
+  position_t skips_from = 0;
+  std::uint64_t skip_view = 0;
+
+  /// Nothing if it is a program's message.
+  [[nodiscard]] static std::optional<server_message> of(std::span<const std::byte> payload);
+  /// It is neither a transaction nor a part of one.
+  [[nodiscard]] bool is_note() const { return flags == 0 && events.empty(); }
+};
+
+}  // namespace hauberk::tool
