@@ -72,17 +72,17 @@ std::uint64_t number_in(const std::string& text) {
 }
 
 /// Empty if there is no such file.
-std::map<std::string, std::string, std::less<>> head_of(const open_file& file) {
+std::map<std::string, std::string, std::less<>> preamble_of(const open_file& file) {
   std::array<char, text_bytes> page{};
   if (!file.read(0, page.data(), page.size())) return {};
   return fields_of({page.data(), ::strnlen(page.data(), page.size())});
 }
 
-bool is_galeras(const std::string& path) { return head_of(open_file(path)).contains("GID"); }
+bool is_galeras(const std::string& path) { return preamble_of(open_file(path)).contains("GID"); }
 
 /// Where the oldest entry is; nothing where the cache was not closed in order at this position.
 std::optional<std::uint64_t> first_entry(const open_file& file, const recovered_position& at) {
-  auto said = head_of(file);
+  auto said = preamble_of(file);
   const std::uint64_t first = number_in(said["offset"]);
   const bool is_whole = said["Version"] == "2" && said["synced"] == "1" &&
                         said["GID"] == to_string(at.history) && number_in(said["seqno_max"]) == at.position;
@@ -142,7 +142,7 @@ galera_cache::galera_cache(const std::string& folder,
 bool galera_cache::exists() const { return ::access(path_.c_str(), F_OK) == 0; }
 
 bool galera_cache::was_closed_empty() const {
-  auto said = head_of(open_file(path_));
+  auto said = preamble_of(open_file(path_));
   return said["synced"] == "1" && said["seqno_max"] == "-1";
 }
 
