@@ -92,7 +92,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   node_.schema.keep_turn(0);
   node_.decide(&stays::connect, to.founds);
   reader_.emplace([this, settings, founds = to.founds, donors = std::move(donors)] {
-    while (stay(settings, founds, donors)) continue;
+    while (stay(settings + options_.lasting(), founds, donors)) continue;
   });
   const abi::status status = wait_for_connect();
   show_options();  // its name may be another one by now

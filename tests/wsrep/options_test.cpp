@@ -43,6 +43,17 @@ TEST_F(ProviderOptions, a_line_with_one_mistake_changes_nothing) {
     EXPECT_THAT(in_force(), testing::HasSubstr(one));
 }
 
+TEST_F(ProviderOptions, that_protect_stay_when_the_server_connects_again) {
+  start(2);
+  ASSERT_EQ(set("gcs.read_lease=never;gmcast.allowed=127.0.0.0/8"), abi::ok);
+  at(0).disconnect();
+  ASSERT_EQ(at(0).connect(address(), false), abi::ok);
+  at(0).start_appliers(1);
+  ASSERT_TRUE(at(0).wait_synced());
+  for (const char* one : {"gcs.read_lease = never;", "gmcast.allowed = 127.0.0.0/8;"})
+    EXPECT_THAT(in_force(), testing::HasSubstr(one));
+}
+
 // Alone in its group it tells its address to nobody, and nobody dials it.
 TEST_F(ProviderOptions, plaintext_is_a_warning_unless_only_this_machine_can_connect) {
   using testing::AllOf, testing::HasSubstr;

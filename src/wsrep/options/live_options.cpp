@@ -66,6 +66,15 @@ constexpr std::array plain_units{unit_of_time{"", 1}, unit_of_time{"ms", 0.001},
 
 constexpr const char* key_file_key = "gcache.encryption_key_file";
 
+/// A server that connects again starts from its configuration. That must not take these back in silence.
+constexpr auto lasting_keys = std::to_array<std::string_view>(
+    {key_file_key, "socket.ssl_cert", "socket.ssl_key", "socket.ssl_ca", "socket.ssl_crl", "socket.ssl_watch",
+     "gmcast.allowed", "handshake.timeout", "handshake.pending_max", "gcs.read_lease"});
+
+std::string assignment(const std::string& key, const std::string& value) {
+  return value.empty() ? key + "=\"\"\n" : option_line(key, value);
+}
+
 /// Of an option that is not the group's: one of Galera's, or a mistake.
 result<void> check_own(const std::string& key, const std::string& value) {
   if (key == read_timeout_key && !duration_of(value))
@@ -182,22 +191,28 @@ result<void> live_options::set(std::string_view assignments, group& in) {
   std::string of_group;
   std::map<std::string, std::string> own;
   std::vector<std::string> evicted;
+  struct lasting_change {
+    std::string key, before, wanted;
+  };
+  std::vector<lasting_change> may_last;
   for (const auto& [key, value] : split_options(assignments)) {
     if (key == "evs.evict") {
       evicted.push_back(value);
     } else if (key == "pc.bootstrap" && is_true(value) && in.wait_primary(0ms)) {
       continue;  // scripts say it to be sure
-    } else if (in.get_option(key)) {
-      of_group += value.empty() ? key + "=\"\"\n" : option_line(key, value);
+    } else if (const auto before = in.get_option(key)) {
+      of_group += assignment(key, value);
+      if (std::ranges::count(lasting_keys, key) != 0) may_last.push_back({key, *before, value});
     } else {
       if (auto allowed = check_own(key, value); !allowed) return allowed;
       own[key] = value;
     }
   }
   auto changed = in.set_options(of_group);
-  if (const auto path = in.get_option(key_file_key); path && !path->empty()) {
+  for (const lasting_change& one : may_last) {  // a new key of the history file stays if the rest fails
+    const auto now = in.get_option(one.key);
     const std::lock_guard hold(mutex_);
-    lasting_ = option_line(key_file_key, *path);
+    if (now && *now != one.before) lasting_[one.key] = one.wanted;
   }
   if (!changed) return changed;
   {
@@ -219,7 +234,9 @@ std::string live_options::text(const group* in) const {
 
 std::string live_options::lasting() const {
   const std::lock_guard hold(mutex_);
-  return lasting_;
+  std::string lines;
+  for (const auto& [key, value] : lasting_) lines += assignment(key, value);
+  return lines;
 }
 
 std::string live_options::own(const std::string& key) const {

@@ -40,7 +40,7 @@ class live_options {
   result<void> set(std::string_view assignments, group& in);
   /// `key = value; key = value; `
   [[nodiscard]] std::string text(const group* in) const;
-  /// Lines for a later connection: what was set here, and has changed a file.
+  /// Lines for a later connection: what was set here, and protects the cluster or its readers.
   [[nodiscard]] std::string lasting() const;
   /// Of an option that is not the group's; empty where nobody has set it.
   [[nodiscard]] std::string own(const std::string& key) const;
@@ -56,7 +56,8 @@ class live_options {
 
   mutable os::mutex mutex_;
   std::map<std::string, std::string> own_;  // not the group's
-  std::string at_start_, lasting_;
+  std::map<std::string, std::string> lasting_;
+  std::string at_start_;
   std::string expected_;  // of the group, before it is there
   std::atomic<bool> is_optimistic_{true};
 };

@@ -1,5 +1,6 @@
-// Preloaded into a server: the clock that leases go by does not show the time for which the test has paused it.
-// The file `paused` in the server's folder has that time in nanoseconds. Its own threads are stopped while it grows.
+// Preloaded into a server: the clock that leases go by does not show the time for which the test has paused
+// it. The file `paused` in the server's folder has that time in nanoseconds. Its own threads are stopped
+// while it grows.
 #define _GNU_SOURCE
 #include <fcntl.h>
 #include <stdint.h>
