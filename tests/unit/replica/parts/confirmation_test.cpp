@@ -7,7 +7,11 @@ namespace {
 
 class confirming : public one_member {
  protected:
-  confirming() { begin("abcde", 'b'); }
+  confirming() {
+    begin("abcde", 'b');
+    heartbeats_.beat_what_is_due();
+    (void)sent<beat>();
+  }
 
   std::uint64_t begin_round() {
     const std::uint64_t round = confirmation_.begin_round();
