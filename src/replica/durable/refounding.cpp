@@ -74,6 +74,19 @@ std::vector<assembly::one> launched_with(const record& mine, std::vector<assembl
   return all;
 }
 
+/// A state file may still have a view as pending that is stored (DURABLE 1). This is the newest such view
+/// above that number and up to that position; null if there is none.
+view_ptr pending_within(const file_assembly& those, std::uint64_t above, position_t upto) {
+  const auto age = [](const record& of) { return std::pair(of.pending->number, of.pending_epoch); };
+  const record* found = nullptr;
+  for (const file_assembly::one& c : those.all()) {
+    const record& known = c.said->known;
+    const bool is_within = known.pending && known.pending->number > above && known.pending_at <= upto;
+    if (is_within && (found == nullptr || age(known) > age(*found))) found = &known;
+  }
+  return found == nullptr ? nullptr : found->pending;
+}
+
 }  // namespace
 
 refounding::decision refounding::consider() {
@@ -225,6 +238,7 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
     base.bans = known.decided->bans;
     history.launches = known.line.launches;
   }
+  history.perhaps_committed = pending_within(those, newest, made.end.position);
   history.base = std::make_shared<const view>(std::move(base));
   history.leader = my_.self.process;
   history.number = number - 1;

@@ -120,6 +120,9 @@ bool assembly::find_base() {
     }
     if (2 * (weight + forgotten) < decided->total_weight()) continue;
     dead_ = dead_ || outweighs_dead(*v);
+    // No later leader would have proposed a rival of a view that had committed.
+    if (undecided_ == nullptr || c.said->known.pending_epoch > undecided_->pending_epoch)
+      undecided_ = &c.said->known;
     if (2 * weight > decided->total_weight()) {
       base_ = v;
       needed_.clear();
@@ -138,6 +141,10 @@ bool assembly::find_base() {
     if (v && v->number > base_->number) candidates_.push_back(v);
   }
   return true;
+}
+
+view_ptr assembly::perhaps_committed() const {
+  return undecided_ != nullptr && undecided_->pending->number > base_->number ? undecided_->pending : nullptr;
 }
 
 std::string assembly::missing() const {
@@ -326,6 +333,7 @@ reform_plan plan_of(const assembly& those) {
   plan.base = those.base();
   plan.launches = those.launches();
   plan.policies = those.candidates();
+  plan.perhaps_committed = those.perhaps_committed();
   plan.leader = those.founder();
   plan.is_outsider = those.is_founder_outsider();
   for (const auto& [process, name, said] : present) {

@@ -20,6 +20,7 @@ struct reform_plan {
   bool is_outsider = false;  ///< the leader: it takes part only because it has the newest data
   view_ptr base;
   std::vector<view_ptr> policies;  ///< views that may have the newest policy
+  view_ptr perhaps_committed;      ///< a view beyond the base; its request may have been answered
   std::vector<launch> launches;    ///< of the base
   std::vector<claim_id> upon;
   std::uint64_t number = 0;
@@ -71,6 +72,8 @@ class assembly {
   /// No quorum of the views that count can ever come back by itself.
   [[nodiscard]] bool is_dead() const { return dead_; }
   [[nodiscard]] const view_ptr& base() const { return base_; }
+  /// A view beyond the base that may have committed; null if there is none.
+  [[nodiscard]] view_ptr perhaps_committed() const;
   /// The base, and those held beyond it: a policy that one of them activated may be in force somewhere.
   [[nodiscard]] const std::vector<view_ptr>& candidates() const { return candidates_; }
   /// What its application recovered, as far as the history that is to go on shares it.
@@ -108,6 +111,7 @@ class assembly {
   std::list<claim> voided_;        ///< claims without their files: `all_` points to these
   view_ptr mine_, base_;
   std::vector<view_ptr> candidates_;
+  const record* undecided_ = nullptr;  ///< its pending view may have committed
   std::vector<needed> needed_;
   std::vector<std::string> weightless_;  ///< members with data that the views have beside those
   std::vector<uuid> outsiders_;          ///< needed although no view gives them weight

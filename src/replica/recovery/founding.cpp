@@ -79,8 +79,10 @@ view founding::by_plan(const reform_plan& plan) {
   } else {
     next.joined = {my_.self};
   }
-  next.bans = my_.is_member() && my_.views.newest->number > plan.base->number ? my_.views.newest->bans
-                                                                              : plan.base->bans;
+  // If the view that changed a ban had not committed, that was asked for all the same.
+  const view_ptr& last = plan.perhaps_committed ? plan.perhaps_committed : plan.base;
+  next.bans =
+      my_.is_member() && my_.views.newest->number > plan.base->number ? my_.views.newest->bans : last->bans;
   next.policy = newest_policy(plan.policies);
   awaited_.clear();
   for (const claim_id& one : plan.upon) {
