@@ -111,6 +111,8 @@ const recovered_position& claims::reach() const {
     const view* told = of(p) != nullptr ? of(p)->known.newest().get() : nullptr;
     if (told != nullptr && told->number > newest->number && told->root == newest->root) newest = told;
   }
+  // A file without an id has no note of what is stored (DURABLE 2).
+  if (my_.file.id.is_nil() && newest->keepers.is_binding()) return recovered;
   const member* me = newest->find_name(my_.identity.name);
   const bool counts = me != nullptr && std::max(me->weight, me->weight_wanted) > 0;
   return counts && newest->continues(filed) ? filed : recovered;
