@@ -43,9 +43,15 @@ void recorder::handle_crash(witness& who, const replica::status& last) {
   who.status.primary = false;
 }
 
+// Also in the step in which a process dies: its state file may have a view that nobody has seen.
 void recorder::handle_views(const witness& who, const replica::replica& core, const replica::status& now) {
   if (who.is_rival || is_lenient_) return;
-  if (now.as == replica::role::leader) led_.insert(core.newest_view());
+  chronicle_.now = time_.now();
+  if (const replica::view_ptr newest = core.newest_view(); newest && now.as == replica::role::leader) {
+    led_.insert(newest);
+    const bool is_new = now.history != who.status.history && !chronicle_.histories.contains(now.history);
+    if (is_new && !is_of_void(*newest)) handle_founded(who, *newest);
+  }
   if (const replica::view_ptr decided = core.current_view())
     chronicle_.committed_views[decided->history].try_emplace(now.view_at, decided);
 }
@@ -177,8 +183,6 @@ void recorder::handle_step(witness& who, const replica::status& now, const repli
   chronicle_.now = time_.now();
   if (who.is_rival) return;
   const bool is_leader = now.as == replica::role::leader && newest;
-  const bool is_new = now.history != who.status.history && !chronicle_.histories.contains(now.history);
-  if (is_leader && is_new && !is_lenient_ && !is_of_void(*newest)) handle_founded(who, *newest);
   const bool led_before = who.status.as == replica::role::leader && who.status.epoch == now.epoch;
   if (is_leader && !led_before) {
     who.proposed = newest->number;  // what a new leader finds in its log, another one proposed
