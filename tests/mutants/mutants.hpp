@@ -319,6 +319,9 @@
   M(durable_backed_without_data, "an arbitrator stays backed when all members with data are gone")          \
   M(durable_force_unnoticed, "a member without a quorum does not know that it was overruled")               \
   /* read leases */                                                                                         \
+  M(unstored_file_claimed, "claims what a file without an id has in a durable group")                       \
+  M(pending_ban_forgotten, "re-forms without the bans of a view that may have committed")                   \
+  M(stored_ban_forgotten, "keepers re-form without the bans of a view that is only stored")                 \
   M(read_lease_commit_unwaited, "commits what a holder lacks")                                              \
   M(read_lease_stored_unwaited, "stores what a holder lacks")                                               \
   M(read_lease_follower_alone, "only the leader waits for the holders")                                     \

@@ -124,6 +124,8 @@ class machine {
   }
   /// Its history file has room for everything, and no crash costs it an entry.
   void perfect_history_file();
+  /// Its history file keeps only what it has to.
+  void shrink_history_file() { archive_.resize(0); }
   /// Before it starts: what its history file has, if that has `point` and the group went on from there.
   [[nodiscard]] std::vector<const replica::past*> history_around(const recovered_position& point) const;
   /// Memory gone. `is_silent`: the whole machine is off, nobody is told.

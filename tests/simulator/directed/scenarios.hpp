@@ -68,6 +68,13 @@ void seat_of_an_earlier_history(stage& s);
 void only_a_member_without_a_file_knows(stage& s);
 void founders_tail_is_read_from_its_file(stage& s);
 
+// comebacks.cpp
+void ban_is_decided_in_a_lost_file(stage& s);
+void lifted_ban_is_only_in_history_files(stage& s);
+void joiner_files_what_is_never_stored(stage& s);
+void only_copy_beside_an_arbitrator_is_damaged(stage& s);
+void founder_dies_with_its_first_view_on_file(stage& s);
+
 // lost_files.cpp
 void few_files_are_lost(stage& s);
 void most_files_are_lost(stage& s);
