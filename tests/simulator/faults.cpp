@@ -187,6 +187,9 @@ void faults::strike(fault what) {
     case fault::distrust:
       distrust();
       break;
+    case fault::transfer_lead:
+      transfer_lead();
+      break;
     case fault::tune:
       tune();
       break;
@@ -390,6 +393,14 @@ void faults::change_weight() {
   const auto view = home.core()->current_view();
   if (drawn_.is_guarded && !is_calm(group_, *view)) return;
   home.ask(replica::weight_change{view->members[chance_.below(view->members.size())].seat, weight});
+}
+
+// To any member, also to one that cannot lead.
+void faults::transfer_lead() {
+  machine& home = group_.at(any());
+  if (!home.is_running() || home.is_paused() || home.who()->is_leaving || !home.who()->status.primary) return;
+  const auto view = home.core()->current_view();
+  home.ask(replica::lead_change{view->members[chance_.below(view->members.size())].seat});
 }
 
 void faults::evict() {

@@ -51,6 +51,7 @@ class faults {
   void starve();
   void storm();
   void change_weight();
+  void transfer_lead();
   void evict();
   void propose();
   void distrust();

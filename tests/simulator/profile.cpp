@@ -14,7 +14,8 @@ constexpr std::array<const char*, fault_count> fault_names = {
     "blackout",      "late-joiner",   "storm",
     "change-weight", "evict",         "propose",
     "aimed",         "distrust",      "tune",
-    "rolling-stop",  "lost-file"};
+    "rolling-stop",  "lost-file",     "transfer-lead",
+};
 
 template <typename Value>
 Value one_of(base::random& chance, std::initializer_list<Value> values) {
@@ -132,8 +133,8 @@ void draw_batches(profile& p, base::random chance) {
 
 /// `draw_policies` has chance of its own for them.
 constexpr bool is_drawn_apart(std::size_t which) {
-  for (const fault each :
-       {fault::propose, fault::distrust, fault::tune, fault::rolling_stop, fault::lost_file})
+  for (const fault each : {fault::propose, fault::distrust, fault::tune, fault::rolling_stop,
+                           fault::lost_file, fault::transfer_lead})
     if (which == static_cast<std::size_t>(each)) return true;
   return false;
 }

@@ -34,12 +34,13 @@ enum class fault : std::size_t {
   storm,
   change_weight,
   evict,
-  propose,       ///< somebody asks for another policy, or tries one
-  aimed,         ///< others strike while a view is pending or somebody stands
-  distrust,      ///< one refuses another's certificate for a reason of its own, or all do: it has expired
-  tune,          ///< the operator changes an option of one that runs
-  rolling_stop,  ///< in the end a minority falls silent, and others are stopped within a suspect timeout
-  lost_file,     ///< all crash at once, and a machine comes back without its state file
+  propose,        ///< somebody asks for another policy, or tries one
+  aimed,          ///< others strike while a view is pending or somebody stands
+  distrust,       ///< one refuses another's certificate for a reason of its own, or all do: it has expired
+  tune,           ///< the operator changes an option of one that runs
+  rolling_stop,   ///< in the end a minority falls silent, and others are stopped within a suspect timeout
+  lost_file,      ///< all crash at once, and a machine comes back without its state file
+  transfer_lead,  ///< somebody asks that a certain member leads
   count_
 };
 inline constexpr std::size_t fault_count = static_cast<std::size_t>(fault::count_);

@@ -199,6 +199,8 @@ void run(std::uint64_t seed, const run_options& how, run_result& result) {
   if (how.is_durable && is_short) make_dense(drawn, base::random(base::random(~seed).next()));
   if (how.has_segments) make_segments(drawn, base::random(~base::random(seed).next()), is_short);
   drawn.has_leases = how.has_leases;
+  // In other runs the members speak no version that knows it.
+  drawn.faults[static_cast<std::size_t>(fault::transfer_lead)] = how.has_leases && seed % 4 == 0;
   drawn.has_still_clocks = how.has_still_clocks;
   if (how.has_still_clocks) drawn.faults[static_cast<std::size_t>(fault::pause)] = true;
   if (how.has_leases && is_short && !drawn.is_dense) {
