@@ -71,24 +71,6 @@ void lose_some(simulation& group, const profile& drawn, operator_in_charge& staf
 
 }  // namespace
 
-bool is_only_copy_damaged(simulation& group, machine_index bad_disk, machine_index arbitrator) {
-  position_t reached = 0;
-  std::vector<replica::file_state> files;
-  for (machine_index i = 0; i < group.count(); ++i) {
-    files.push_back(group.at(i).kept_history());
-    if (i != arbitrator) reached = std::max(reached, group.at(i).state().position);
-  }
-  const auto goes_beyond = [&](const replica::file_state& file) { return file.end.position > reached; };
-  const auto goes_on = [&](const replica::file_state& file) {
-    return goes_beyond(file) && file.first <= reached + 1;
-  };
-  while (std::ranges::any_of(files, goes_on)) reached = std::ranges::find_if(files, goes_on)->end.position;
-  for (machine_index i = 0; i < group.count(); ++i) {
-    if (i != bad_disk && i != arbitrator && goes_beyond(files[i])) return false;
-  }
-  return goes_beyond(files[bad_disk]) && goes_beyond(files[arbitrator]);
-}
-
 bool await_keepers(simulation& group, const profile& drawn, operator_in_charge& staff) {
   if (drawn.is_hostile || !group.seen().forced.empty() || drawn.has(fault::lost_file)) return false;
   if (group.reached().of(state::history_damaged) != 0 && !is_damage_survived(group, drawn)) return false;
@@ -110,9 +92,6 @@ bool await_keepers(simulation& group, const profile& drawn, operator_in_charge& 
   // The same before a new group has its first keepers (seed 2714).
   if (const replica::replica* core = drawn.arbitrator ? group.at(*drawn.arbitrator).core() : nullptr;
       core != nullptr && core->current().is_committing && !core->current_view()->keepers.is_binding())
-    return false;
-  if (group.reached().of(state::history_damaged) != 0 && drawn.bad_disk && drawn.arbitrator &&
-      is_only_copy_damaged(group, *drawn.bad_disk, *drawn.arbitrator))
     return false;
   std::string all = "a quorum of keepers is back, and does not go on:";
   for (machine_index i = 0; i < group.count(); ++i) {

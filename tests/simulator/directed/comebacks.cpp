@@ -3,7 +3,6 @@
 
 #include "simulator/directed/durable_steps.hpp"
 #include "simulator/directed/scenarios.hpp"
-#include "simulator/keepers_return.hpp"
 
 namespace hauberk::simulator::directed {
 namespace {
@@ -17,6 +16,26 @@ void await_answers(stage& s, machine_index at) {
 }
 
 bool has_ban(const replica::view_ptr& in) { return in && !in->bans.empty(); }
+
+/// Stored entries are in no file and at no application any more, and only the bad disk and the arbitrator
+/// have anything behind them. So these two have stored them alone, and the arbitrator's ring has wrapped.
+bool is_only_copy_damaged(simulation& group, machine_index bad_disk, machine_index arbitrator) {
+  position_t reached = 0;
+  std::vector<replica::file_state> files;
+  for (machine_index i = 0; i < group.count(); ++i) {
+    files.push_back(group.at(i).kept_history());
+    if (i != arbitrator) reached = std::max(reached, group.at(i).state().position);
+  }
+  const auto goes_beyond = [&](const replica::file_state& file) { return file.end.position > reached; };
+  const auto goes_on = [&](const replica::file_state& file) {
+    return goes_beyond(file) && file.first <= reached + 1;
+  };
+  while (std::ranges::any_of(files, goes_on)) reached = std::ranges::find_if(files, goes_on)->end.position;
+  for (machine_index i = 0; i < group.count(); ++i) {
+    if (i != bad_disk && i != arbitrator && goes_beyond(files[i])) return false;
+  }
+  return goes_beyond(files[bad_disk]) && goes_beyond(files[arbitrator]);
+}
 
 }  // namespace
 
