@@ -222,6 +222,7 @@
   M(provider_start_unsynced, "names its recovered position before the disk has the tables")                 \
   M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
+  M(provider_ddl_error_ignored, "lets its appliers ignore errors of DDL")                                   \
   M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
   M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \
   M(provider_replay_too_short, "judges by an index that lacks what the transaction had not seen")           \
