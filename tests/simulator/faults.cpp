@@ -232,8 +232,13 @@ void faults::freeze() {
   drawn_.has_still_clocks ? group_.at(victim).pause_with_clock() : group_.at(victim).pause();
   group_.set_ailing(victim, true);
   later(span, [this, victim] {
-    group_.at(victim).resume();
+    machine& home = group_.at(victim);
+    // A read that has waited for it comes before all that the others have sent meanwhile.
+    const bool is_read = drawn_.has_still_clocks && home.is_paused() && home.who()->status.primary &&
+                         !home.who()->is_leaving && !home.who()->is_arbitrator;
+    home.resume();
     group_.set_ailing(victim, false);
+    if (is_read) home.fence();
   });
 }
 
