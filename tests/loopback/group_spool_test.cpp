@@ -142,7 +142,9 @@ TEST_F(GroupSpool, WritersWaitAtTheLimit) {
   node& still = stand_still(true);
   load_until_held_by("db2");
   std::this_thread::sleep_for(1s);  // the spool tries its file again several times
-  EXPECT_LE(still->metrics().spooled_bytes, 15U << 20U) << "the file, and two batches in memory";
+  constexpr std::size_t batch_bytes = (2U << 20U) + message_bytes;
+  EXPECT_LE(still->metrics().spooled_bytes, (10U << 20U) + 3 * batch_bytes)
+      << "the file, two batches on their way into it, and one that was read ahead";
   EXPECT_FALSE((*nodes_[0])->broadcast(text_of(sent_)));
   EXPECT_GT(still->metrics().spool_file_bytes, 7U << 20U);
   EXPECT_LE(still->metrics().spool_file_bytes, 10U << 20U);

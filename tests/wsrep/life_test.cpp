@@ -227,12 +227,14 @@ TEST_F(ProviderLife, all_stop_in_order_and_nobody_needs_a_copy) {
   expect_equal();
   const int copies = at(0).copies_taken + at(1).copies_taken + at(2).copies_taken;
   for (const std::size_t one : {1U, 0U, 2U}) at(one).stop();
-  const auto position = [&](std::size_t which) {
-    const std::string text = saved(which);
-    return text.substr(text.find("uuid:"), text.find("safe") - text.find("uuid:"));
+  // As with Galera, the seqno counts the views that a server has seen. With this number they join.
+  const auto last_message = [&](std::size_t which) {
+    const std::string text = saved(which), comment = "# last message:", seqno = "seqno:";
+    const std::string& key = text.find(comment) != std::string::npos ? comment : seqno;
+    return std::stoull(text.substr(text.find(key) + key.size()));
   };
-  EXPECT_EQ(position(0), position(1));
-  EXPECT_EQ(position(0), position(2));
+  EXPECT_EQ(last_message(0), last_message(1));
+  EXPECT_EQ(last_message(0), last_message(2));
   ASSERT_TRUE(at(2).start(address(), true));
   for (const std::size_t one : {0U, 1U}) ASSERT_TRUE(at(one).start(address(), false));
   EXPECT_EQ(at(0).copies_taken + at(1).copies_taken + at(2).copies_taken, copies);

@@ -20,6 +20,10 @@ apply_error::meaning apply_error::weigh() const {
   const bool has_found_nothing = setting.has_needless_drops() && says_not_there(error.code);
   if (has_found_nothing && kind.only_drops) return meaning::harmless;
   if (setting.has_all_ddl() && kind.changes_nothing) return meaning::harmless;
+  // MariaDB sends the RENAME of a temporary table, too, which only its client's session has.
+  constexpr std::uint32_t no_such_table = 1146;
+  const bool may_rename_temporary = kind.renames_one_table && error.code == no_such_table;
+  if (setting.has_all_ddl() && may_rename_temporary) return meaning::harmless;
   // A member that ignores it votes for a success. That would remove this server, although it failed at both.
   const bool others_ignore_it =
       has_found_nothing || (setting.has_all_ddl() && follows_from_data(error.code, error.text));
@@ -33,6 +37,7 @@ ballot apply_error::to_ballot(std::uint32_t random) const {
   if (error.code != 0) made.add(error.code);
   if (!is_of_data()) made = made.unlike_all(random);
   made.accepts_any_error = is_compared && setting.has_all_ddl() && kind.is_atomic;
+  made.is_of_client = is_compared && is_of_client;
   return made;
 }
 

@@ -18,10 +18,11 @@ struct apply_error {
   statement_error error{};
   ddl_kind kind{};
   ignored_errors setting{};
-  bool is_compared = false;  ///< no member ignores errors that follow from data
+  bool is_compared = false;   ///< no member ignores errors that follow from data
+  bool is_of_client = false;  ///< the statement began at this server
 
   enum class meaning : std::uint8_t {
-    harmless,  ///< the schema is as after a success
+    harmless,  ///< the schema differs no more than before
     ignored,   ///< other servers may have ignored it, too, and would call it a success
     voted,
   };

@@ -19,6 +19,10 @@ struct ballot {
   std::set<std::uint32_t> others{};  ///< those before it. A success may name a harmless error
   /// The failure has had no effect, so this server stays if the others have failed in another way.
   bool accepts_any_error = false;
+  /// Of the server where the statement began. So no client hears of a success.
+  bool is_of_client = false;
+  /// A second ballot, once the change counts as failed without the word of a server that has gone.
+  bool is_final = false;
 
   /// From what a server says of a failure.
   [[nodiscard]] static ballot of_failure(std::string_view words);

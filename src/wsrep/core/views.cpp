@@ -29,8 +29,9 @@ effect::show_last views::end(position_t last_message) {
 
 // ---- messages ----
 
-bool views::take_set(position_t at, bool has_passed, bool is_part) {
+bool views::take_set(position_t at, bool has_passed, bool is_part, position_t seen) {
   stay_.last = at;
+  votes_.hear_set(seen);
   has_had_parts_ = has_had_parts_ || is_part;
   if (!has_passed) return false;
   if (!std::exchange(stay_.has_set, true)) queue_change(&folder_state::run);
@@ -48,7 +49,12 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
     const auto others = cast.others().begin();
     const int count = std::min(cast.others_size(), static_cast<int>(ballot::others_max));
     votes_.count(one.sender, cast.position(),
-                 {cast.code(), {others, others + count}, cast.accepts_any_error()}, applied, cast.by_code());
+                 {cast.code(),
+                  {others, others + count},
+                  cast.accepts_any_error(),
+                  cast.is_of_client(),
+                  cast.is_final()},
+                 applied, cast.by_code());
   }
   if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;
   stay_.returned = 0;

@@ -33,7 +33,10 @@ bool votes::poll::is_against(const ballot& one) const {
   if (end == tally::failed)
     return !one.accepts_any_error && !majority.empty() && std::ranges::none_of(majority, is_alike);
   return one.has_failed() && std::ranges::any_of(ballots, [&](const auto& each) {
-           return !each.second.has_failed() && !each.second.others.contains(one.code);
+           const ballot& other = each.second;
+           const bool has_failed_too =
+               other.others.contains(one.code) || (one.accepts_any_error && !other.others.empty());
+           return !other.has_failed() && !has_failed_too;
          });
 }
 
@@ -59,7 +62,36 @@ void votes::cast(position_t at, const ballot& own) {
 
 bool votes::is_decided(position_t at) const {
   const auto one = polls_.find(at);
-  return one == polls_.end() || one->second.end || is_stopping_ || common_.life().has_failed();
+  if (one == polls_.end() || is_stopping_ || common_.life().has_failed()) return true;
+  return one->second.end && !awaits_final(at, one->second);
+}
+
+// The server that has gone may have succeeded. It comes back from before the view without it, so it reads a
+// ballot that is ordered now. This server goes on only once there is one.
+bool votes::awaits_final(position_t at, const poll& one) const {
+  const auto own = own_.find(at);
+  const auto will_send_one = [&](const auto& each) {
+    return is_voter(each.first, at) && each.second.is_unlike_all();
+  };
+  return one.spares_it && !one.is_final && own != own_.end() && own->second.is_unlike_all() &&
+         std::ranges::any_of(one.ballots, will_send_one);
+}
+
+bool votes::is_voter(std::string_view name, position_t at) const {
+  const auto since = voters_.find(name);
+  return since != voters_.end() && since->second < at;
+}
+
+void votes::say_who_is_awaited(position_t at) {
+  const auto one = polls_.find(at);
+  if (one == polls_.end()) return;
+  std::string names;
+  for (const auto& [name, since] : voters_)
+    if (since < at && !one->second.ballots.contains(name)) names += (names.empty() ? "" : ", ") + name;
+  if (names.empty()) return;
+  common_.say(log_level::warning, "the change at position " + std::to_string(at) +
+                                      " failed here. Commits wait until these servers have run it, too: " +
+                                      names + ". A backup's lock delays that: end it, or stop that server");
 }
 
 votes::tally votes::conclude(position_t at) {
@@ -73,7 +105,7 @@ votes::tally votes::conclude(position_t at) {
   if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
   if (end == tally::succeeded && !one.is_against(own)) end = tally::failed;
   // It may have succeeded at a server that has gone since.
-  if (end == tally::failed && own.is_unlike_all() && one.lacks_a_voter) end = tally::unknown;
+  if (end == tally::failed && own.is_unlike_all() && one.lacks_a_voter && !one.is_final) end = tally::unknown;
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
   if (end == tally::failed && has_failed_otherwise && own.accepts_any_error)
     common_.say(log_level::warning,
@@ -104,7 +136,7 @@ void votes::fail_alone(position_t at, std::uint32_t code) {
 void votes::start(const recovered_position& here) {
   history_ = here.history;
   started_at_ = here.position;
-  voter_gone_at_ = 0;
+  voter_gone_at_ = seen_by_any_ = 0;
   is_member_ = is_stopping_ = false;
   polls_.clear();
   voters_.clear();
@@ -149,8 +181,11 @@ void votes::hear_answer(std::string_view voter, position_t seen) {
 
 void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
                   bool is_by_code) {
+  // Had it failed here without a decision, these data would be in doubt, and this server had taken a copy.
+  if (at <= started_at_ && cast.is_final && !common_.life().is_inconsistent()) fail_alone(at, 0);
   if (at <= started_at_) return;
   poll& one = polls_[at];
+  one.is_final = one.is_final || cast.is_final;
   is_quiet_ = false;
   one.is_by_code = one.is_by_code && is_by_code;
   if (one.ballots.empty() && !own_.contains(at)) owed_.emplace(at, ballot());
@@ -192,6 +227,10 @@ void votes::decide(position_t at, poll& one) {
   if (succeeded + failures.size() < voters && !is_majority && 2 * succeeded < voters) return;
   one.end = alike.size() > succeeded ? tally::failed : tally::succeeded;
   one.is_by_voters = true;
+  const auto is_success = [](const auto& each) { return !each.second.has_failed(); };
+  const auto is_of_client = [](const auto& each) { return each.second.is_of_client; };
+  const bool shows_success = seen_by_any_ >= at || std::ranges::any_of(one.ballots, is_success);
+  one.spares_it = one.lacks_a_voter && !shows_success && std::ranges::any_of(one.ballots, is_of_client);
   if (is_majority) one.majority = std::move(alike);
   for (const auto& [name, cast] : one.ballots)
     if (one.is_against(cast)) unlike_.emplace(std::pair(at, name), cast.code);
@@ -223,6 +262,13 @@ void votes::decide_without_voters(position_t at, poll& one) {
 // Who leaves is named: else its own log alone would say why.
 void votes::pay(position_t applied) {
   if (is_quiet_) return;
+  for (auto& [at, one] : polls_) {
+    // From a server that catches up it would come late, and remove those that have restarted since.
+    if (!is_voter(own_name_, at) || !awaits_final(at, one) || !std::exchange(one.is_final_owed, false))
+      continue;
+    owed_[at] = own_[at];
+    owed_[at].is_final = true;
+  }
   for (const auto& [at, own] : std::map(owed_)) {
     if (!own.has_failed() && at > applied) continue;
     owed_.erase(at);

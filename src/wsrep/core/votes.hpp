@@ -3,6 +3,7 @@
 // rest. Ballots are messages of the group, so all count the same.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -32,6 +33,7 @@ class votes {
   /// It has failed there with a harmless error. That counts as a success, and nobody waits.
   void pass_over(position_t at, std::uint32_t error);
   [[nodiscard]] bool is_decided(position_t at) const;
+  void say_who_is_awaited(position_t at);
   /// Ends that wait. The server fails, unless the answer is `failed`.
   tally conclude(position_t at);
   [[nodiscard]] bool is_waited_for() const { return waiting_ != 0; }
@@ -49,6 +51,8 @@ class votes {
              bool is_by_code = true);
   /// That member answers a view, and has committed everything up to `seen`.
   void hear_answer(std::string_view voter, position_t seen);
+  /// A transaction comes from a server that had committed everything up to `seen`.
+  void hear_set(position_t seen) { seen_by_any_ = std::max(seen_by_any_, seen); }
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
   /// This server's own ballot has come back.
@@ -65,15 +69,19 @@ class votes {
     std::size_t first_ballots = 0, first_errors = 0;  // of those who were members there
     std::optional<tally> end;
     bool is_by_voters = false;
-    bool lacks_a_voter = false;    // one had gone when it ended
-    bool is_by_code = true;        // at all that have voted
-    std::vector<ballot> majority;  // more than half of the voters, if they have failed alike
+    bool lacks_a_voter = false;  // one had gone when it ended
+    bool spares_it = false;      // nobody can rely on a success there, so the others may go on
+    bool is_final_owed = true, is_final = false;  // see `ballot::is_final`
+    bool is_by_code = true;                       // at all that have voted
+    std::vector<ballot> majority;                 // more than half of the voters, if they have failed alike
 
     /// Once it has ended.
     [[nodiscard]] bool is_against(const ballot& one) const;
   };
   void decide(position_t at, poll& one);
   void decide_without_voters(position_t at, poll& one);
+  [[nodiscard]] bool is_voter(std::string_view name, position_t at) const;
+  [[nodiscard]] bool awaits_final(position_t at, const poll& one) const;
   [[nodiscard]] ballot success_at(position_t at) const;
   void fail_alone(position_t at, std::uint32_t code);
 
@@ -92,6 +100,7 @@ class votes {
   bool is_quiet_ = true;
   position_t started_at_ = 0;
   position_t voter_gone_at_ = 0;  // the last view that has ended a voter's membership
+  position_t seen_by_any_ = 0;
   int waiting_ = 0;
   bool is_member_ = false;
   bool is_stopping_ = false;

@@ -78,6 +78,8 @@ void node::carry_out(const effect::send_ballot& what) {
   cast.mutable_others()->Add(what.own.others.begin(), what.own.others.end());
   cast.set_by_code(true);
   cast.set_accepts_any_error(what.own.accepts_any_error);
+  cast.set_is_of_client(what.own.is_of_client);
+  cast.set_is_final(what.own.is_final);
   nothing.seal(rest);
   if (out.send(nothing) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
 }
@@ -173,7 +175,7 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
     if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
     host.log(is_harmless ? log_level::info : log_level::warning,
              fmt::format("Ignoring error {} of the statement at position {}: {}", failed->error.code, at,
-                         is_harmless ? "the schema is as if it had succeeded"
+                         is_harmless ? "it leaves no new difference between the servers"
                                      : "the servers do not compare how it ended, and may differ"));
     return true;
   }
@@ -181,13 +183,19 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
   failed->is_volume_full = folder.is_full();
   decide(&votes::cast, at, failed->to_ballot(os::random_number()));
-  {
-    std::unique_lock hold(mutex_);
-    decided_.wait(hold, [&] { return core_.handle(&votes::is_decided, at); });
+  if (!await_vote(at, os::now() + std::chrono::seconds(3))) {
+    decide(&votes::say_who_is_awaited, at);
+    await_vote(at, os::never);
   }
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.
   return decide(&votes::conclude, at) == votes::tally::failed &&
          (schema.is_changing() || keep(&folder_state::end_change));
+}
+
+bool node::await_vote(position_t at, os::instant until) {
+  std::unique_lock hold(mutex_);
+  return decided_.wait(
+      hold, [&] { return core_.handle(&votes::is_decided, at); }, until);
 }
 
 bool node::begin_change(position_t at, bool is_of_source) {

@@ -131,6 +131,8 @@ class node {
 
  private:
   void fail_for_disk();
+  /// False: it is still open at that time.
+  bool await_vote(position_t at, os::instant until);
   /// Publishes the state, and frees the lock first.
   void carry_out(std::unique_lock<os::mutex>& hold);
   void carry_out(const effect::say& what) const { host.log(what.level, what.text); }

@@ -30,6 +30,7 @@ std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffe
     made.kind = ddl_kind::of(last_statement(events_));
     made.setting = reported_ ? reported_->setting() : ignored_errors::of(names_);
     made.is_compared = is_compared_;
+    made.is_of_client = !reported_;
   }
   return made;
 }

@@ -152,9 +152,10 @@ ddl_kind ddl_kind::of(std::string_view statement) {
   if (words.take({"DROP", "REVOKE", "UNINSTALL"}))
     return {.only_drops = true, .is_atomic = !words.is({"DATABASE", "SCHEMA"}) && !has_list(words)};
   if (words.take({"GRANT"})) return {.is_atomic = words.take_through("TO") && !has_list(words)};
-  const bool alters = words.is({"ALTER"});
+  const bool alters = words.is({"ALTER"}), renames = words.is({"RENAME"});
   if (!words.take({"ALTER", "CREATE", "RENAME", "TRUNCATE"}) || words.is({"OR"})) return {};
   if (words.is({"USER", "ROLE"})) return {.is_atomic = !has_list(words)};
+  if (renames) return {.is_atomic = true, .renames_one_table = !has_list(words)};
   while (words.take({"ONLINE", "IGNORE"})) {
   }
   return {.only_drops = alters && words.take({"TABLE"}) && is_single_drop(words), .is_atomic = true};

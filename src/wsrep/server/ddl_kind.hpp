@@ -15,6 +15,7 @@ struct ddl_kind {
   bool is_atomic = false;
   /// It is no DDL, and only travels so, with `wsrep_mode=REPLICATE_MYISAM` or `REPLICATE_ARIA`.
   bool changes_rows = false;
+  bool renames_one_table = false;
 
   [[nodiscard]] static ddl_kind of(std::string_view statement);
   bool operator==(const ddl_kind&) const = default;

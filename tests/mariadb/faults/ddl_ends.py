@@ -2,6 +2,7 @@
 import contextlib
 import shutil
 import subprocess
+import threading
 
 from client import SqlError
 from faults import fault, load
@@ -47,6 +48,7 @@ ALTER TABLE b ADD FOREIGN KEY (id) REFERENCES a (id)
 ALTER TABLE b DROP KEY a
 ALTER TABLE nothing ADD x INT
 RENAME TABLE a TO b
+RENAME TABLE nothing TO other
 TRUNCATE a
 DROP TABLE a
 DROP TABLE nothing
@@ -188,6 +190,13 @@ def mistakes(cluster, _):
                         "ALTER TABLE a ADD v INT")
         demand(f"for its lock, not with {code}", code == 1100)
         all_stay(cluster)
+    with step("the others have nothing to drop or to rename"):
+        third.query("SET GLOBAL wsrep_ignore_apply_errors=7")
+        code = error_of(first, "LOCK TABLES b WRITE", "DROP VIEW nothing")
+        demand(f"for its lock, not with {code}", code == 1192)
+        run(first, "CREATE TEMPORARY TABLE mine (id INT)",
+            "RENAME TABLE mine TO other")
+        all_stay(cluster)
     with step("each mistake while n2 is away"):
         second.stop()
         for statement in MISTAKES.splitlines():
@@ -229,6 +238,48 @@ def differs(cluster, _):
                error_of(first, "ALTER TABLE a ADD UNIQUE (v)") == 1062)
     leaves_and_returns(cluster, third)
     all_stay(cluster)
+
+
+@fault("ddl-unheard", "DDL fails for another cause than the data while a"
+       " server dies: the others stay, and that one leaves if it succeeded",
+       options="evs.inactive_timeout=PT3S")
+def unheard(cluster, _):
+    first, second, third = cluster.servers
+    run(first, "CREATE TABLE s (id INT PRIMARY KEY) WITH SYSTEM VERSIONING")
+    with step("n3 is dead, and still a member"):
+        cluster.check_equal()
+        third.kill()
+        demand("it fails", error_of(first, "ALTER TABLE s ADD z INT") == 4119)
+        run(second, "CREATE TABLE later (id INT)")
+    with step("it catches up, and fails there, too"):
+        copies = cluster.full_copies()
+        third.restart()
+        cluster.wait_synced()
+        all_stay(cluster)
+        demand("without a copy", cluster.full_copies() == copies)
+    with step("it succeeds at n3 alone, which stops before the others fail"):
+        run(first, "CREATE TABLE slow (id INT PRIMARY KEY)")
+        cluster.check_equal()
+        for one in (first, second):  # n3 has no rows, and is done at once
+            run_alone(one, "INSERT INTO slow SELECT seq FROM seq_1_to_99999")
+        codes = []
+        alter = threading.Thread(target=lambda: codes.append(error_of(
+            first, "SET STATEMENT max_statement_time=10 FOR ALTER TABLE slow"
+            " ADD h CHAR(32) AS (MD5(REPEAT(id, 99999))) STORED")))
+        alter.start()
+        wait("n3 has the column",
+             lambda: third.query("SHOW COLUMNS FROM hauberk.slow LIKE 'h'"))
+        third.stop()
+        alter.join()
+        demand(f"the client's time is over, not {codes}", codes == [1969])
+        run(second, "DROP TABLE later")
+    with step("n3 does not come back with that column"):
+        third.restart()
+        wait("it says why", lambda: "succeeded here" in third.log())
+        third.kill()
+        third.restart()
+        cluster.wait_synced()
+        all_stay(cluster)
 
 
 @fault("ddl-filtered", "DDL that fails at its client's server, and that the"

@@ -78,6 +78,11 @@ TEST(ApplyError, OfRowsThatTravelAsAStatementIsIgnoredUnlessItIsTheMachines) {
   EXPECT_EQ(ddl_error("INSERT INTO aria VALUES (1)", 1021).weigh(), meaning::voted);
 }
 
+TEST(ApplyError, OfRenamingOneTableThatIsNotThereIsHarmless) {
+  EXPECT_EQ(ddl_error("RENAME TABLE temporary TO other", 1146).weigh(), meaning::harmless);
+  EXPECT_EQ(ddl_error("RENAME TABLE a TO b, c TO d", 1146).weigh(), meaning::voted);
+}
+
 TEST(ApplyError, OnlyAStatementWithoutEffectAcceptsAnotherError) {
   for (const char* statement :
        {"ALTER TABLE t ADD a INT, ADD b INT", "CREATE TABLE t (a INT, b INT)", "TRUNCATE t",

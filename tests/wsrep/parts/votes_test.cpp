@@ -117,6 +117,49 @@ TEST_F(Votes, FullDisksDoNotWinAgainstAServerThatHasGone) {
   EXPECT_FALSE(is_outvoted()) << "its data may be the newest";
 }
 
+class VotesWithoutOne : public Votes {
+ protected:
+  /// The statement has failed at b, where it began, and here at c. Then a leaves without a word.
+  void fail_and_lose_a() {
+    ballot of_client = ballot{4119}.unlike_all(1);
+    of_client.is_of_client = true;
+    one.cast(5, own);
+    one.count("b", 5, of_client, 4);
+    one.note_counted("c", 5);
+    one.count("c", 5, own, 4);
+    view two = three();
+    two.members.erase(two.members.begin());
+    two.start = 9;
+    one.begin(two, true);
+    one.pay(4);
+  }
+
+  const ballot own = ballot{4119}.unlike_all(2);
+};
+
+TEST_F(VotesWithoutOne, GoOnOnceThatOneCanLearnOfIt) {
+  one.begin(three(), true);
+  fail_and_lose_a();
+  EXPECT_FALSE(one.is_decided(5));
+  const ballot last = take<effect::send_ballot>().back().own;
+  ASSERT_TRUE(last.is_final);
+  one.count("c", 5, last, 4);
+  ASSERT_TRUE(one.is_decided(5));
+  EXPECT_EQ(one.conclude(5), votes::tally::failed);
+  EXPECT_FALSE(shared.life().has_failed());
+
+  one.start({uuid{}, 5});
+  one.count("c", 5, last, 5);
+  EXPECT_TRUE(is_outvoted()) << "as a, which has that change in its tables";
+}
+
+TEST_F(VotesWithoutOne, StopIfATransactionMayRelyOnItsSuccess) {
+  one.begin(three(), true);
+  one.hear_set(5);
+  fail_and_lose_a();
+  EXPECT_EQ(one.conclude(5), votes::tally::unknown);
+}
+
 TEST_F(Votes, AServerThatLeavesAfterAllHaveFailedCastsNoDoubtOnWhoCatchesUp) {
   one.begin(three(), false);
   const ballot unknown_engine{1286};
