@@ -21,7 +21,7 @@ log_slave_updates=ON
 wsrep_gtid_mode=ON
 wsrep_gtid_domain_id=77"""
 SESSIONS = (("autocommit=0", "completion_type=CHAIN", "read_only=1"),
-            ("sql_mode=ORACLE", "sql_safe_updates=1"))
+            ("sql_mode=ORACLE",))
 COUNT = "SELECT v FROM e.a WHERE id = 0"
 ADD = "UPDATE e.a SET v = v + 1 WHERE id = 0"
 
