@@ -135,10 +135,13 @@ TEST_F(Certificates, AGoodOneWithAWrongGreetingIsToldWhy) {
 
 TEST_F(Certificates, WhoOnlyLooksFillsNoLog) {
   const stranger one = of(ca_.node("db4"), {});
+  const auto began = std::chrono::steady_clock::now();
   for (int i = 0; i < 20; ++i)
     visit(one, mesh::goodbye{static_cast<std::uint32_t>(errc::closed), "only looking"});
+  const auto spans =
+      static_cast<std::size_t>((std::chrono::steady_clock::now() - began) / std::chrono::seconds(10));
   expect_undisturbed();
-  EXPECT_LT(count_said("no link: "), 20U) << "10 in 10 s";
+  EXPECT_LT(count_said("no link: "), 20U + 10U * spans) << "10 in 10 s";
   EXPECT_EQ((*nodes_[0])->metrics().links_refused, 0U);
 }
 
