@@ -27,7 +27,8 @@ class ToGalera : public test::files_test {
   }
   /// Of the options' line, without the two that it always has.
   std::string kept(const std::string& options) {
-    const std::string text = of(with(options)), start = "0.0.0.0:4567";
+    std::string text = of(with(options));
+    const std::string start = "0.0.0.0:4567";
     if (text.find(start) == text.npos) return text;
     const std::size_t begin = text.find(start) + start.size();
     return text.substr(begin, text.find("\"\n", begin) - begin);
