@@ -60,7 +60,7 @@ if(TARGET hauberk_wsrep)
   add_test(NAME simulator.provider COMMAND sh -c
     "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
   add_test(NAME simulator.provider_durable COMMAND sh -c
-    "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-600}")
+    "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 2))")
   # Rare sequences: a damaged keeper in a change to it alone; a stop while a last fragment waits for its turn.
   foreach(seed 1829269629 1829460119)
     add_test(NAME simulator.provider_seed_${seed} COMMAND hauberk_provider_sim --durable --seed ${seed})

@@ -31,7 +31,7 @@ using hauberk::simulator::has_mutant;
 using hauberk::simulator::world;
 
 /// So many seeds reach every moment.
-constexpr std::uint64_t seeds_for_moments = 3000, seeds_for_durable_moments = 600;
+constexpr std::uint64_t seeds_for_moments = 3000, seeds_for_durable_moments = 1200;
 constexpr std::uint64_t seeds_per_child = 100, jobs_max = 256;
 
 struct command {
