@@ -13,7 +13,7 @@ namespace {
 class RamDevices : public testing::Test {
  protected:
   std::filesystem::path device(const std::string& name, const std::vector<std::string>& slaves = {}) {
-    const std::filesystem::path made = sys_ / name;
+    std::filesystem::path made = sys_ / name;
     std::filesystem::create_directories(made / "slaves");
     for (const std::string& one : slaves) std::filesystem::create_symlink(sys_ / one, made / "slaves" / one);
     return made;
