@@ -102,7 +102,13 @@ class Server(GroupTest):
         eventually(lambda: serial() != first)
 
         idle = [self.connect(monitor) for _ in range(20)]
-        eventually(lambda: not is_served(alice))
+
+        def is_crowded_out():
+            # A connection from above may keep its place until the last idle one has been turned away.
+            idle.append(self.connect(monitor))
+            return not is_served(alice)
+
+        eventually(is_crowded_out)
         for connection in idle:
             connection.close()
         eventually(lambda: is_served(alice))
