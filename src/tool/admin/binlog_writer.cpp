@@ -59,16 +59,31 @@ void binlog_writer::put_query(const std::string& text) {
   put_event(query_event, std::string(14, '\0') + text);
 }
 
-// A change of the schema brings a format of its own, and is no transaction.
 void binlog_writer::add(position_t at, std::span<const std::byte> payload, bool is_committed) {
   const std::optional<server_message> said = server_message::of(payload);
-  if (!said || said->events.size() < head_bytes) return;
+  if (!said || said->is_note()) return;
+  if (!is_committed || said->is_whole()) return put_transaction(at, said->events, is_committed);
+  const auto stream = streams_.try_emplace({std::string(said->server), said->transaction}).first;
+  stream->second.events += said->events;
+  stream->second.last = at;
+  if ((said->flags & server_message::ends) == 0) return;
+  put_transaction(at, stream->second.events, true);
+  streams_.erase(stream);
+}
+
+void binlog_writer::finish() {
+  for (const auto& [name, one] : std::exchange(streams_, {})) put_transaction(one.last, one.events, true);
+}
+
+// A change of the schema brings a format of its own, and is no transaction.
+void binlog_writer::put_transaction(position_t at, std::string_view events, bool is_committed) {
+  if (events.size() < head_bytes) return;
   const std::string mark =
       is_committed ? ""
                    : fmt::format(" /* position {}: the file does not say whether this was committed */", at);
-  const bool is_change = said->events[type_at] == format_event;
+  const bool is_change = events[type_at] == format_event;
   if (!is_change || !is_committed) put_query("BEGIN" + mark);
-  to_ << said->events;
+  to_ << events;
   if (is_change) put_format();
   if (!is_committed)
     put_query("ROLLBACK" + mark);

@@ -44,10 +44,9 @@ void endings::settle(bool is_at_end) {
 }
 
 void endings::take(const verdicts::write_set& one) {
-  constexpr std::uint64_t whole = server_message::begins | server_message::ends;
   if ((one.flags & server_message::rolls_back) != 0) {
     if (const auto stream = open_.find(one.name); stream != open_.end()) end(stream, ending::rolled_back);
-  } else if ((one.flags & whole) == whole || (one.flags & server_message::isolated) != 0) {
+  } else if (server_message::is_whole(one.flags)) {
     mark(one.at, ending_of(one.is));
     count(ending_of(one.is));
   } else {

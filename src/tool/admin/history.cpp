@@ -205,6 +205,7 @@ int run_history(const history_request& what) {
   };
   const bool is_summary = !what.messages && !what.binlog;
   const auto found = read(what, is_summary ? message_taker() : take);
+  if (binlog) binlog->finish();
   if (!found) return logger("info").said(bad_material, found.error().text);
   if (is_summary) what.json ? print_json(what.file, *found) : print(what.file, *found);
   if (what.binlog && !binlog) binlog.emplace(std::cout);  // mariadb-binlog refuses an empty input

@@ -31,6 +31,11 @@ struct server_message {
 
   /// Nothing if it is a program's message.
   [[nodiscard]] static std::optional<server_message> of(std::span<const std::byte> payload);
+  /// It is no part of a streamed transaction.
+  [[nodiscard]] bool is_whole() const { return is_whole(flags); }
+  [[nodiscard]] static bool is_whole(std::uint64_t its_flags) {
+    return (its_flags & (begins | ends)) == (begins | ends) || (its_flags & isolated) != 0;
+  }
   /// It is neither a transaction nor a part of one.
   [[nodiscard]] bool is_note() const { return flags == 0 && events.empty(); }
 };

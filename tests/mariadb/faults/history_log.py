@@ -64,6 +64,8 @@ def history_as_binlog(cluster, given):
                     "BEGIN", rows("saved", 1), "SAVEPOINT s", rows("undone", 1), "ROLLBACK TO s", "COMMIT"),
                 run(first, "SET wsrep_trx_fragment_size=1000", rows("bytes", 50, "REPEAT('y', 700)")),
                 run(second, IN_PARTS, rows("streamed", 9), "BEGIN", rows("rolledback", 6), "ROLLBACK"),
+                run(second, IN_PARTS, "BEGIN", rows("before", 1), "SAVEPOINT far", rows("takenback", 6),
+                    "ROLLBACK TO far", "COMMIT"),
                 run(second, IN_PARTS, "BEGIN", rows("aborted", 6)),
                 run(first, f"ALTER TABLE hauberk.a {long_comment}")]
         raced = race(cluster.servers)
@@ -78,10 +80,13 @@ def history_as_binlog(cluster, given):
     with step("the binary log commits the rows that the tables have, and no others"):
         text = shown(cluster, path)
         marked = re.compile(r"^BEGIN /\* position \d+: the file does not say.*?^ROLLBACK", re.M | re.S)
+        undone = re.compile(r"^SAVEPOINT `far`(?:(?!^COMMIT).)*?^ROLLBACK TO `far`", re.M | re.S)
+        demand("a savepoint and the rollback to it are in one transaction", undone.search(text))
+        text = undone.sub("", text)
         committed, unknown = count(marked.sub("", text)), count("".join(marked.findall(text)))
         demand(f"the committed rows are right: {committed}", committed == {
-            "plain": 1, "large": 1, "created": 1, "saved": 1, "bytes": 50, "streamed": 9, "raced": raced,
-            "last": 1})
+            "plain": 1, "large": 1, "created": 1, "saved": 1, "before": 1, "bytes": 50, "streamed": 9,
+            "raced": raced, "last": 1})
         demand(f"the rows of the open transaction are marked: {unknown}", unknown == {"open": 4})
     with step("the summaries and the messages say the same"):
         def log(*more):
