@@ -14,7 +14,7 @@ units=("${units[@]#tests/unit/}")
 cmake/install-deps.sh
 cmake/portable.sh aarch64
 cmake/build.sh portable-aarch64 -DHAUBERK_BENCH=OFF -DBoost_NO_BOOST_CMAKE=ON -- \
-  "${units[@]/#/unit_}" hauberk_sim hauberk_provider_sim loopback_wsrep
+  "${units[@]/#/unit_}" hauberk_sim hauberk_node_sim loopback_wsrep
 [ "${1:-}" != build ] || exit 0
 cmake/build.sh release -- hauberk_tool
 
@@ -34,7 +34,7 @@ for options in "" "--wire --durable --leases" "--wire --segments"; do
   read -ra flags <<<"$options"
   "$build/run" "$build/tests/simulator/hauberk_sim" --from 1 --seeds 20 --jobs "$(nproc)" "${flags[@]}"
 done
-"$build/run" "$build/tests/simulator/hauberk_provider_sim" --durable --from 1 --seeds 20 --jobs "$(nproc)"
+"$build/run" "$build/tests/simulator/hauberk_node_sim" --durable --from 1 --seeds 20 --jobs "$(nproc)"
 
 echo "=== the demo"
 HAUBERK=$work/hauberk examples/three_nodes.sh

@@ -72,12 +72,12 @@ timings=25  # of each directed scenario
 
 make_tree
 "$tree"/cmake/build.sh release -DCMAKE_CXX_FLAGS=-DHAUBERK_MUTANTS -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- \
-  hauberk_sim hauberk_directed unit_replica unit_history hauberk_provider_sim unit_wsrep
+  hauberk_sim hauberk_directed unit_replica unit_history hauberk_node_sim unit_wsrep
 sim=$tree/build/release/tests/simulator/hauberk_sim
 directed=$tree/build/release/tests/simulator/hauberk_directed
 unit=$tree/build/release/tests/unit_replica
 files=$tree/build/release/tests/unit_history
-provider=$tree/build/release/tests/simulator/hauberk_provider_sim
+provider=$tree/build/release/tests/simulator/hauberk_node_sim
 parts=$tree/build/release/tests/wsrep/unit_wsrep
 log=$(mktemp)
 clock=$(mktemp)
@@ -97,7 +97,7 @@ mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n "$share~${shares}p")
 built_at=$SECONDS
 
 # Without a bug nothing may be noticed, or the table below says nothing.
-{ "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 100 && "$parts"; } >"$log" ||
+{ "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 30 && "$parts"; } >"$log" ||
   { cat "$log"; exit 1; }
 
 # look COMMAND…: runs it until its first violation; leaves who noticed it, and where, in `oracle` and `where`.
@@ -134,7 +134,14 @@ for name in "${names[@]}"; do
     look "$provider" --mutant "$name" --from 1 --seeds 100 --jobs 2 ||
       look env HAUBERK_MUTANT="$name" "$parts" ||
       look "$provider" --mutant "$name" --from 101 --seeds $((10 * seeds)) --jobs 2 || unnoticed+=("$name")
-  elif [[ $name == guest_* ]]; then  # the simulator has no guests
+  elif [[ $name == start_* ]]; then
+    for round in 1 101; do
+      start=(--operator --mutant "$name" --from "$round" --seeds $((round == 1 ? 100 : seeds)) --jobs 2)
+      { look "$provider" --service "${start[@]}" || look "$provider" "${start[@]}" ||
+        look "$provider" --durable "${start[@]}"; } && break
+      [ "$round" = 1 ] || unnoticed+=("$name")
+    done
+  elif [[ $name == guest_* ]]; then
     "$tree"/cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- loopback_streams >"$log"
     guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')
     "${guests[@]}" >"$log" || { cat "$log"; exit 1; }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what is missing, builds build/release, and runs the tests of the product.
 #   tests/run.sh [--all] [ctest arguments…]    for example  tests/run.sh -L unit   or   tests/run.sh -R replica
-# --all is what a change has to pass. It adds most of the simulators' seeds, the benchmarks, the fuzzers' corpus, and the
+# --all is what a change has to pass. It adds most of the simulators, the benchmarks, the fuzzers' corpus, and the
 # checks of the code, the manual and the installation.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,6 +27,6 @@ if [ -n "$all" ]; then
   cmake/build.sh release
 else
   cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_ALL_TESTS=OFF
-  export HAUBERK_SIM_SEEDS=${HAUBERK_SIM_SEEDS:-20} HAUBERK_SIM_TIMINGS=${HAUBERK_SIM_TIMINGS:-1}
+  export HAUBERK_SIM_SEEDS=${HAUBERK_SIM_SEEDS:-20}
 fi
 tests/ctest.sh build/release "${for_ctest[@]}"

@@ -254,6 +254,10 @@ class HAUBERK_API group {
   /// with false the others may be slowed down until this application has caught up. Errors: closed.
   result<void> set_desynced(bool is_desynced);
 
+  /// Tells operators why this application cannot work although it is a member. `hauberk status` at this node
+  /// and the monitor show the text as a problem, until a call with an empty one. Errors: closed.
+  result<void> report_problem(std::string_view text);
+
   /// For a program that applies events some time after `receive`. The library calls `ask` from its own
   /// thread, very often, until the group is destroyed; it must not block or use the group. By the answers it
   /// measures how long this member is behind (`gcs.max_lag`). Without this call, what was received counts as

@@ -49,7 +49,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 12
+#define HAUBERK_ABI 13
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.2.0". Do not free it. */
@@ -153,6 +153,9 @@ HAUBERK_C_API int hauberk_reconnect(hauberk_group* group, hauberk_error* error);
    Meanwhile this member keeps its vote and nobody waits for it: its events wait on disk, beside the history
    file, up to gcache.spool_size. Since HAUBERK_ABI 9. */
 HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* error);
+/** Tells operators why this program cannot work although it is a member. `hauberk status` at this node and
+   the monitor show the text as a problem, until a call with an empty one. Since HAUBERK_ABI 13. */
+HAUBERK_C_API int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error);
 /** With pc.durable=yes: says that the program's state up to `position` is on its disk. The history file keeps
    all that follows. Call it after joining, and after each save. Since HAUBERK_ABI 11. */
 HAUBERK_C_API int hauberk_saved(hauberk_group* group, uint64_t position, hauberk_error* error);

@@ -16,6 +16,7 @@ enum class log_level { error, warning, info, debug };
 ///   view      number of a view. The line then also has `members` (names) and `primary` (yes or no)
 ///   position  a position in the ordered stream
 ///   policy    number of the group's policy in force
+///   farewell  this node's stay has ended: `left` as it was told, or `out` for another reason
 struct log_field {
   std::string_view key;    ///< one of the keys above
   std::string_view value;  ///< as text

@@ -20,8 +20,8 @@
 
 namespace hauberk {
 
-/// The state of a `service`. A new object has the same state at all members, usually an empty one. The
-/// service calls these functions from one thread of its own.
+/// The state of a `service`. A group begins with the state that this object has at its first node, and the
+/// others `restore` that. The service calls these functions from one thread of its own.
 class state_machine {
  public:
   virtual ~state_machine() = default;

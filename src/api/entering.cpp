@@ -51,7 +51,7 @@ engine::donor_wishes wishes_of(const host& hooks) {
 
 engine::settings as_stand_in(engine::settings guest) {
   guest.stands_in = guest.arbitrator = true;
-  guest.bootstrap = guest.bootstrap_forced = guest.may_found = false;
+  guest.intent = startup::intent::join;
   guest.card.clear();
   return guest;
 }
@@ -66,7 +66,8 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.last_message = hooks.last_message;
   made.needs_copy = hooks.needs_copy;
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
-  made.may_found = hooks.may_found;
+  if (hooks.may_found && made.intent == startup::intent::bootstrap) made.intent = startup::intent::chosen;
+  if (from.is_server) made.reader = replica::reader::mariadb;
   made.card = hooks.card;
   if (!from.history_dir.empty()) made.history_file = from.history_dir + "/" + from.history_name;
   if (!made.history_file.empty())  // who keeps little in memory wants a short queue, too

@@ -112,7 +112,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       // Galera's timeout does not count in these cases, and people bring its value.
       const auto rest = options::server_patience - timeout;
       if (!ready && ready.error().code == errc::timed_out && values.is_server && rest > rest.zero() &&
-          (values.bootstrap || !values.expected_members.empty() || inside.has_crashed() ||
+          (values.bootstraps() || !values.expected_members.empty() || inside.has_crashed() ||
            inside.counted().links_up != 0))
         ready = inside.wait_primary(rest);
       if (!ready) return ready.error();
@@ -123,7 +123,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     // of this node. So it comes in like everybody else when nobody has answered.
     constexpr std::chrono::milliseconds alive_within = std::chrono::seconds(3);
     const auto patience = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
-    const bool is_told = recovered || values.bootstrap || values.arbitrator;
+    const bool is_told = recovered || values.bootstraps() || values.arbitrator;
     const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =
         asks_first ? take_state(values, words, hooks, {own_id, recovered},
@@ -355,6 +355,11 @@ result<void> group::watch_progress(std::function<application_progress()> ask) {
   return guarded([&] {
     return impl_->inside().watch_progress(guard(impl_, "the function for watch_progress", std::move(ask)));
   });
+}
+
+result<void> group::report_problem(std::string_view text) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->inside().report_problem(std::string(text)); });
 }
 
 result<void> group::set_desynced(bool is_desynced) {

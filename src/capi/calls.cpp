@@ -121,6 +121,10 @@ int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* e
   return on_group(group, error, [&](stay& here) { return here->set_desynced(is_desynced != 0); });
 }
 
+int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) { return here->report_problem(text(problem, "problem")); });
+}
+
 int hauberk_close(hauberk_group* group) {
   return guarded(nullptr, [&] {
     stay::close(ledger::here().take(group)).wait();

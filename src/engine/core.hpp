@@ -46,6 +46,7 @@
 #include "engine/status/self_report.hpp"
 #include "engine/streams/state_copies.hpp"
 #include "engine/streams/stream_links.hpp"
+#include "startup/rules.hpp"
 
 namespace hauberk::engine {
 
@@ -93,6 +94,7 @@ class core final : private net::handler {
   void ask(changes::maker_t make, changes::answer_t then);
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
+  void report_problem(std::string text);
   void watch_progress(std::function<application_progress()> ask);
   /// Not on the strand: it waits for the disk.
   result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
@@ -116,12 +118,13 @@ class core final : private net::handler {
 
   /// Whether there is one.
   [[nodiscard]] result<bool> open_history_file();
-  [[nodiscard]] bool is_state_restored(const recovered_position& state) const;
+  [[nodiscard]] startup::file_facts facts_of_file() const;
+  [[nodiscard]] startup::facts facts_of_start(const std::optional<recovered_position>& on_file) const;
   /// Before this node begins a new history. Returns the last position that was delivered.
   position_t deliver_own_file(position_t after, position_t upto);
 
   // The strand: one run of it (run.cpp).
-  void begin();
+  void begin(const std::optional<recovered_position>& on_file);
   void run();
   void handle(link_up& one);
   void handle(link_messages& one);

@@ -224,6 +224,12 @@ result<void> engine::set_desynced(bool is_desynced) {
   return {};
 }
 
+result<void> engine::report_problem(std::string text) {
+  if (submissions_.is_closed()) return left_group();
+  core_.report_problem(std::move(text));
+  return {};
+}
+
 snapshot engine::counted() const {
   snapshot made = numbers_.published();
   made.reloads = core_.files().loads();

@@ -127,6 +127,8 @@ class engine {
   result<void> watch_progress(std::function<application_progress()> ask);
   /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
+  /// See `group::report_problem`.
+  result<void> report_problem(std::string text);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }
   /// What the group's policy says, with this node's own files.
   [[nodiscard]] common_settings common() const { return guard_.in_force(); }

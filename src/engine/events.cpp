@@ -199,7 +199,8 @@ void core::deliver(replica::farewell_event& one) {
       one.reason == errc::ok || !waits_.was_primary() ? base::level::info : base::level::error,
       "out of the group: " + (one.reason == errc::ok
                                   ? std::string("left as it was told; start this node to bring it back")
-                                  : one.text));
+                                  : one.text),
+      {{"farewell", one.reason == errc::ok ? "left" : "out"}});
   is_ended_ = true;
   if (!past_.to_replica.is_under_way()) past_.own.feed_rest();
   delivery_.stage(std::move(one));

@@ -11,9 +11,10 @@ namespace {
 constexpr base::duration look_period = std::chrono::seconds(1);
 constexpr std::size_t reasons_max = 9;  // in one line
 
-constexpr const char* how_to_force =
-    ". If the others are gone for good, force this node (kill -USR2 or group::force_primary); what only they "
-    "have is lost then";
+std::string how_to_force(replica::reader of) {
+  return ". If the others are gone for good, " + replica::words_for(replica::advice::force_running, of) +
+         "; what only they have is lost then";
+}
 
 std::string listed(const std::vector<std::string>& all, const std::string& between) {
   std::string text;
@@ -61,7 +62,7 @@ void reminders::handle_time(bool is_catching_up) {
                     (missing.empty() ? "all members are linked, but too few of them answer. See their logs"
                                      : missing + ". Start those that do not run. For the others check the "
                                                  "firewall, and their gmcast.listen_addr and node.address") +
-                    (lacks_quorum && !settings_.arbitrator ? how_to_force : ""));
+                    (lacks_quorum && !settings_.arbitrator ? how_to_force(settings_.reader) : ""));
 }
 
 // Those that are members, and do not count.
@@ -85,10 +86,6 @@ std::string reminders::why_no_group() const {
               ? ". Earlier lines of this log or of theirs say why"
               : ". Check that the other nodes run, that gmcast.peers has the addresses at which they listen "
                 "(gmcast.listen_addr), and that no firewall is in the way";
-  // At a node with data this advice could lose newer data of others.
-  const bool is_new = kept_.saved().known.is_empty() && !settings_.recovered && !settings_.arbitrator;
-  if (is_new && !settings_.bootstrap && settings_.expected_members.empty())
-    text += ". If the group is new, start its first node with pc.bootstrap=yes";
   return text;
 }
 

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <string>
 
-#include "engine/state_file/kept_state.hpp"
+#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
@@ -14,8 +14,7 @@ class reminders {
  public:
   static constexpr base::duration period = std::chrono::seconds(10);
 
-  reminders(const settings& settings, const strand& strand, const kept_state& kept)
-      : settings_(settings), strand_(strand), kept_(kept) {}
+  reminders(const settings& settings, const strand& strand) : settings_(settings), strand_(strand) {}
 
   /// `is_catching_up`: history is arriving, so this node does not wait though it is no member yet.
   void handle_time(bool is_catching_up);
@@ -29,7 +28,6 @@ class reminders {
 
   const settings& settings_;
   const strand& strand_;
-  const kept_state& kept_;
   base::time_point looks_at_{};
   base::time_point since_ = base::never;  // the wait began
   base::time_point says_at_ = base::never;

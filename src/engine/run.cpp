@@ -56,6 +56,10 @@ void core::abandon(errc reason, std::string why) {
   strand_.post([this, reason, why = std::move(why)] { give_up(reason, why); });
 }
 
+void core::report_problem(std::string text) {
+  strand_.post([this, text = std::move(text)] { report_.note_problem(text); });
+}
+
 void core::set_desynced(bool is_desynced) {
   strand_.post([this, is_desynced] { spool_.set_desynced(is_desynced); });
 }
@@ -270,7 +274,7 @@ void core::handle(dial_failed& one) {
 }
 
 void core::handle_time() {
-  founding_.decide();
+  founding_.handle_time();
   connections_.handle_time();
   reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
@@ -351,8 +355,8 @@ void core::publish_state() {
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());
   if (waits_.was_primary()) return;
-  if (!founding_.trouble().empty()) {
-    waits_.note_troubles({founding_.trouble()});
+  if (const std::string why = founding_.trouble(); !why.empty()) {
+    waits_.note_troubles({why});
     has_new_troubles_ = true;
   } else if (std::exchange(has_new_troubles_, false)) {
     waits_.note_troubles(strand_.mesh->troubles());

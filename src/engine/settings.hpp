@@ -14,6 +14,7 @@
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "replica/replica.hpp"
+#include "startup/facts.hpp"
 
 namespace hauberk::engine {
 
@@ -43,10 +44,9 @@ struct node_options {
   std::string address;  ///< host:port that others dial; empty host = "as you see me"; port 0 = the bound one
   std::uint8_t weight = 1;  ///< 0 = observer
   bool arbitrator = false;
-  bool bootstrap = false;         ///< start a new history, unless a configured peer is in one already
-  bool bootstrap_forced = false;  ///< even where the state file says that others may be ahead
+  startup::intent intent = startup::intent::join;
   std::vector<std::string> expected_members;  ///< of a new group, which the first one begins
-  bool is_restored = false;  ///< with `bootstrap`: the history file may have more than the state should
+  bool is_restored = false;  ///< with a bootstrap: the history file may have more than the state should
   uuid accepted_history;     ///< see `replica::record::acceptable`
   std::string state_dir;     ///< empty = memory only
   std::string state_file{default_state_file};  ///< in that folder
@@ -61,11 +61,13 @@ struct node_options {
   replica::settings replication;  ///< `policy` is filled by the engine
   mesh::settings meshing;         ///< `self` is drawn by the engine
   net::settings sockets;          ///< `door` is that of `settings::entry`
+
+  [[nodiscard]] bool bootstraps() const { return intent != startup::intent::join; }
 };
 
 struct settings : node_options {
-  std::string card;        ///< what the application says of itself; at most limits::card_bytes_max
-  bool may_found = false;  ///< like `bootstrap_forced`, but not beside a node that is up and ahead
+  std::string card;  ///< what the application says of itself; at most limits::card_bytes_max
+  replica::reader reader = replica::reader::program;
   std::optional<recovered_position> recovered;
   /// Set if that state was just copied: the view that came with it, or null if none did.
   std::optional<replica::view_ptr> copied_in;

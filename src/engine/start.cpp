@@ -10,6 +10,7 @@
 #include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/own_history.hpp"
 #include "mesh/address.hpp"
+#include "startup/rules.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -43,8 +44,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
             [this](std::uint64_t number, base::duration took, const result<void>& how) {
               note_recorded(number, took, how);
             }),
-      founding_(settings, strand, kept_,
-                [this](errc reason, const std::string& why) { give_up(reason, why); }),
+      founding_(settings, strand, [this](errc reason, const std::string& why) { give_up(reason, why); }),
       files_(
           settings, strand, guard, submissions, [this](std::uint64_t number) { use_certificates(number); },
           [this](bool are_new) { anchors_.hear_of_files(are_new); }),
@@ -60,7 +60,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
                      if (!is_ended_) delivery_.stage(std::move(one));
                    }),
       link_log_(settings, strand, numbers),
-      reminders_(settings, strand, kept_),
+      reminders_(settings, strand),
       revocations_(settings, strand, guard, links_, connections_, link_log_),
       flapping_(settings.losses_max),
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
@@ -78,7 +78,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
             history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
             history_transfer(settings, strand, kept_, streams_, sink_of_file())},
       visitors_(
-          settings, strand, guard, changes_, matrix_, report_,
+          settings, strand, guard, changes_, matrix_, report_, founding_,
           [this](bool is_trial) { return files_.load_for_visitor(is_trial); },
           [this] { return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching()); }) {
   strand_.post = [this](task one) { tell(std::move(one)); };
@@ -120,7 +120,8 @@ result<void> core::start() {
   identity.arbitrator = settings_.arbitrator;
   identity.needs_copy = settings_.needs_copy && !settings_.arbitrator;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
-  identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstrap;
+  identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
+  identity.log_reader = settings_.reader;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
   const result<bool> has_file = open_history_file();
@@ -133,10 +134,6 @@ result<void> core::start() {
       !settings_.arbitrator &&
       (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
-  if (settings_.replay && !identity.on_file.history.is_nil())
-    founding_.offer_file(identity.on_file, [this, recovered, end = identity.on_file.position] {
-      return deliver_own_file(recovered.position, end);
-    });
   identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
   if (const std::string why = obstacle_to_durability();
@@ -159,8 +156,10 @@ result<void> core::start() {
   if (const auto at = mesh::split_address(identity.address); at && mesh::is_wildcard(at->host))
     identity.address = base::options::join_address(net::own_host(settings_.meshing.seeds, port), at->port);
   strand_.mesh.emplace(settings_.meshing, draw_seed(), settings_.log);
+  const bool may_take_file = settings_.replay && !identity.on_file.history.is_nil();
+  const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
-  transport_->post([this] { begin(); });
+  transport_->post([this, on_file] { begin(on_file); });
   return {};
 }
 
@@ -169,34 +168,48 @@ result<bool> core::open_history_file() {
   const bool is_open = past_.own.open(known.decided, kept_.history_end());
   if (known.given_up) past_.own.forget(known.shared_upto);
   if (!settings_.recovered || known.given_up) return is_open;
-  if (is_state_restored(*settings_.recovered)) {
-    if (settings_.is_restored && settings_.bootstrap && kept_.saved().had_restored_option)
-      return error(errc::bad_option,
-                   "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it "
-                   "would discard all behind position " +
-                       std::to_string(settings_.recovered->position) +
-                       ", which may have been acknowledged. If the data are a backup, move " +
-                       settings_.history_file + " away");
+  const startup::file_verdict verdict = startup::judge_history_file(facts_of_file());
+  if (verdict == startup::file_verdict::refuse)
+    return error(errc::bad_option, founding_.words_for({.is = startup::cause::restored_option_left,
+                                                        .at = *settings_.recovered}));
+  if (verdict == startup::file_verdict::set_aside)
     past_.own.forget_behind_backup(settings_.recovered->position);
-  }
   settings_.recovered = by_newer_name(past_.own, known.decided, *settings_.recovered);
   return is_open;
 }
 
-// A history file in another folder misses a restore. The state file does not: it is gone then, or says that
-// this node has left before the application got messages. A folder that was saved while the node ran looks
-// like a power cut.
-bool core::is_state_restored(const recovered_position& state) const {
-  if (settings_.copied_in || state.history.is_nil()) return false;
-  if (settings_.is_restored && settings_.bootstrap) return past_.own.newest().position > state.position;
+startup::file_facts core::facts_of_file() const {
+  const std::filesystem::path folder = std::filesystem::path(settings_.history_file).parent_path();
   std::error_code unknown;
-  if (settings_.state_dir.empty() ||
-      std::filesystem::equivalent(std::filesystem::path(settings_.history_file).parent_path(),
-                                  settings_.state_dir, unknown))
-    return false;
-  const std::optional<position_t> left_at = kept_.history_end();
-  return (left_at || kept_.saved().known.is_empty()) &&
-         past_.own.has_delivered_beyond(std::max(state.position, left_at.value_or(0)));
+  const bool is_apart =
+      !settings_.state_dir.empty() && !std::filesystem::equivalent(folder, settings_.state_dir, unknown);
+  return {.wants = settings_.intent,
+          .is_restored = settings_.is_restored,
+          .was_restored = kept_.saved().had_restored_option,
+          .is_apart = is_apart,
+          .before = kept_.past(),
+          .state =
+              settings_.copied_in ? recovered_position{} : settings_.recovered.value_or(recovered_position{}),
+          .end = past_.own.newest().position,
+          .last_delivered = past_.own.last_delivered()};
+}
+
+startup::facts core::facts_of_start(const std::optional<recovered_position>& on_file) const {
+  return {.wants = settings_.intent,
+          .name = settings_.name,
+          .process = settings_.meshing.self,
+          .peers = settings_.meshing.seeds,
+          .expected = settings_.expected_members,
+          .suspect_timeout = replication().suspect_timeout,
+          .is_guest = settings_.is_guest,
+          .before = kept_.past(),
+          .file = past_.own.kept(),
+          .has_only_views = past_.own.had_only_views(),
+          .on_file = on_file,
+          .recovered = settings_.recovered,
+          .needs_copy = settings_.needs_copy,
+          .has_unplaced_state = settings_.has_unplaced_state,
+          .last_foreign_message = settings_.last_message};
 }
 
 // The replica has not begun, and begins behind these entries.
@@ -210,14 +223,15 @@ position_t core::deliver_own_file(position_t after, position_t upto) {
   return after;
 }
 
-void core::begin() {
+void core::begin(const std::optional<recovered_position>& on_file) {
   strand_.now = net::transport::now();
   strand_.mesh->start(strand_.now);
   use_policies();
   anchors_.want(false);
   if (!settings_.is_guest || settings_.stands_in)
-    founding_.begin(settings_.meshing.self, replication().suspect_timeout, past_.own.kept(),
-                    past_.own.had_only_views());
+    founding_.begin(facts_of_start(on_file), [this, end = on_file.value_or(recovered_position{}).position] {
+      return deliver_own_file(settings_.recovered.value_or(recovered_position{}).position, end);
+    });
   run();
 }
 

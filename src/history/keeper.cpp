@@ -140,6 +140,12 @@ result<void> keeper::keep(replica::past what, const replica::view& by, position_
   return in_.append(std::move(what));
 }
 
+result<void> keeper::mark_if_unmarked(const replica::view& by, position_t by_at) {
+  const bool has_that_view =
+      in_.first() != 0 && by_at != 0 && by_at <= in_.last() && in_.history() == by.history;
+  return label_.marks.empty() && has_that_view && mark(by_at, by) ? sync_label() : result<void>();
+}
+
 bool keeper::mark(position_t at, const replica::view& what) {
   if (!label_.marks.empty() && label_.newest().history == what.history &&
       label_.newest().keepers == what.keepers)

@@ -47,6 +47,9 @@ class keeper {
   result<void> keep(replica::past what, const replica::view& by, position_t by_at);
   /// Does nothing without an id. `stored`: in the history of its last entry.
   result<void> sync(position_t stored);
+  /// A cut may take all marks, and entries that are brought from another file set none. The file would then
+  /// make no claim until the group writes again. `by` is the view in force, which stands at `by_at`.
+  result<void> mark_if_unmarked(const replica::view& by, position_t by_at);
 
  private:
   result<void> begin_anew(const uuid& history);

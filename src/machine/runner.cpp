@@ -23,6 +23,13 @@ void unhurried(group& in, Work work) {
   (void)in.set_desynced(false);
 }
 
+/// Force says that this node's state is the best that is left. If that is lost, it would give the group an
+/// empty one.
+config without_force(const config& options) {
+  const bool forces = lower_value(options, "pc.bootstrap") == "force";
+  return forces ? config::parse(options.given() + "pc.bootstrap=yes").value() : options;
+}
+
 }  // namespace
 
 runner::runner(const config& options, state_machine& state, host hooks)
@@ -79,13 +86,28 @@ result<void> runner::live(const std::function<void()>& has_joined) {
   return {};
 }
 
+// All members begin from the founder's state, and a program may keep its state beyond its process. So one
+// without a snapshot never just applies the history: it takes a copy, or founds the group. The exception is a
+// group in which nobody could ever write a snapshot.
 result<void> runner::join(const history_replay& replay) {
+  if (!applied_.history.is_nil()) return join_from(origin::snapshot, replay);
+  if (snapshots_.has_never_saved()) return join_from(origin::history, replay);
+  has_met_unsaved_donor_ = false;
+  if (auto joined = join_from(origin::copy, replay); joined || !has_met_unsaved_donor_) return joined;
+  if (auto noted = snapshots_.note_never_saved(); !noted) return noted;
+  return join_from(origin::history, replay);
+}
+
+result<void> runner::join_from(origin start, const history_replay& replay) {
   host hooks = around.hooks();
+  hooks.needs_copy = start == origin::copy;
+  hooks.asks_for_copy = hooks.asks_for_copy || start == origin::history;
   hooks.stop = stop_.get_token();
   // The text of a farewell advises a program that has to act by itself. `live` says what happens instead.
   hooks.write = [this](const log_line& line) {
     const bool has_left = line.level == log_level::info && stop_.stop_requested();
-    if (has_left || !line.text.starts_with("out of the group: ")) around.write(line);
+    const bool is_farewell = std::ranges::count(line.fields, "farewell", &log_field::key) != 0;
+    if (has_left || !is_farewell) around.write(line);
   };
   if (hooks.admit)
     hooks.admit = [this](const peer& who) {
@@ -95,16 +117,21 @@ result<void> runner::join(const history_replay& replay) {
   std::exception_ptr fatal;
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     try {
-      auto taken = fatal ? error(errc::internal, "") : snapshots_.take_copy(from, at);
-      if (taken) applied_ = *taken;
-      return taken;
+      const auto taken = fatal ? error(errc::internal, "") : snapshots_.take_copy(from, at);
+      if (!taken) return taken.error();
+      if (*taken) return applied_ = **taken;
+      has_met_unsaved_donor_ = true;
+      // After errc::timed_out `join` goes on as if nobody had answered.
+      return error(start == origin::history ? errc::timed_out : errc::state_transfer_needed,
+                   from.peer() + " has never been able to write a snapshot: its log says why");
     } catch (...) {
       fatal = std::current_exception();
       return error(errc::internal, exception_text());
     }
   };
-  const auto has = applied_.history.is_nil() ? std::nullopt : std::optional(applied_);
-  auto joined = group::join(options_, has, std::move(hooks), replay);
+  const auto has = start == origin::copy ? std::nullopt : std::optional(applied_);
+  auto joined =
+      group::join(start == origin::copy ? without_force(options_) : options_, has, std::move(hooks), replay);
   if (fatal) std::rethrow_exception(fatal);
   if (!joined) return joined.error();
   (void)joined->saved(snapshots_.saved());  // before the first `receive`
@@ -170,11 +197,19 @@ std::size_t runner::take(event& one, group& in) {
     commands.take_back(lost->cookie, lost->result != outcome_kind::never);
   if (at == applied_) return 0;
   const auto* const got = std::get_if<message>(&one);
+  if (applied_.history.is_nil() && got == nullptr) save_first(in, at);
   const std::lock_guard hold(mutex_);
   if (got != nullptr) apply(*got);
   applied_ = at;
   moved_.notify_all();
   return 1 + (got != nullptr ? got->payload.size() : 0);
+}
+
+// It has founded the group, or applies the whole history.
+void runner::save_first(group& in, const recovered_position& at) {
+  result<void> saved;
+  unhurried(in, [&] { saved = snapshots_.save_first(at); });
+  if (!saved) throw std::runtime_error(saved.error().text);
 }
 
 void runner::apply(const message& one) {

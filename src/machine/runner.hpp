@@ -5,6 +5,7 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <cstdint>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -54,12 +55,16 @@ class runner {
 
  private:
   result<void> live(const std::function<void()>& has_joined);
+  /// Where the state comes from that the next commands are applied to.
+  enum class origin : std::uint8_t { snapshot, copy, history };
   result<void> join(const history_replay& replay = {});
+  result<void> join_from(origin start, const history_replay& replay);
   /// False if it is told to stop first.
   bool join_again();
   farewell follow(group& in);
   /// Returns the bytes that it adds to the log, at least 1 for any position.
   std::size_t take(event& one, group& in);
+  void save_first(group& in, const recovered_position& at);
   void apply(const message& one);
   void answer_all();
   void set_group(std::optional<group> to);
@@ -71,7 +76,7 @@ class runner {
   sessions sessions_;
   snapshots snapshots_;
   std::vector<submissions::reply> due_;
-  bool has_seen_stranger_ = false;
+  bool has_seen_stranger_ = false, has_met_unsaved_donor_ = false;
 
   std::stop_source stop_;
   std::atomic<milliseconds> leaves_within_{std::chrono::seconds(10)};

@@ -133,6 +133,17 @@ void sync_folder_of(const std::string& path) {
 
 }  // namespace
 
+void make_mark(const std::string& path) {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+  check_call(file >= 0, "cannot create", path);
+  ::close(file);
+  sync_folder_of(path);
+}
+
+void remove_mark(const std::string& path) {
+  if (::unlink(path.c_str()) == 0) sync_folder_of(path);
+}
+
 snapshot_file::snapshot_file(std::string path, use purpose) : path_(std::move(path)) {
   if (purpose == use::draft) {
     if (!path_.empty()) draft_ = path_ + ".new";

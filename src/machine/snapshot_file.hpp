@@ -55,4 +55,8 @@ class snapshot_file {
   std::uint64_t size_ = 0;
 };
 
+/// An empty file, on the disk or gone when these return. They throw as the class does.
+void make_mark(const std::string& path);
+void remove_mark(const std::string& path);
+
 }  // namespace hauberk::machine

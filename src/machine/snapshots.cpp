@@ -18,19 +18,24 @@ using namespace std::chrono_literals;
 
 constexpr std::size_t piece_bytes = std::size_t{256} << 10U, event_overhead = 64;
 // A copy begins with any number of the first, one a second, so that the joiner's read does not time out.
-constexpr char still_writing = 0, file_follows = 1;
+constexpr char still_writing = 0, file_follows = 1, never_saved = 2;
 
 std::string snapshot_path(const config& options) {
   const std::string folder = *options.get("node.state_dir");
   return folder.empty() ? folder : std::filesystem::absolute(folder).append("hauberk.snapshot").string();
 }
 
-result<void> receive_file(stream& from, snapshot_file& into) {
+/// An empty file of this name says `has_never_saved`.
+std::string mark_beside(const std::string& snapshot) { return snapshot + ".none"; }
+
+/// False: the donor has never saved.
+result<bool> receive_file(stream& from, snapshot_file& into) {
   std::vector<char> piece(piece_bytes);
   for (bool has_begun = false;;) {
     const auto got = from.read(std::as_writable_bytes(std::span(piece).first(has_begun ? piece_bytes : 1)));
     if (!got) return got.error();
-    if (*got == 0) return {};
+    if (*got == 0) return true;
+    if (!has_begun && piece.front() == never_saved) return false;
     if (has_begun) into.append(std::span(piece).first(*got));
     has_begun = has_begun || piece.front() != still_writing;
   }
@@ -62,7 +67,10 @@ result<std::optional<recovered_position>> snapshots::load() {
   }
   const std::string damage = "the snapshot " + path_ + " is damaged";
   if (founds_)
-    return error(errc::bad_file, damage + ": restore it from a backup, or bootstrap at another node");
+    return error(errc::bad_file,
+                 damage +
+                     ": restore it from a backup, or bootstrap at another node. If no node has the state any "
+                     "more, stop all nodes, empty node.state_dir at each, and begin a new group");
   std::error_code failure;  // an earlier one may have that name
   std::filesystem::create_hard_link(path_, path_ + ".damaged", failure);
   around_.log(log_level::error, damage + ". This node gets its state from the group" +
@@ -78,19 +86,47 @@ void snapshots::restore(const snapshot_file& from, const snapshot_file::head& he
     throw std::runtime_error("`restore` has failed for the snapshot at position " +
                              std::to_string(head.at.position) + ": " + exception_text());
   }
-  saved_ = head.at.position;
-  saved_bytes_ = from.size();
-  is_owed_ = false;
+  note_saved(head.at.position, from.size());
   log_bytes_ = 0;
 }
 
+void snapshots::note_saved(position_t at, std::uint64_t bytes) {
+  saved_ = at;
+  saved_bytes_ = bytes;
+  is_owed_ = false;
+  if (!has_saved_.exchange(true) && !path_.empty()) remove_mark(mark_beside(path_));
+}
+
+bool snapshots::has_never_saved() const {
+  std::error_code unknown;
+  return !has_saved_ && !path_.empty() && std::filesystem::exists(mark_beside(path_), unknown);
+}
+
+result<void> snapshots::note_never_saved() const {
+  try {
+    if (!path_.empty()) make_mark(mark_beside(path_));
+    return {};
+  } catch (const std::runtime_error& why) {
+    return error(errc::bad_file, why.what());
+  }
+}
+
+// Not frozen: after a crash a state that the program keeps in a file would have commands, and no snapshot to
+// replace it.
+result<void> snapshots::save_first(const recovered_position& at) {
+  if (has_saved_ || path_.empty() || has_never_saved()) return {};
+  begin(at, {}, false);
+  return has_saved_ ? result<void>() : note_never_saved();
+}
+
 // The copy goes to the disk first, so the donor does not wait for the program's `restore`.
-result<recovered_position> snapshots::take_copy(stream& from, const recovered_position& at) {
+result<std::optional<recovered_position>> snapshots::take_copy(stream& from, const recovered_position& at) {
   std::optional<snapshot_file> file;
   snapshot_file::head head;
   try {
-    if (const auto got = receive_file(from, file.emplace(path_, snapshot_file::use::draft)); !got)
-      return got.error();
+    const result<bool> got = receive_file(from, file.emplace(path_, snapshot_file::use::draft));
+    if (!got) return got.error();
+    if (!*got) return std::optional<recovered_position>();
     if (!file->is_sound()) throw std::runtime_error("it is damaged, or no snapshot of a service");
     head = file->read_head();
     if (head.at != at) throw std::runtime_error("it has another position than was announced");
@@ -99,7 +135,7 @@ result<recovered_position> snapshots::take_copy(stream& from, const recovered_po
     return error(errc::bad_file, "the copy from " + from.peer() + " is not taken: " + why.what());
   }
   restore(*file, head);
-  return at;
+  return std::optional(at);
 }
 
 void snapshots::give_copy(state_request asked) {
@@ -122,6 +158,10 @@ result<void> snapshots::send(stream& to, const std::shared_future<written_file>&
       if (auto done = put({&still_writing, 1}); !done) return done;
     } while (written.wait_for(1s) != std::future_status::ready);
     const written_file& made = written.get();
+    if (!made && !has_saved_) {
+      const result<void> told = put({&never_saved, 1});
+      return told ? to.finish() : told;
+    }
     if (!made) return error(errc::internal, "the donor cannot write a snapshot: " + made.error().text);
     const auto& file = *made;
     result<void> done = put({&file_follows, 1});
@@ -143,12 +183,13 @@ bool snapshots::is_due_after(const recovered_position& at, std::size_t bytes) {
   return static_cast<double>(log_bytes_) >= stretch_ * least;
 }
 
-void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told) {
+void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told,
+                      bool may_freeze) {
   writing_ = {};
   log_bytes_ = 0;
   state_machine::frozen_state frozen;
   try {
-    frozen = state_.freeze();
+    if (may_freeze) frozen = state_.freeze();
   } catch (...) {
     around_.log(log_level::error, "`freeze` has thrown, so `snapshot` is used: " + exception_text());
   }
@@ -173,9 +214,7 @@ snapshots::written_file snapshots::write(const recovered_position& at, const std
     const auto file = std::make_shared<snapshot_file>(path_, snapshot_file::use::draft);
     file->write(at, known, write_state);
     file->replace();
-    saved_ = at.position;
-    saved_bytes_ = file->size();
-    is_owed_ = false;
+    note_saved(at.position, file->size());
     told_failure_.clear();
     return std::shared_ptr<const snapshot_file>(file);
   } catch (...) {

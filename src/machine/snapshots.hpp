@@ -30,14 +30,22 @@ class snapshots {
   /// Restores the state from the disk, and returns its position. Nothing without a sound snapshot. Throws if
   /// the state is left half restored, as does `take_copy`.
   result<std::optional<recovered_position>> load();
-  /// See `host::take_state`.
-  result<recovered_position> take_copy(stream& from, const recovered_position& at);
+  /// Without a snapshot: the state is the program's new object and the whole history, since this member has
+  /// never been able to write one. Otherwise it is lost, or this member is new.
+  [[nodiscard]] bool has_never_saved() const;
+  /// Before the first command of a member without a snapshot. Errors: bad_file.
+  result<void> note_never_saved() const;
+  /// The same for one that has begun its group with what the program had.
+  result<void> save_first(const recovered_position& at);
+  /// See `host::take_state`. Nothing: the donor has never saved, so the history has all.
+  result<std::optional<recovered_position>> take_copy(stream& from, const recovered_position& at);
   void give_copy(state_request asked);
 
   /// Counts an event of that size, which has brought the state to that position.
   [[nodiscard]] bool is_due_after(const recovered_position& at, std::size_t bytes);
   /// Returns once the state may change again. `told` gets the file, or why there is none.
-  void begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told = {});
+  void begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told = {},
+             bool may_freeze = true);
   /// Waits for all that runs, and saves the state at that position.
   result<void> save(const recovered_position& at);
   /// Waits for all that runs.
@@ -48,6 +56,7 @@ class snapshots {
  private:
   using clock = std::chrono::steady_clock;
 
+  void note_saved(position_t at, std::uint64_t bytes);
   written_file write(const recovered_position& at, const std::string& known,
                      const state_machine::frozen_state& write_state);
   void restore(const snapshot_file& from, const snapshot_file::head& head);
@@ -65,7 +74,7 @@ class snapshots {
   // The thread that writes sets these.
   std::atomic<position_t> saved_{0};
   std::atomic<std::uint64_t> saved_bytes_{0};
-  std::atomic<bool> is_owed_{true}, is_writing_{false};
+  std::atomic<bool> is_owed_{true}, is_writing_{false}, has_saved_{false};
   std::string told_failure_;  ///< an idle service that keeps trying says so once
   std::jthread writing_, giving_;
 };

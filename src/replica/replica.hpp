@@ -25,6 +25,7 @@
 #include "hauberk/result.hpp"
 #include "replica/messages.hpp"
 #include "replica/past.hpp"
+#include "replica/recovery/advice.hpp"
 #include "replica/view.hpp"
 
 namespace hauberk::replica {
@@ -108,6 +109,7 @@ struct identity {
   file_state file{};        ///< of the owner's history file
   bool can_replay = false;  ///< its application can take entries without the help of other members
   uuid accepted_history{};  ///< see `record::acceptable`
+  reader log_reader = reader::program;
 };
 
 // ---- effects: what the owner must do ----

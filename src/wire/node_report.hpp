@@ -81,6 +81,7 @@ struct node_report {
   bool is_durable = false;
   std::vector<keeper_report> keepers;  ///< while they change, the old and the new ones
   std::vector<setting> settings{};     ///< see engine/status/security_facts.hpp
+  std::string problem{};               ///< see `group::report_problem`
 
   bool operator==(const node_report&) const = default;
 };

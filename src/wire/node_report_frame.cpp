@@ -56,6 +56,7 @@ void put(Frame& frame, const node_report& report) {
     put_name(added.mutable_member(), change.member);
     put_text(added.mutable_reason(), change.reason);
   }
+  if (!report.problem.empty()) put_text(into.mutable_problem(), report.problem);
   into.set_is_durable(report.is_durable);
   for (const keeper_report& keeper : report.keepers) {
     KeeperReport& added = *into.add_keepers();
@@ -93,9 +94,11 @@ node_report take(taker& with, const NodeReport& from) {
                     [&](const KeeperReport& keeper) {
                       return keeper_report{with.name(keeper.name()), keeper.is_present()};
                     }),
-          with.list("the number of settings", from.settings(), settings_max, [&](const Setting& one) {
-            return setting{with.name(one.key()), with.reason(one.value())};
-          })};
+          with.list("the number of settings", from.settings(), settings_max,
+                    [&](const Setting& one) {
+                      return setting{with.name(one.key()), with.reason(one.value())};
+                    }),
+          with.reason(from.problem())};
 }
 
 }  // namespace hauberk::wire

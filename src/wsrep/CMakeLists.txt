@@ -1,7 +1,7 @@
 # The provider that database servers load: one file, which sees only the public headers and two of base/, and
 # exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-file(GLOB system CONFIGURE_DEPENDS os/*.cpp sst/tunnel.cpp)
+file(GLOB system CONFIGURE_DEPENDS os/process.cpp os/http_port.cpp sst/tunnel.cpp)
 list(REMOVE_ITEM sources ${system})
 add_library(hauberk_wsrep_parts OBJECT ${sources})
 add_library(hauberk_wsrep_os OBJECT ${system})  # the simulator links the parts without it

@@ -10,6 +10,7 @@
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/own_recovery.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
@@ -30,7 +31,7 @@ galera_cache settled_cache(const abi::start& from) {
 }  // namespace
 
 provider::provider(const abi::start& from, const certify_sizes& sizes)
-    : sizes_(sizes), cache_(settled_cache(from)), node_(from), options_(node_.host.options) {
+    : sizes_(sizes), cache_(settled_cache(from)), node_(with_position(from)), options_(node_.host.options) {
   const std::optional<saved_position> saved = node_.folder.file.load();
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   if (saved && saved->is_own && (saved->is_in_doubt || saved->history.is_nil()) &&
@@ -48,6 +49,17 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
     node_.host.log(log_level::warning, path + " cannot be written: " + os::last_cause() +
                                            ". After a crash of all servers some may need a full copy");
   node_.out.refusals.keep_in(page);
+}
+
+abi::start provider::with_position(abi::start from) {
+  if (from.recovered != nullptr && from_abi(*from.recovered)) return from;
+  const std::string folder = from.folder != nullptr ? from.folder : "";
+  const auto saved = position_file(folder).load();
+  const bool has_crashed = saved && !saved->history.is_nil() && !saved->position;
+  const bool has_lost_file = !saved && !os::is_missing(folder + "/hauberk.gvwstate.dat");
+  if (has_crashed || has_lost_file) found_ = recover_position(from.log);
+  if (found_.position) from.recovered = &*found_.position;
+  return from;
 }
 
 provider::~provider() { static_cast<void>(disconnect()); }
@@ -68,6 +80,12 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const auto how = config::parse(unique_name(settings, node_.host));
   if (!how) {
     node_.host.log(log_level::error, how.error().text);
+    return abi::node_failed;
+  }
+  // It would begin from nothing, and so give up its history file and what other servers have beyond its
+  // tables.
+  if (to.founds && !found_.failure.empty() && !node_.look_at_data().here) {
+    node_.host.log(log_level::error, "this server does not bootstrap: " + found_.failure);
     return abi::node_failed;
   }
   if (!node_.folder.is_usable() || !open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
@@ -91,10 +109,17 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   node_.queue.set_endless(false);
   node_.schema.keep_turn(0);
   node_.decide(&stays::connect, to.founds);
+  is_connecting_ = true;
   reader_.emplace([this, settings, founds = to.founds, donors = std::move(donors)] {
-    while (stay(settings + options_.lasting(), founds, donors)) continue;
+    for (bool goes_on = true; goes_on;) {
+      std::atomic<stage> now{stage::joining};
+      const os::thread watch([&] { watch_for_stop(now); });
+      goes_on = stay(settings + options_.lasting(), founds, donors, now);
+      now = stage::over;
+    }
   });
   const abi::status status = wait_for_connect();
+  is_connecting_ = false;
   show_options();  // its name may be another one by now
   return status;
 }
@@ -122,6 +147,19 @@ abi::status provider::wait_for_connect() {
   }
 }
 
+// It has applied nothing, and ends as if by a crash: the others may be waiting for its data.
+// During a copy `copies` looks for the signal, and after it the server takes that itself.
+void provider::watch_for_stop(const std::atomic<stage>& now) {
+  const auto waits = [&] {
+    return now == stage::joining || (now == stage::member && node_.life().is_holding());
+  };
+  for (; (now < stage::member || waits()) && !node_.life().is_leaving(); os::sleep(100ms)) {
+    if (is_connecting_ || !waits()) continue;
+    const bool is_told = is_stop_signal_pending(node_.host) || is_stopped_in_start(node_.host);
+    if (is_told && waits()) end_for_stop_signal(node_.host);
+  }
+}
+
 host provider::make_hooks(const stays::plan& plan, std::optional<recovered_position>& here) {
   host hooks;
   hooks.write = [this](log_line line) {
@@ -136,7 +174,6 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
   hooks.asks_for_copy = plan.asks_for_copy;
   hooks.has_unplaced_state = plan.has_unplaced_state;
   hooks.admit = ask_allow_list;
-  hooks.before_copy = [this](const view& group, const std::string&) { state.expect(group); };
   hooks.take_state = [this, &here](stream& from, const recovered_position& at) -> result<recovered_position> {
     if (!node_.decide(&stays::accept_copy, at, node_.look_at_data()))
       return error(errc::refused, "it keeps its own data");
@@ -152,7 +189,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
   return hooks;
 }
 
-bool provider::stay(std::string settings, bool founds, const donor_list& donors) {
+bool provider::stay(std::string settings, bool founds, const donor_list& donors, std::atomic<stage>& now) {
   constexpr const char* no_bootstrap = "pc.bootstrap=no\n";
   if (node_.folder.with(&folder_state::has_given_up)) drop_exposed_history();
   const found_data found = node_.look_at_data();
@@ -162,6 +199,10 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
   const config how = *config::parse(settings);
   std::optional<recovered_position> here = found.here;
   host hooks = make_hooks(*plan, here);
+  hooks.before_copy = [this, &now](const view& group, const std::string& /*own_id*/) {
+    now = stage::copying;
+    state.expect(group);
+  };
   state.choose_donors(donors, how, hooks);
   if (plan->takes_over && founds && here) hooks.last_message = cache_.last_transaction(*here);
   std::optional<rebuilt_index> index;
@@ -188,6 +229,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors)
   node_.counted.waited.begin({});
   stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
   events.start(here, std::move(index));
+  now = stage::member;
   const bool needs_copy = events.run();
   for_signals_ = nullptr;
   if (!needs_copy) return false;

@@ -17,6 +17,7 @@
 #include "wsrep/options/settings.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/threads.hpp"
+#include "wsrep/server/own_recovery.hpp"
 #include "wsrep/sst/copies.hpp"
 
 namespace hauberk::wsrep {
@@ -62,9 +63,14 @@ class provider {
   void reset_counters();
 
  private:
+  /// Of a stay.
+  enum class stage : std::uint8_t { joining, copying, member, over };
+
+  /// With the position of the tables, if the server was given none and grastate.dat has none.
+  [[nodiscard]] abi::start with_position(abi::start from);
   void drop_exposed_history() const;
   /// One stay in the group. True: the server has left, and needs a copy.
-  bool stay(std::string settings, bool founds, const donor_list& donors);
+  bool stay(std::string settings, bool founds, const donor_list& donors, std::atomic<stage>& now);
   /// `here` becomes the position of a copy that it takes.
   host make_hooks(const stays::plan& plan, std::optional<recovered_position>& here);
   /// The certifier's index at the position of the tables; nothing if this server needs the verdicts of
@@ -74,12 +80,15 @@ class provider {
   [[nodiscard]] bool open_health_port(const std::string& address);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect();
+  /// The same from then on, until the server is shown a view or the stay is over.
+  void watch_for_stop(const std::atomic<stage>& now);
   /// Removes what this provider and Galera knew of a group.
   result<void> forget_groups(const config& how) const;
 
   const certify_sizes sizes_;
   galera_cache cache_;  // before all that reads the folder: see `settle_change_over`
   os::mapped_file page_;
+  own_recovery found_;
   node node_;
   live_options options_;
 
@@ -89,7 +98,7 @@ class provider {
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<int> appliers_{0};
-  std::atomic<bool> has_had_applier_{false};
+  std::atomic<bool> has_had_applier_{false}, is_connecting_{false};
   std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
   std::shared_ptr<void> health_port_;
 };

@@ -194,7 +194,7 @@
   M(fence_beyond_commit, "answers a fence before what it covers is committed")                              \
   M(fence_lease_outlasts, "answers fences by a lease that lasts longer than its pledges")                   \
   M(fence_by_old_echo, "counts echoes of beats that left before the question")                              \
-  /* the provider for MariaDB: hauberk_provider_sim looks for these */                                      \
+  /* the provider for MariaDB: hauberk_node_sim looks for these */                                          \
   M(provider_spoils_who_lacks,                                                                              \
     "drops its certifier without a quorum, and who lacks a verdict gives its data up")                      \
   M(provider_forgets_alone, "forgets what it has certified at a view that admits only its own quorum back") \
@@ -270,6 +270,24 @@
   M(provider_synced_in_doubt, "says Synced while it waits for verdicts")                                    \
   M(forgets_the_removed, "a founder goes on from less than a live member has that it had removed")          \
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
+  /* the start of a node: hauberk_node_sim --operator looks for these */                                    \
+  M(start_backup_replayed, "delivers what the history file has behind a backup, in spite of pc.restored")   \
+  M(start_expects_nobody, "begins a group without the expected members")                                    \
+  M(start_beside_group, "bootstraps beside a group that lives")                                             \
+  M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \
+  M(start_beside_newer_peer, "bootstraps beside a waiting peer that has more")                              \
+  M(start_without_state, "bootstraps although its application has lost its state")                          \
+  M(start_not_last, "bootstraps although it was not the last to leave")                                     \
+  M(start_before_former_member, "bootstraps although a former member may have more")                        \
+  M(start_behind_itself, "bootstraps with less than it had when it left")                                   \
+  M(start_choice_ignored, "waits for other keepers although it was chosen")                                 \
+  M(start_waits_for_old_name, "a renamed keeper waits for itself")                                          \
+  M(start_continues_any_state, "continues its history from another state than it left with")                \
+  M(start_first_never_again, "does not go on after an interrupted first start")                             \
+  M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
+  M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \
+  M(start_position_unknown, "a server does not look for the position of its tables")                        \
+  M(start_ignores_term, "a server that waits ignores TERM")                                                 \
   /* durable groups */                                                                                      \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \

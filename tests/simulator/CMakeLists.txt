@@ -31,16 +31,17 @@ foreach(run 1830005591 1830204562 "1830399590;--segments")
   add_test(NAME simulator.seed_${seed} COMMAND hauberk_sim --leases --durable --wire --seed ${seed} ${run})
   set_tests_properties(simulator.seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
 endforeach()
-add_executable(hauberk_directed ${directed})
-target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
-hauberk_unite(hauberk_directed)
-hauberk_optimise_less(-O1 hauberk_sim hauberk_directed)
-add_test(NAME simulator.directed COMMAND sh -c
-  "exec $<TARGET_FILE:hauberk_directed> --seeds \${HAUBERK_SIM_TIMINGS:-10}")
-set_tests_properties(simulator.directed PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 
 if(HAUBERK_ALL_TESTS)
+  add_executable(hauberk_directed ${directed})
+  target_link_libraries(hauberk_directed PRIVATE hauberk_simulator hauberk_warnings)
+  hauberk_unite(hauberk_directed)
+  hauberk_optimise_less(-O1 hauberk_sim hauberk_directed)
+  add_test(NAME simulator.directed COMMAND sh -c
+    "exec $<TARGET_FILE:hauberk_directed> --seeds \${HAUBERK_SIM_TIMINGS:-10}")
+  set_tests_properties(simulator.directed PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
+
   add_executable(simulator_determinism determinism_test.cpp)
   target_link_libraries(simulator_determinism PRIVATE hauberk_simulator hauberk_warnings GTest::gtest GTest::gtest_main)
   hauberk_optimise_less(-O1 simulator_determinism)
@@ -48,23 +49,7 @@ if(HAUBERK_ALL_TESTS)
     ${HAUBERK_DISCOVERY})
 endif()
 
-# The provider's own object files on the same machines.
-if(TARGET hauberk_wsrep)
-  find_package(Boost REQUIRED COMPONENTS context)
-  file(GLOB_RECURSE provider CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/provider/*.cpp)
-  add_executable(hauberk_provider_sim ${provider})
-  target_link_libraries(hauberk_provider_sim PRIVATE hauberk_wsrep_parts hauberk_simulator hauberk_rooms
-    hauberk_proto_wsrep Boost::context)
-  hauberk_unite(hauberk_provider_sim)
-  hauberk_optimise_less(-O1 hauberk_provider_sim)
-  add_test(NAME simulator.provider COMMAND sh -c
-    "exec $<TARGET_FILE:hauberk_provider_sim> --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 5))")
-  add_test(NAME simulator.provider_durable COMMAND sh -c
-    "exec $<TARGET_FILE:hauberk_provider_sim> --durable --from 1 --seeds $((\${HAUBERK_SIM_SEEDS:-600} * 2))")
-  # Rare sequences: a damaged keeper in a change to it alone; a stop while a last fragment waits for its turn.
-  foreach(seed 1829269629 1829460119)
-    add_test(NAME simulator.provider_seed_${seed} COMMAND hauberk_provider_sim --durable --seed ${seed})
-    set_tests_properties(simulator.provider_seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
-  endforeach()
-  set_tests_properties(simulator.provider simulator.provider_durable PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
+# ThreadSanitizer has nothing to find in one thread, and keeps its own state where fibers exchange theirs.
+if(HAUBERK_ALL_TESTS AND TARGET hauberk_wsrep AND NOT HAUBERK_SANITIZE STREQUAL "thread")
+  add_subdirectory(nodes)
 endif()

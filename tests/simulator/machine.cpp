@@ -38,8 +38,6 @@ void machine::start(const start_mode& how) {
   farewell_.reset();
   effects_to_live_ = 0;
   appetite_ = spooled_ = spool_room_ = 0;
-  application_ = how.application;
-  progress_ = how.progress;
   chance_ = around_.time.stream(part::process, generation_ * machines_max + index_);
   const uuid id = chance_.id();
   if (how.copy_of != nullptr) {
@@ -50,7 +48,7 @@ void machine::start(const start_mode& how) {
   me.process = id;
   me.name = name_;
   me.address = name_ + ":4567";
-  me.card = how.card.empty() ? card_of(id) : how.card;
+  me.card = card_of(id);
   me.weight = how.weight;
   me.arbitrator = how.is_arbitrator;
   me.needs_copy = needs_copy_ = how.needs_copy;
@@ -63,7 +61,7 @@ void machine::start(const start_mode& how) {
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);
   me.file = open_keeper(how);
-  me.can_replay = !how.is_arbitrator && (!how.needs_copy || how.replays);
+  me.can_replay = !how.is_arbitrator && !how.needs_copy;
   if (around_.has_files && me.can_replay) me.on_file = beyond(how.recovered);
   protection_.start(me.past);
   me.policy = protection_.known();
@@ -84,9 +82,7 @@ void machine::start(const start_mode& how) {
                               std::to_string(how.recovered.position) +
                               (before.is_nil() ? "" : ", succeeds " + base::to_string(before)));
   const time_point now = local();
-  if (how.is_forced) {
-    process_->core.bootstrap(now, chance_.id(), how.recovered, true);
-  } else if (how.is_bootstrap) {
+  if (how.is_bootstrap) {
     const uuid history = chance_.id();
     who.is_rival = !around_.record.seen().history.is_nil();
     if (!who.is_rival) around_.record.set_history(history);
@@ -251,7 +247,6 @@ void machine::fence() {
   const replica::fence_lease lease = process_->core.lease_on_fences();
   if (now < lease.until && lease.at != 0) {  // as the engine does it, on the caller's thread
     around_.record.handle_event(*process_->who, replica::fence_event{id, lease.at});
-    if (application_) application_(replica::fence_event{id, lease.at});
     around_.seen.reach(state::fence_leased);
     process_->core.note_leased_fences(1);
     if (now >= lease.renew_from) process_->core.renew_fence_lease(now);
@@ -348,7 +343,6 @@ void machine::finish_step(time_point now) {
     around_.seen.reach(state::retimed);
   }
   prove(now);
-  if (progress_) process_->core.handle_progress(progress_());
   process_->core.flush(now);
   if (!drain_effects()) return;
   take_events(now);
@@ -541,7 +535,6 @@ void machine::take_events(time_point now) {
     if (const auto* end = std::get_if<replica::farewell_event>(&*what)) farewell_ = *end;
     if (farewell_) judge_copy(*farewell_);
     around_.record.handle_event(*process_->who, *what);
-    if (application_) application_(*what);
     if (farewell_) return;
   }
   if (is_meal_due_) return;

@@ -51,7 +51,6 @@ struct surroundings {
 /// How a process starts.
 struct start_mode {
   bool is_bootstrap = false;
-  bool is_forced = false;        ///< with that, from its own state. Only where the oracles judge bounds alone
   bool has_state_file = true;    ///< the predecessor's seat is known: proof that it is dead
   recovered_position recovered;  ///< what the application had made durable
   std::uint8_t weight = 1;
@@ -61,12 +60,7 @@ struct start_mode {
   std::optional<replica::group_policy> policy = {};      ///< the operator has configured it
   const machine* copy_of = nullptr;                      ///< with the name and the state file of that one
   bool needs_copy = false, has_unplaced_state = false;   ///< see `replica::identity`
-  bool replays = false;                                  ///< with `needs_copy`: see `history_replay`
   replica::view_ptr copied_in{};  ///< the donor's, if the state is a copy that has just come
-  std::string card{};             ///< empty: one that the oracles know
-  /// Gets each event, too. It must not call the machine back at once.
-  std::function<void(const replica::event&)> application{};
-  std::function<application_progress()> progress{};  ///< empty: it applies what it takes at once
 };
 
 class machine {
@@ -282,8 +276,6 @@ class machine {
   static constexpr std::size_t until_write = ~std::size_t{0};
   std::size_t effects_to_live_ = 0;  // 0 = no such end
   std::function<bool()> may_die_;
-  std::function<void(const replica::event&)> application_;
-  std::function<application_progress()> progress_;
   replica::fetch asked_;  // what this machine asked for last, and whom
   uuid donor_;
   std::size_t appetite_ = 0, eaten_ = 0;

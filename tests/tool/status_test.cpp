@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <unistd.h>
 
+#include "hauberk/group.hpp"
 #include "tool/running_group.hpp"
 
 namespace hauberk::test {
@@ -32,6 +33,20 @@ class Status : public RunningGroup {
     EXPECT_EQ(nodes_[i]->wait_exit(), 128 + SIGKILL);
   }
 };
+
+TEST_F(Status, ShowsTheProblemOfAProgramUntilThatTakesItBack) {
+  more_ = "pc.bootstrap=yes\n";
+  write_config(0);
+  const auto options = hauberk::config::load(config(0));
+  ASSERT_TRUE(options) << options.error().text;
+  auto program = group::join(*options);
+  ASSERT_TRUE(program) << program.error().text;
+  ASSERT_TRUE(program->report_problem("its disk\x1b is full"));
+  const auto is_shown = [&] { return status(0).out.find("n1: its disk? is full") != std::string::npos; };
+  EXPECT_TRUE(eventually(is_shown));
+  ASSERT_TRUE(program->report_problem(""));
+  EXPECT_TRUE(eventually([&] { return !is_shown(); }));
+}
 
 TEST_F(Status, AllIsWell) {
   start_all();

@@ -183,7 +183,7 @@ class parser {
   }
 
   result<void> check_names() {
-    if (to_.arbitrator && to_.bootstrap)
+    if (to_.arbitrator && to_.bootstraps())
       return bad(
           "option pc.arbitrator=yes is not allowed with pc.bootstrap=yes: an arbitrator cannot begin a "
           "group, "

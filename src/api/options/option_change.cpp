@@ -40,7 +40,7 @@ result<void> add(sorted_changes& to, const std::string& key, const std::string& 
   const verdict outcome = of.apply(read, value);
   const auto refusal = [&](const std::string& words) { return bad(shown(key, value) + words); };
   bool is_allowed = outcome.what != verdict::kind::not_allowed;
-  const bool is_wanted = read.bootstrap || read.is_isolated || base::options::parse_boolean(value) == true;
+  const bool is_wanted = read.bootstraps() || read.is_isolated || base::options::parse_boolean(value) == true;
   to.kinds.insert(of.change);
   switch (of.change) {
     case change_kind::refused:

@@ -122,10 +122,10 @@ verdict set_segment(draft& to, const std::string& text) {
 
 // `force` starts a history even where the state file says that others may be ahead.
 verdict set_bootstrap(draft& to, const std::string& text) {
-  to.bootstrap_forced = text == "force";
-  const auto read = grammar::parse_boolean(to.bootstrap_forced ? "yes" : text);
+  using enum startup::intent;
+  const auto read = grammar::parse_boolean(text == "force" ? "yes" : text);
   if (!read) return not_allowed();
-  to.bootstrap = *read;
+  to.intent = text == "force" ? force : *read ? bootstrap : join;
   return good();
 }
 

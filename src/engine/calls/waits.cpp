@@ -12,7 +12,7 @@ result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
   if (end_) return *end_;
   const std::vector<std::string>& peers = settings_.meshing.seeds;
   std::string why = base::join(troubles_, "; ");
-  if (why.empty() && peers.empty() && !settings_.bootstrap)
+  if (why.empty() && peers.empty() && !settings_.bootstraps())
     why =
         "no gmcast.peers are configured, and no node has connected to this one: set gmcast.peers, or "
         "pc.bootstrap=yes at the first node";

@@ -130,9 +130,9 @@ class history_file {
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
   /// When it was opened: it had its history from the beginning, and that had no message yet.
   [[nodiscard]] bool had_only_views() const { return opened_.first == 1 && opened_.last_message == 0; }
-  /// When it was opened: an application had had messages behind this position.
-  [[nodiscard]] bool has_delivered_beyond(position_t at) const {
-    return std::min(opened_.delivered, opened_.last_message) > at;
+  /// When it was opened: the last of its messages that an application had had.
+  [[nodiscard]] position_t last_delivered() const {
+    return std::min(opened_.delivered, opened_.last_message);
   }
   /// For this node's own application: what follows `from`, up to `upto`, which `beyond` has told.
   [[nodiscard]] past_source_ptr source(const recovered_position& from, const recovered_position& upto);

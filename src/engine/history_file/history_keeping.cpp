@@ -51,7 +51,10 @@ bool history_file::take_as_keeper() {
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
   gather(made);
-  if (made.records.empty() && !is_cut && !kept_.lacks_note(now.released)) return false;
+  const bool has_that_view =
+      kept_.end.history == by->history && now.view_at != 0 && now.view_at <= kept_.end.position;
+  const bool lacks_mark = kept_.marks.empty() && has_that_view && kept_.promised <= by->keepers.era;
+  if (made.records.empty() && !is_cut && !lacks_mark && !kept_.lacks_note(now.released)) return false;
   hand_over(std::move(made));
   return true;
 }

@@ -210,7 +210,8 @@ bool history_transfer::is_for_file_only() const {
 }
 
 void history_transfer::ask_behind_state() {
-  source_->close("it asks again, for a later position");
+  // It has not failed, so the wait for others does not begin anew: a state beyond a fork would wait for ever.
+  std::exchange(source_, nullptr)->close("it asks again, for a later position");
   ask_all(at_);
 }
 
@@ -278,7 +279,7 @@ void history_transfer::end() {
 bool history_transfer::waits_for_others() {
   std::vector<std::string> missing;
   const std::vector<std::string> here = strand_.mesh->names();
-  for (const std::string& name : kept_.others_known()) {
+  for (const std::string& name : startup::former_peers(kept_.saved().known, settings_.name)) {
     if (std::ranges::find(here, name) == here.end()) missing.push_back(name);
   }
   if (strand_.now >= gives_up_at_ || !copied_from_.empty() || (missing.empty() && !may_change_)) return false;

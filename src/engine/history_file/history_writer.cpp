@@ -211,6 +211,7 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
     if (keeper_->is_later_than(*what.by)) return {};  // the replica has yet to hear of a copy
     if (auto done = save_what_is_cut(*what.by, keeper_->state().shared_with(*what.by)); !done) return done;
     if (auto done = keeper_->settle(*what.by); !done) return done;
+    if (auto done = keeper_->mark_if_unmarked(*what.by, what.by_at); !done) return done;
   }
   for (replica::past& one : what.records) {
     if (what.is_brought && (ring_->first() == 0 || one.first() > ring_->last() + 1)) break;

@@ -128,7 +128,7 @@ void visitors::tell_settings(net::connection_id id) {
 void visitors::tell_matrix(net::connection_id id) {
   const auto view = strand_.replica->current_view();
   if (!view) {
-    const std::string why = strand_.replica->standing_warning();
+    const std::string why = start_.trouble();
     return answer(id, error(errc::not_primary, settings_.name + " is in no view of the group yet" +
                                                    (why.empty() ? "" : ": " + why)));
   }

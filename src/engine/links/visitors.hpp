@@ -10,6 +10,7 @@
 
 #include "engine/calls/changes.hpp"
 #include "engine/certificates/guard.hpp"
+#include "engine/founding.hpp"
 #include "engine/inbox.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/status/security_facts.hpp"
@@ -26,13 +27,14 @@ class visitors {
   using fact_source = std::function<security_facts()>;
 
   visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
-           const self_report& report, loader load, fact_source facts)
+           const self_report& report, const founding& start, loader load, fact_source facts)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
         changes_(changes),
         matrix_(matrix),
         report_(report),
+        start_(start),
         load_(std::move(load)),
         facts_(std::move(facts)) {}
 
@@ -70,6 +72,7 @@ class visitors {
   changes& changes_;
   matrix& matrix_;
   const self_report& report_;
+  const founding& start_;
   const loader load_;
   const fact_source facts_;
   std::map<net::connection_id, visitor> all_;

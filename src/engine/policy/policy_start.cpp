@@ -14,7 +14,7 @@ result<void> policy_steps::begin(replica::identity& who) {
   std::string before = kept_.exchange_configured(without_anchors(configured));
   is_timing_edited_ = !before.empty() && with_timing(before, configured) != before;
   // They are proposed once it has joined: with its own it would have no link, not even to re-form the group.
-  if (is_timing_edited_ && settings_.follows_timing && !settings_.bootstrap)
+  if (is_timing_edited_ && settings_.follows_timing && !settings_.bootstraps())
     before = with_timing(before, configured);
   guard_.know_anchors(kept_.saved().anchors, kept_.saved().dropped);
   followed_ = known.text;
@@ -58,7 +58,7 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
     settings_.log(base::level::info, text);
     return {};
   }
-  if (settings_.bootstrap_forced) {
+  if (settings_.intent == startup::intent::force) {
     settings_.log(base::level::warning,
                   "pc.bootstrap=force: the policy of the options is in force, and not number " + number +
                       " of the state file: " + link::policy_difference(configured, known.text));

@@ -30,37 +30,6 @@ result<void> kept_state::open() {
   return {};
 }
 
-std::set<std::string> kept_state::others_known() const {
-  std::set<std::string> others;
-  for (const replica::view_ptr& last : {saved_.known.decided, saved_.known.pending}) {
-    if (!last) continue;
-    for (const replica::member& one : last->members)
-      if (one.name != settings_.name) others.insert(one.name);
-  }
-  return others;
-}
-
-bool kept_state::was_always_alone() const {
-  const auto is_alone = [&](const replica::view_ptr& in) {
-    if (!in) return true;
-    // Arbitrators with more weight than this node could admit a member without it.
-    int lead = 0;
-    for (const replica::member& one : in->members) {
-      if (one.name != settings_.name && !one.arbitrator) return false;
-      lead += one.arbitrator ? -one.weight : one.weight;
-    }
-    return lead >= 0;
-  };
-  const replica::record& known = saved_.known;
-  return !known.is_empty() && known.departures.empty() && is_alone(known.decided) && is_alone(known.pending);
-}
-
-bool kept_state::has_all(const recovered_position& what) const {
-  if (saved_.last_message == 0) return what == saved_.left_at;
-  return what.history == saved_.left_at.history && what.position >= saved_.last_message &&
-         what.position <= saved_.left_at.position;
-}
-
 std::optional<position_t> kept_state::history_end() const {
   return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
 }

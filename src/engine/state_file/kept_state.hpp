@@ -6,7 +6,6 @@
 #include <deque>
 #include <functional>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -37,13 +36,9 @@ class kept_state {
   [[nodiscard]] bool has_file() const { return writer_.has_value(); }
   [[nodiscard]] const std::string& path() const { return writer_->path(); }
 
-  /// The other members of this node's last view.
-  [[nodiscard]] std::set<std::string> others_known() const;
-  /// Of a database: it has been in a group, and no other member with data ever was.
-  [[nodiscard]] bool was_always_alone() const;
-  /// Whether `what` has all messages that there were when this node left, and nothing that came later: then
-  /// the history went on without this file, which may be an old copy.
-  [[nodiscard]] bool has_all(const recovered_position& what) const;
+  [[nodiscard]] startup::past past() const {
+    return {saved_.known, saved_.is_safe, saved_.left_at, saved_.last_message};
+  }
 
   /// What the history file has behind this position may be of another line than the state file, as when only
   /// that was restored. Nothing: the state file does not tell.

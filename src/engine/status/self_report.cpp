@@ -42,6 +42,7 @@ wire::node_report self_report::make() const {
   report.throttled_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(counted.throttled_time).count());
   report.anchors_end = counted.anchors_end;
   report.is_desynced = spool_.is_desynced();
+  report.problem = problem_;
   report.changes.assign(changes_.begin(), changes_.end());
   report.is_durable = counted.group.durable == replica::durability::on;
   for (const replica::keeper_status& keeper : strand_.replica->keeper_statuses())

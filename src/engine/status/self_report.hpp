@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <string>
 
 #include "engine/delivery/delivery_spool.hpp"
 #include "engine/links/links.hpp"
@@ -20,6 +21,8 @@ class self_report {
 
   /// Remembers the changes of a view that is delivered now.
   void note(const replica::view_event& event);
+  /// See `group::report_problem`.
+  void note_problem(const std::string& text) { problem_ = text; }
   [[nodiscard]] wire::node_report make() const;
 
  private:
@@ -29,6 +32,7 @@ class self_report {
   const links& links_;
   const delivery_spool& spool_;
   std::deque<wire::membership_change> changes_;
+  std::string problem_;
 };
 
 }  // namespace hauberk::engine

@@ -207,11 +207,18 @@ std::string file_assembly::missing() const {
         here += wanted.weight;
         continue;
       }
+      const auto has_its_file = [&](const one& other) { return other.said->file.id == wanted.id; };
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
         away.back() += fmt::format(
             " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
             c->said->file.lost.second);
+      else if (const auto other = std::ranges::find_if(all_, has_its_file);
+               c == nullptr && other != all_.end())
+        away.back() += fmt::format(
+            " (its history file is at {}: if that node was only renamed, start it once more under its old "
+            "name)",
+            other->name);
       else if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
         away.back() +=
             " (here, but without a history file that counts: if its disk is full or has failed, it counts "

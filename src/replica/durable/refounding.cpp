@@ -156,7 +156,7 @@ bool refounding::are_members_back(const file_assembly& those) {
   if (has_base && members.missing().empty())
     return std::ranges::none_of(members.present(), [](const assembly::one& c) { return c.said->is_alive; });
   say_waiting("pc.durable was being switched off, so all members are needed" +
-              (has_base ? "; " + members.missing() : ""));
+              (has_base ? "; " + members.missing(my_.identity.log_reader) : ""));
   return false;
 }
 
@@ -260,11 +260,8 @@ void refounding::note_in_group() {
 
 void refounding::say_waiting(const std::string& why) {
   if (my_.is_joiner() && my_.now < joining_.began_at() + 2 * my_.settings.suspect_timeout) return;
-  out_.say_often(
-      "waits for a quorum of the keepers of its durable group: " + why +
-      ". If they are gone for good, start the node with the newest data once with pc.bootstrap=force "
-      "(MariaDB: --wsrep-new-cluster, with safe_to_bootstrap: 1 in its grastate.dat); what only the "
-      "others have is lost then");
+  out_.say_often("waits for a quorum of the keepers of its durable group: " + why +
+                 last_resort(my_.identity.log_reader));
 }
 
 }  // namespace hauberk::replica

@@ -147,7 +147,11 @@ view_ptr assembly::perhaps_committed() const {
   return undecided_ != nullptr && undecided_->pending->number > base_->number ? undecided_->pending : nullptr;
 }
 
-std::string assembly::missing() const {
+bool assembly::needs(std::string_view name) const {
+  return std::ranges::any_of(needed_, [&](const needed& each) { return each.who.name == name; });
+}
+
+std::string assembly::missing(reader of) const {
   std::vector<std::string_view> away, bereft, strays, rivals;
   for (const needed& each : needed_) {
     if (find(each.who.seat) != nullptr || !each.bereft.is_nil()) continue;
@@ -157,19 +161,14 @@ std::string assembly::missing() const {
     add(is_here ? bereft : other, each.who.name);
   }
   std::vector<std::string> reasons;
-  const auto say = [&](const char* what, const std::vector<std::string_view>& names, const char* then) {
+  const auto say = [&](const char* what, const std::vector<std::string_view>& names,
+                       const std::string& then) {
     if (!names.empty()) reasons.push_back(what + base::join(names, ", ") + then);
   };
   say("not back yet: ", away, "");
-  say("back with the state of another group: ", strays,
-      " (stop it, empty its node.state_dir and start it again)");
+  say("back with the state of another group: ", strays, " (" + words_for(advice::forget_here, of) + ")");
   say("back from another line of this history, since a folder was restored: ", rivals, "");
-  say("back without its state: ", bereft,
-      away.empty()
-          ? ", and the group may have gone on there. To go on from what is left, make the node with the "
-            "newest state the group: kill -USR2 or group::force_primary, or pc.bootstrap=force when it "
-            "starts"
-          : "");
+  say("back without its state: ", bereft, away.empty() ? ", and the group may have gone on there" : "");
   return base::join(reasons, "; ");
 }
 

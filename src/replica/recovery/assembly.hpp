@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "replica/messages.hpp"
+#include "replica/recovery/advice.hpp"
 #include "replica/view.hpp"
 
 namespace hauberk::replica {
@@ -47,7 +48,9 @@ class assembly {
   /// Finds the view to go on from, and who has to be there for it; false while that cannot be known.
   bool find_base();
   /// What keeps members of the views that count from being there, for people; empty when all are.
-  [[nodiscard]] std::string missing() const;
+  [[nodiscard]] std::string missing(reader of = reader::program) const;
+  /// A member of that name has to be there.
+  [[nodiscard]] bool needs(std::string_view name) const;
   /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
   /// The former members that this record names, and that do not claim; for people.

@@ -7,8 +7,8 @@ namespace hauberk::replica {
 std::string obstacle_to_force(const member_state& my) {
   const member* me = my.views.newest ? my.views.newest->find(my.self) : nullptr;
   if (my.is_joiner() || my.is_idle() || !my.seat.is_admitted || me == nullptr)
-    return "this node is in no group yet; to begin a group with its own state, start it with "
-           "pc.bootstrap=force";
+    return "this node is in no group yet; to begin a group with its own state, stop it, and " +
+           words_for(advice::force_here, my.identity.log_reader);
   if (my.identity.arbitrator) return std::string(keeps_nothing);
   if (my.primary.is_primary())
     return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +

@@ -15,15 +15,6 @@
 #include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
-namespace {
-
-constexpr std::string_view how_to_force =
-    ". If what is missing is gone for good, start the node with the newest data once with pc.bootstrap=force "
-    "(MariaDB: --wsrep-new-cluster, with safe_to_bootstrap: 1 in its grastate.dat); what only the others "
-    "have "
-    "is lost then";
-
-}  // namespace
 
 bool reforming::is_agreed(const reform_plan& plan) {
   for (const claim_id& one : plan.upon) {
@@ -109,16 +100,16 @@ std::optional<reform_plan> reforming::make_plan() {
     return one.second.is_up && claims_.of(one.second) == nullptr && !one.second.history.is_nil();
   };
   if (std::ranges::any_of(my_.peers, is_elsewhere)) return std::nullopt;
-  if (const std::string why = those.missing(); !why.empty()) {
+  if (const std::string why = those.missing(my_.identity.log_reader); !why.empty()) {
     // A node that still runs has a better way to force, which the engine's reminder names. One that is linked
     // is about to claim.
     const auto is_coming = [&](const auto& one) {
-      return one.second.is_up && claims_.of(one.second) == nullptr && why.find(one.second.name) != why.npos;
+      return one.second.is_up && claims_.of(one.second) == nullptr && those.needs(one.second.name);
     };
-    if (!my_.identity.needs_copy || !my_.is_joiner())
+    if (!my_.is_joiner())
       out_.say_once(waits + why);
     else if (std::ranges::none_of(my_.peers, is_coming))
-      out_.say_often(waits + why + std::string(how_to_force));
+      out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;
   }
   const auto present = those.present();
@@ -136,7 +127,7 @@ std::optional<reform_plan> reforming::make_plan() {
   }
   if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
       !why.empty()) {
-    out_.say_often(waits + why + std::string(how_to_force));
+    out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;
   }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
@@ -144,7 +135,7 @@ std::optional<reform_plan> reforming::make_plan() {
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
   if (const std::string names = is_unchecked ? those.absent(claims_.mine().known) : ""; !names.empty()) {
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
-                   ". To begin without them, start it with pc.bootstrap=yes (MariaDB: galera_new_cluster)");
+                   ". To begin without them, " + words_for(advice::bootstrap_here, my_.identity.log_reader));
     return std::nullopt;
   }
   bring_own();
@@ -155,10 +146,9 @@ std::optional<reform_plan> reforming::make_plan() {
     // It may have founded, and live: then this is another machine. Not if it has a file that would say so.
     const bool has_file = a.said->number_max != 0 && those.brings(a) != 0;
     if (a.said->known.is_empty() && !has_file && before != followed_.end() && before->second != a.process) {
-      out_.say_once(
-          waits + before->first +
-          " was to found it, and is back without its state. Unless it still runs elsewhere, start the "
-          "node with the newest state once with pc.bootstrap=force");
+      out_.say_often(waits + before->first +
+                     " was to found it, and is back without its state. Unless it still runs elsewhere, " +
+                     words_for(advice::force_newest, my_.identity.log_reader));
       return std::nullopt;
     }
     if (a.process == my_.self.process) continue;

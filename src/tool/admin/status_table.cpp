@@ -123,6 +123,9 @@ class group_report {
       problems_.push_back(fit(said_.name) + " runs an older version, which does not tell all of this");
     else if (!said_.last.group->is_primary)
       problems_.emplace_back("the group has no quorum here");
+    if (said_.report && !said_.report->problem.empty())
+      problems_.push_back(fit(said_.name) + ": " +
+                          link::printable(said_.report->problem, base::limits::reason_bytes_max));
     if (const std::size_t count = said_.members.size(); count < members_least)
       problems_.push_back(std::to_string(count) + " of " + std::to_string(members_least) + " members");
     for (const mesh::member_report& one : said_.members)

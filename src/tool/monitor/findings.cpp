@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/format.hpp"
+#include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/troubles.hpp"
 #include "tool/monitor/timeline.hpp"
@@ -166,6 +167,10 @@ class examination {
         add(severity::warning, "commits_stalled", name, "Nothing commits at " + name,
             "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
     }
+    if (member.numbers() != nullptr && !member.numbers()->problem.empty())
+      add(severity::critical, "member_problem", name, name + " is a member, but cannot work",
+          link::printable(member.numbers()->problem, base::limits::reason_bytes_max) + ".",
+          fmt::format("Its {} says more.", log_name()));
     if (member.is_desynced())
       add(severity::notice, "member_desynced", name, name + " is desynced",
           "It keeps its vote, but may not apply new commits, so reads there may be out of date.",

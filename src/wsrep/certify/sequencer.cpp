@@ -112,7 +112,13 @@ void sequencer::go_on() {
   const auto handle_one = [this](const auto& what) { return handle(what); };
   while (!kept_.empty() && std::visit(handle_one, kept_.front())) kept_.pop_front();
   if (view_ != 0 && answered_ != stand()) answer();
-  if (!kept_.empty()) find_way_out();
+  kept_.empty() ? end_wait() : find_way_out();
+}
+
+void sequencer::end_wait() {
+  if (awaited_.empty()) return;
+  awaited_.clear();
+  to_.tell_wait({});
 }
 
 // Another server may have newer tables, and no index. So this one finds the verdicts on what it holds back,
@@ -177,7 +183,7 @@ void sequencer::find_way_out() {
         (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way.whom) == way.whom) return;
-    to_.warn(
+    to_.tell_wait(
         lack + ". This server waits for " + way.whom +
         ", whose data may be newer: start what is down. If that is lost for good, stop all servers, write "
         "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "

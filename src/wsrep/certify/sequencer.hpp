@@ -54,8 +54,12 @@ class sequence_taker {
   virtual void set_apart(bool is_so) = 0;
   /// The sequence has ended: this server has to leave, and to take a copy.
   virtual void need_copy(const std::string& why) = 0;
-  /// Why nothing moves, or what was done about it.
+  /// What was done since nothing moved.
   virtual void warn(const std::string& what) = 0;
+  /// Why nothing moves; empty once that is over.
+  virtual void tell_wait(const std::string& why) {
+    if (!why.empty()) warn(why);
+  }
   /// False where a client may have been told OK for a transaction that no server has in its tables.
   [[nodiscard]] virtual bool may_skip() const { return true; }
   /// No member can certify what comes next. True: this server leaves, and comes back with a copy or an index.
@@ -126,6 +130,7 @@ class sequencer {
   void go_on();
   void answer();
   void find_way_out();
+  void end_wait();
   void judge_ahead();
   [[nodiscard]] std::optional<bool> verdict_told(position_t at) const;
   [[nodiscard]] std::optional<position_t> void_from();

@@ -129,9 +129,7 @@ bool stays::fail_to_join(const error& why) {
   } else if (stay_.has == copy::taken && why.code == errc::state_transfer_needed && stays_up) {
     restart(why.text + ". This server ends, and takes a copy at its next start");
   } else if (stay_.has == copy::none && way_ == way::founding && why.code == errc::refused) {
-    give_up("It may not be safe to bootstrap the cluster from this node: " + why.text +
-            ". If no other server has newer data, write safe_to_bootstrap: 1 to " + path_ +
-            " and start this one again");
+    give_up("It may not be safe to bootstrap the cluster from this node: " + why.text);
   } else {
     give_up(stay_.why.empty() ? why.text : stay_.why);
   }

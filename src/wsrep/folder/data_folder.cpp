@@ -4,6 +4,7 @@
 
 #include "wsrep/certify/checkpoints.hpp"
 #include "wsrep/os/files.hpp"
+#include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
 

@@ -155,6 +155,12 @@ std::optional<saved_position> position_file::load() const {
   return has_history ? std::optional(made) : std::nullopt;
 }
 
+bool position_file::has_only_consent() const {
+  std::string text = os::read_file(path_).value_or("");
+  std::erase_if(text, [](char one) { return one == ' ' || one == '\t'; });
+  return !load() && text.find("safe_to_bootstrap:1") != std::string::npos;
+}
+
 // In place: what Galera writes fits one sector.
 bool position_file::save(const saved_position& now) const { return os::write_file(path_, text_of(now)); }
 

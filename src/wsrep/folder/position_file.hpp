@@ -16,6 +16,8 @@ class position_file {
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
+  /// It names no history, as after a full disk, and an operator has written `safe_to_bootstrap: 1` into it.
+  [[nodiscard]] bool has_only_consent() const;
   /// False where the disk refuses: errno says why.
   [[nodiscard]] bool save(const saved_position& now) const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }

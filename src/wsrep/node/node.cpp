@@ -23,7 +23,7 @@ found_data node::look_at_data() {
                       state.is_unplaced()};
   });
   data.file = folder.file.load();
-  data.is_file_missing = os::is_missing(folder.file.path());
+  data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
   if (host.names.sst_method != nullptr && *host.names.sst_method != nullptr)
     data.sst_method = *host.names.sst_method;
   return data;

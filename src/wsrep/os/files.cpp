@@ -8,7 +8,6 @@
 
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <system_error>
@@ -32,6 +31,18 @@ bool with_file(const std::string& path, int flags, Use use) {
 
 std::string folder_of(const std::string& path) { return fs::path(path).parent_path(); }
 
+bool write_in_place(const std::string& path, std::string_view text) {
+  return with_file(path, O_WRONLY | O_CREAT, [text](int file) {
+    errno = ENOSPC;  // of a write that is cut short
+    return ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
+           ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
+  });
+}
+
+bool sync_folder_of(const std::string& path) {
+  return with_file(folder_of(path), O_RDONLY | O_DIRECTORY, [](int folder) { return ::fsync(folder) == 0; });
+}
+
 }  // namespace
 
 std::string last_cause() { return std::generic_category().message(errno); }
@@ -48,16 +59,12 @@ std::optional<std::string> read_file(const std::string& path) {
 }
 
 bool write_file(const std::string& path, std::string_view text) {
-  return with_file(path, O_WRONLY | O_CREAT, [text](int file) {
-    errno = ENOSPC;  // of a write that is cut short
-    return ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
-           ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
-  });
+  const bool is_new = is_missing(path);
+  return write_in_place(path, text) && (!is_new || sync_folder_of(path));
 }
 
 bool replace_file(const std::string& path, const std::string& fresh, std::string_view text) {
-  return write_file(fresh, text) && std::rename(fresh.c_str(), path.c_str()) == 0 &&
-         with_file(folder_of(path), O_RDONLY | O_DIRECTORY, [](int folder) { return ::fsync(folder) == 0; });
+  return write_in_place(fresh, text) && std::rename(fresh.c_str(), path.c_str()) == 0 && sync_folder_of(path);
 }
 
 bool remove_file(const std::string& path) { return ::unlink(path.c_str()) == 0 || errno == ENOENT; }
@@ -71,16 +78,6 @@ bool is_usable(const std::string& path) {
 
 bool sync_volume(const std::string& folder) {
   return with_file(folder, O_RDONLY | O_DIRECTORY, [](int file) { return ::syncfs(file) == 0; });
-}
-
-// The server does not say where it is. Its own descriptor is used: closing another one would release its lock
-// on the file.
-std::optional<bool> sync_redo_log() {
-  std::error_code ignored;
-  for (fs::directory_iterator one("/proc/self/fd", ignored), end; one != end; one.increment(ignored))
-    if (fs::read_symlink(one->path(), ignored).filename() == "ib_logfile0")
-      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0;
-  return std::nullopt;
 }
 
 bool is_full(const std::string& folder, std::uint64_t bytes) {

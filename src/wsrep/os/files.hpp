@@ -1,5 +1,4 @@
-// The provider's small files, and syncs of the server's. A call that fails leaves the cause in errno. The
-// simulator links its own definitions.
+// The provider's small files, and syncs of the server's. A call that fails leaves the cause in errno.
 #pragma once
 
 #include <cstddef>
@@ -27,8 +26,6 @@ bool remove_file(const std::string& path);
 
 /// All that was written to the volume of that folder.
 [[nodiscard]] bool sync_volume(const std::string& folder);
-/// InnoDB's, on whichever volume it is. Nothing: this process does not have it open.
-[[nodiscard]] std::optional<bool> sync_redo_log();
 /// The volume of that folder has less room than that.
 [[nodiscard]] bool is_full(const std::string& folder, std::uint64_t bytes);
 

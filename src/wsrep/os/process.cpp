@@ -1,19 +1,67 @@
 #include "wsrep/os/process.hpp"
 
 #include <dlfcn.h>
+#include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
+#include <array>
+#include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <random>
 #include <string>
+#include <string_view>
+#include <system_error>
 #include <thread>
 
 namespace hauberk::wsrep::os {
+namespace {
+
+std::vector<std::string> own_arguments() {
+  std::vector<std::string> all;
+  std::ifstream file("/proc/self/cmdline");
+  for (std::string one; std::getline(file, one, '\0');) all.push_back(one);
+  return all;
+}
+
+/// Without what belongs to this process alone: its sockets from systemd, and its line to it.
+std::vector<char*> environment_of_child() {
+  std::vector<char*> all;
+  for (char** one = environ; *one != nullptr; ++one) {
+    const std::string_view entry = *one;
+    if (!entry.starts_with("NOTIFY_SOCKET=") && !entry.starts_with("LISTEN_")) all.push_back(*one);
+  }
+  all.push_back(nullptr);
+  return all;
+}
+
+/// -1 if it cannot be started. The child dies with this thread: it would keep the tables locked.
+pid_t start_own_program(std::vector<std::string> arguments, int output) {
+  std::vector<char*> words;
+  words.reserve(arguments.size() + 1);
+  for (std::string& one : arguments) words.push_back(one.data());
+  words.push_back(nullptr);
+  const std::vector<char*> environment = environment_of_child();
+  // The server has changed to its data folder, and its arguments may have relative paths.
+  const char* const started_in = std::getenv("PWD");
+  const pid_t parent = ::getpid(), child = ::fork();
+  if (child != 0) return child;
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  const bool is_ready =
+      ::getppid() == parent && ::dup2(output, STDOUT_FILENO) >= 0 && ::dup2(output, STDERR_FILENO) >= 0;
+  [[maybe_unused]] const bool is_back = started_in != nullptr && ::chdir(started_in) == 0;
+  if (is_ready) ::execve("/proc/self/exe", words.data(), environment.data());
+  std::_Exit(EXIT_FAILURE);
+}
+
+}  // namespace
 
 void end_for_restart() {
   ::prctl(PR_SET_DUMPABLE, 0);
@@ -48,7 +96,43 @@ bool main_thread_waits_for(const void* condition) {
   return !std::getline(file, line) || line.find(") S ") != std::string::npos;
 }
 
+std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments) {
+  constexpr std::size_t output_bytes_max = 1U << 20U;
+  constexpr int looks_for_signal_ms = 100;
+  std::vector<std::string> arguments = own_arguments();
+  arguments.insert(arguments.end(), more_arguments.begin(), more_arguments.end());
+  std::array<int, 2> ends{};
+  if (::pipe2(ends.data(), O_CLOEXEC) != 0) return "[ERROR] " + std::generic_category().message(errno);
+  const pid_t child = start_own_program(std::move(arguments), ends[1]);
+  std::string output = child < 0 ? "[ERROR] " + std::generic_category().message(errno) : "";
+  ::close(ends[1]);
+  bool is_stopped = false;
+  for (std::array<char, 4096> piece{}; !(is_stopped = has_stop_signal());) {
+    pollfd readable{ends[0], POLLIN, 0};
+    if (::poll(&readable, 1, looks_for_signal_ms) <= 0) continue;
+    const ssize_t count = ::read(ends[0], piece.data(), piece.size());
+    if (count <= 0) break;
+    output.append(piece.data(), static_cast<std::size_t>(count));
+    if (output.size() > output_bytes_max) output.erase(0, output_bytes_max / 2);
+  }
+  ::close(ends[0]);
+  if (child > 0 && is_stopped) ::kill(child, SIGKILL);  // one more crash, which the next start recovers from
+  while (child > 0 && ::waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
+  return is_stopped ? std::nullopt : std::optional(std::move(output));
+}
+
 void* find_symbol(const char* name) { return ::dlsym(RTLD_DEFAULT, name); }
+
+// The server does not say where it is. Its own descriptor is used: closing another one would release its lock
+// on the file.
+std::optional<bool> sync_redo_log() {
+  namespace fs = std::filesystem;
+  std::error_code ignored;
+  for (fs::directory_iterator one("/proc/self/fd", ignored), end; one != end; one.increment(ignored))
+    if (fs::read_symlink(one->path(), ignored).filename() == "ib_logfile0")
+      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0;
+  return std::nullopt;
+}
 
 unsigned cores() { return std::thread::hardware_concurrency(); }
 

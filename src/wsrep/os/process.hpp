@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
 
 namespace hauberk::wsrep::os {
 
@@ -17,8 +20,13 @@ namespace hauberk::wsrep::os {
 /// The main thread is blocked on this `pthread_cond_t`. A process that has changed its user may not learn
 /// from the kernel what blocks a thread, and then any blocking counts.
 [[nodiscard]] bool main_thread_waits_for(const void* condition);
+/// Runs this program again with these arguments after its own, and returns the end of what that has printed.
+/// Nothing if a stop signal has come meanwhile.
+[[nodiscard]] std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments);
 /// The address of a name that the program exports, or null.
 [[nodiscard]] void* find_symbol(const char* name);
+/// InnoDB's, on whichever volume it is. Nothing: this process does not have it open.
+[[nodiscard]] std::optional<bool> sync_redo_log();
 
 [[nodiscard]] unsigned cores();
 [[nodiscard]] std::uint32_t random_number();

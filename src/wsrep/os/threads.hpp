@@ -1,5 +1,4 @@
-// The clock, threads and locks of the provider. It uses no others, so the simulator can link its own
-// definitions of these, and then decides which thread runs when.
+// The clock, threads and locks of the provider.
 #pragma once
 
 #include <atomic>

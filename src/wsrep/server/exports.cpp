@@ -51,6 +51,11 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(sst_method, "wsrep_sst_method", "it has to be started again to take a copy by mysqldump");
   want(state_condition, "COND_wsrep_server_state",
        "its start may hang with wsrep_sst_method=mysqldump or skip");
+  want(position_in_tables, "_Z23wsrep_get_SE_checkpointIN5wsrep4gtidEET_v",
+       "it needs wsrep_start_position after a crash with wsrep_sst_method=mysqldump");
+  constexpr const char* no_own_gtid = "it needs wsrep_start_position after a crash with wsrep_gtid_mode";
+  want(copy_text, "my_strdup", no_own_gtid);
+  want(free_text, "my_free", no_own_gtid);
   want(on_error, "error_handler_hook", "wsrep_ignore_apply_errors must not be set while DDL runs");
   want(error_text, "thd_get_error_message", "DDL with a wrong foreign key waits for all servers");
   constexpr const char* uncompared = "DDL that fails here alone may be noticed only by what follows it";

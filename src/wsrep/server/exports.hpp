@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "wsrep/server/abi.hpp"
 #include "wsrep/server/binlog_gtid.hpp"
 
 namespace hauberk::wsrep {
@@ -19,7 +20,7 @@ struct gtid_exports {
   const bool* is_on = nullptr;
   const bool* is_new_cluster = nullptr;
   const char* const* cluster_address = nullptr;
-  const char* const* start_position = nullptr;
+  const char** start_position = nullptr;
   const unsigned long* server_id = nullptr;
   std::uint32_t* domain_variable = nullptr;
   gtid_origin* origin = nullptr;  ///< what its counter begins with
@@ -79,6 +80,10 @@ struct server_exports {
 
   const volatile bool* is_shutting_down = nullptr;
   const char* const* sst_method = nullptr;
+  abi::gtid (*position_in_tables)() = nullptr;  ///< once they are open
+  // The memory of its variables.
+  char* (*copy_text)(unsigned key, const char* text, unsigned long flags) = nullptr;
+  void (*free_text)(const void* text) = nullptr;
   const void* state_condition = nullptr;  ///< on which its threads wait for a wsrep state
   const char* tables_folder = nullptr;    ///< `datadir`
   const bool* has_binary_log = nullptr;

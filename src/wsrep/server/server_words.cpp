@@ -35,45 +35,6 @@ constexpr auto all_passages = std::to_array<passage>({
      "; to allow it again, run at a server of the cluster: SET GLOBAL wsrep_provider_options='evs.evict='"},
 
     // Bootstrap
-    {"start its first node with pc.bootstrap=yes (hauberk node --bootstrap, galera_new_cluster)",
-     "start its first server with galera_new_cluster"},
-    {"start its first node with pc.bootstrap=yes", "start its first server with galera_new_cluster"},
-    {"pc.bootstrap=yes begins no new group: a configured peer is in one already",
-     "no new cluster is bootstrapped: a server of wsrep_cluster_address is in one already"},
-    {"pc.bootstrap=yes is refused: ", "the bootstrap is refused: "},
-    {"Set pc.bootstrap=yes there instead, or start this node without it: after a crash the group re-forms by "
-     "itself once all nodes are back. pc.bootstrap=force begins with this node's state anyway, and loses "
-     "what only the others have",
-     "Run galera_new_cluster there instead, or start this server as usual: after a crash the cluster "
-     "re-forms by itself once all servers are back"},
-    {"After a crash start all nodes without pc.bootstrap: the group re-forms by itself. After an orderly "
-     "stop "
-     "set pc.bootstrap=yes at the node that left last.",
-     "After a crash start all servers as usual: the cluster re-forms by itself. After an orderly stop run "
-     "galera_new_cluster at the server that was stopped last."},
-    {"Start all nodes without pc.bootstrap: the one", "Start all servers as usual: the one"},
-    {"Copy the full state of such a node to this one.",
-     "Bootstrap from such a server instead, and start this one as usual."},
-    {" pc.bootstrap=force begins with this node's state anyway, and loses what only the others have",
-     " A bootstrap from this server loses what only the others have"},
-    {"start the node with the newest data once with pc.bootstrap=force (MariaDB: --wsrep-new-cluster, with "
-     "safe_to_bootstrap: 1 in its grastate.dat)",
-     "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and start it "
-     "with galera_new_cluster (--wsrep-new-cluster)"},
-    {"make the node with the newest state the group: kill -USR2 or group::force_primary, or "
-     "pc.bootstrap=force when it starts",
-     "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and start it "
-     "with galera_new_cluster; what only the others had is lost then"},
-    {"force this node (kill -USR2 or group::force_primary)",
-     "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here"},
-    {"start the node with the newest state once with pc.bootstrap=force",
-     "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and start it "
-     "with galera_new_cluster"},
-    {"to begin a group with its own state, start it with pc.bootstrap=force",
-     "to bootstrap from its data, stop it, write safe_to_bootstrap: 1 to its grastate.dat, and start it with "
-     "galera_new_cluster"},
-    {"start it with pc.bootstrap=yes (MariaDB: galera_new_cluster)",
-     "stop it, and start it with galera_new_cluster"},
     {"which an operator forced (pc.bootstrap) beside", "which a bootstrap or pc.ignore_sb began beside"},
     {"pc.bootstrap=force: the policy of the options", "a forced bootstrap: the policy of the options"},
     {"stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
@@ -87,9 +48,6 @@ constexpr auto all_passages = std::to_array<passage>({
     // The state file lies in the database's folder
     {"unless the group was renamed, stop this node, empty its node.state_dir and start it again",
      "unless the cluster was renamed, correct wsrep_cluster_name and start this server again"},
-    {"(stop it, empty its node.state_dir and start it again)",
-     "(check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "
-     "hauberk.gvwstate.dat out of its datadir and start it again: it then takes a copy)"},
     {". Who replaces the state by hand has to empty node.state_dir, too",
      ". After restoring a backup by hand, delete the old hauberk.gvwstate.dat in the datadir"},
     {"a copied machine needs a node.name, a certificate and an empty node.state_dir of its own",

@@ -17,6 +17,11 @@ bool is_shutting_down(const server& host) {
   return host.names.is_shutting_down != nullptr && *host.names.is_shutting_down;
 }
 
+bool is_stopped_in_start(const server& host) {
+  const volatile int* const has_started = host.names.replication.has_started;
+  return is_shutting_down(host) && has_started != nullptr && *has_started == 0;
+}
+
 void end_for_stop_signal(const server& host) {
   host.log(log_level::info, "this server was told to stop before it had joined its cluster, and ends");
   os::end_with(0);

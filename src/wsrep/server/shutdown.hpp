@@ -10,7 +10,9 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool is_stop_signal_pending(const server& host);
 /// The server has taken such a signal, and will shut down when its main thread returns.
 [[nodiscard]] bool is_shutting_down(const server& host);
-/// Ends the process with success, as any stop does. Only for a server that has not opened its tables.
+/// The same, and its main thread still waits for the cluster, so it may never return.
+[[nodiscard]] bool is_stopped_in_start(const server& host);
+/// Ends the process with success, as any stop does. Only for a server that has applied nothing.
 [[noreturn]] void end_for_stop_signal(const server& host);
 
 /// A server that gives up its start would wait for ever for an applier that waits for that start.

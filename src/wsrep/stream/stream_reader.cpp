@@ -21,6 +21,12 @@ std::optional<binlog_gtid> source_of(const wire::Message& said) {
 
 }  // namespace
 
+void stream_reader::tell_wait(const std::string& why) {
+  if (!why.empty()) warn(why);
+  static_cast<void>(
+      from_.report_problem(why.empty() ? why : "takes no clients, since " + why));  // it may have left
+}
+
 void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_, "pc.durable")); }
 
 void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index) {

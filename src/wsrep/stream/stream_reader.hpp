@@ -53,6 +53,7 @@ class stream_reader final : private sequence_taker {
   void set_apart(bool is_so) override;
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
+  void tell_wait(const std::string& why) override;
   [[nodiscard]] bool may_skip() const override { return is_chosen_ || !keeps_history(); }
   [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
   [[nodiscard]] bool keeps_history() const override { return is_true(option_of(from_, "pc.durable")); }

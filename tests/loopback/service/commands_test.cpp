@@ -37,7 +37,7 @@ TEST_F(Services, ACommandWithAnIdHappensOnceWhereverItIsRepeated) {
 
 // The others commit some of what is on its way, and not the rest. The sender cannot know which.
 TEST_F(Services, CommandsOfAMemberThatIsCutOffHappenOnceAndInOrder) {
-  begin_three();
+  begin_three_at_c();
   std::vector<std::string> sent;
   std::atomic<std::size_t> answered = 0;
   for (int round = 0; round < 2; ++round) {

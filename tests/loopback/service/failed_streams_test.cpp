@@ -29,7 +29,7 @@ class FailedStreams : public Services {
 TEST_F(FailedStreams, ReplaceNoGoodSnapshotAndCostNoCommand) {
   begin_three();
   for (auto& [name, one] : members_) {
-    ASSERT_TRUE(eventually([&state = *one.state] { return state.snapshots > 0; }));
+    ASSERT_TRUE(std::filesystem::exists(snapshot_of(name)));
     one.state->has_empty_part = true;
   }
   for (int i = 1; i <= 50; ++i) ASSERT_EQ(submit("a", "row"), std::to_string(i));
@@ -80,7 +80,7 @@ TEST_F(FailedStreams, ASlowStartGivesUpNothingThatTheNextOneNeeds) {
 }
 
 TEST_F(FailedStreams, AMemberThatHasMissedTooMuchJoinsAgainWithoutASnapshotOfItsOwn) {
-  begin_three();
+  begin_three_at_c();
   state("c").has_empty_part = true;
   EXPECT_EQ(submit("c", "one"), "1");
   ASSERT_TRUE(at("c").set_options("gmcast.isolate=1"));

@@ -96,6 +96,11 @@ class Services : public GroupTest {
     for (const char* name : {"a", "b", "c"}) begin(name);
     await_keepers("a", 3);
   }
+  /// With c as the founder. A donor keeps its history for a member that has just taken a copy.
+  void begin_three_at_c() {
+    for (const char* name : {"c", "a", "b"}) begin(name);
+    await_keepers("c", 3);
+  }
   /// Without their labels.
   std::string metrics_of(const std::string& name) {
     std::string all;

@@ -38,7 +38,7 @@ TEST_F(Services, GoOnWhileAFrozenStateIsWritten) {
   std::latch may_write(1);
   begin("a", {}, [&](word_list& made) { made.while_frozen = [&] { may_write.wait(); }; });
   flood("a");
-  EXPECT_EQ(state("a").snapshots, 0);
+  EXPECT_EQ(state("a").snapshots, 1) << "the first, which is not frozen";
   may_write.count_down();
   begin("b");
   EXPECT_EQ(read("b").size(), 400U);
@@ -59,7 +59,7 @@ TEST_F(Services, ASlowSnapshotHoldsUpNoOtherMember) {
   flood("a");
   may_write.count_down();
   EXPECT_EQ(read("b").size(), 400U);
-  EXPECT_EQ(state("b").restores, 0);
+  EXPECT_EQ(state("b").restores, 1) << "the founder's state";
   members_.clear();
 }
 

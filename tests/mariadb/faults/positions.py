@@ -1,7 +1,9 @@
 # Where a server's data are has to be known after each stop and crash, also in folders of an older provider.
 import os
+import re
 import shutil
 import signal
+import subprocess
 import threading
 import time
 
@@ -70,6 +72,53 @@ def stop_and_kill(cluster, given):
                 third.kill()
                 third.start()
                 cluster.wait_synced()
+
+
+@fault(
+    "no-recovery",
+    "all are killed, and their units run no --wsrep-recover: they come back with every row, and no copy",
+)
+def no_recovery(cluster, given):
+    first = cluster.servers[0]
+    for one in cluster.servers:
+        one.query("SET GLOBAL innodb_flush_log_at_trx_commit=1")
+    copies = cluster.full_copies()
+    with step("all are killed after some writes"):
+        with writer.Writer(first) as rows:
+            rows.wait_more()
+        for one in cluster.servers:
+            one.freeze()
+        for one in cluster.servers:
+            one.kill()
+    with step("n1 does not bootstrap while it cannot read its position, and says why"):
+        history = first.folder / "data/hauberk.galera.cache"
+        before = history.read_bytes()
+        first.start("--wsrep-new-cluster", "--tmpdir=/proc")
+        first.wait_end()
+        demand("the log has the cause", re.search("does not bootstrap: .*/proc/", first.log()))
+        demand("its history file is as it was", history.read_bytes() == before)
+    with step("without grastate.dat only its tables count for hauberk position"):
+        saved, tables = first.folder / "data/grastate.dat", first.recover().split(":")[0] + ":1"
+        aside = saved.rename(saved.with_suffix(".aside"))
+        asked = [cluster.tool, "position", "--config", first.folder / "my.cnf", "--recovered", tables]
+        demand("it prints their position", f"{tables}\n" in subprocess.check_output(asked, text=True))
+        aside.rename(saved)
+        demand("with it the file counts", f"{tables}\n" not in subprocess.check_output(asked, text=True))
+    with step("n1 waits for the others, and ends at TERM"):
+        first.start()
+        wait("it has found its position", lambda: "the tables are at" in first.log())
+        first.process.send_signal(signal.SIGTERM)
+        first.wait_end(20)
+    with step("all come back by themselves"):
+        for one in cluster.servers:
+            one.start()
+        cluster.wait_synced()
+        rows.check(cluster.servers)
+        cluster.check_equal()
+        demand("no server has taken a copy", cluster.full_copies() == copies)
+    with step("n1 stops in order"):
+        first.stop()
+        demand("it has freed its memory", "Memory not freed" not in first.log())
 
 
 @fault(

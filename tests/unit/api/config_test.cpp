@@ -70,7 +70,7 @@ TEST(Config, Defaults) {
   EXPECT_EQ(in.replication.chunk_bytes, 1U << 20U);
   EXPECT_EQ(in.compression, wire::compression{});
   EXPECT_EQ(in.weight, 1);
-  EXPECT_FALSE(in.bootstrap);
+  EXPECT_FALSE(in.bootstraps());
   EXPECT_TRUE(in.wait_prim);
   EXPECT_EQ(in.wait_prim_timeout, 30s);
   EXPECT_EQ(in.handshake_timeout, 5s);
@@ -162,7 +162,7 @@ TEST(Config, ClusterAddress) {
   EXPECT_EQ(options.get("gmcast.peers").value(), "a,[::1]:2");
 
   const config empty = parsed(std::string(plain) + "gmcast.peers=gcomm://");
-  EXPECT_FALSE(empty.inside().bootstrap);
+  EXPECT_FALSE(empty.inside().bootstraps());
   EXPECT_THAT(empty.notes(), ElementsAre(HasSubstr("set pc.bootstrap=yes")));
 
   EXPECT_THAT(refusal(std::string(plain) + "gmcast.peers=gcomm://a?b"), HasSubstr("gcomm://host:port"));

@@ -329,9 +329,11 @@ class message_maker {
                  [&] {
                    return keeper_report{name(), flag()};
                  }),
-            list(64, [&] {
-              return setting{name(), text(999)};
-            })};
+            list(64,
+                 [&] {
+                   return setting{name(), text(999)};
+                 }),
+            text(999)};
   }
   /// Without the characters that only names may have.
   std::string word() {

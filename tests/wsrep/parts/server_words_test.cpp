@@ -11,6 +11,8 @@
 #include <set>
 #include <vector>
 
+#include "replica/recovery/advice.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -56,6 +58,7 @@ const std::vector<source_string>& all_strings() {
                                 file.starts_with("authority/") || file.starts_with("inspection/") ||
                                 file.starts_with("machine/") || file.starts_with("bench/") ||
                                 file == "api/metrics/metric_table.cpp" ||  // descriptions, never logged
+                                file == "replica/recovery/advice.cpp" ||   // it has words for each reader
                                 file == "wsrep/server/server_words.cpp";
       if (is_elsewhere || !file.ends_with("pp")) continue;
       std::ifstream in(entry.path());
@@ -120,6 +123,14 @@ TEST(ServerWords, each_passage_is_in_the_library_and_is_more_than_a_name) {
     EXPECT_GE(std::ranges::count(one.of_library, ' '), 2) << one.of_library;
     EXPECT_EQ(in_server_words(one.of_library), one.of_server) << "another passage hides it";
   }
+}
+
+TEST(ServerWords, advice_for_a_server_has_no_word_of_the_library) {
+  using replica::advice;
+  for (int step = 0; step <= static_cast<int>(advice::forget_all); ++step)
+    EXPECT_EQ(library_word_in(replica::words_for(static_cast<advice>(step), replica::reader::mariadb)), "")
+        << step;
+  EXPECT_EQ(library_word_in(replica::bootstrap_is_refused(replica::reader::mariadb)), "");
 }
 
 TEST(ServerWords, the_check_finds_new_lines) {

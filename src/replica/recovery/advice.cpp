@@ -1,0 +1,64 @@
+#include "replica/recovery/advice.hpp"
+
+#include <cctype>
+
+namespace hauberk::replica {
+
+std::string words_for(advice step, reader of) {
+  const auto either = [of](const char* for_program, const char* for_mariadb) {
+    return of == reader::program ? for_program : for_mariadb;
+  };
+  switch (step) {
+    case advice::bootstrap_first:
+      return either("start its first node with pc.bootstrap=yes (hauberk node --bootstrap)",
+                    "start its first server with galera_new_cluster");
+    case advice::bootstrap_here:
+      return either("start this node with pc.bootstrap=yes",
+                    "stop this server, and start it with galera_new_cluster");
+    case advice::bootstrap_there:
+      return either("set pc.bootstrap=yes there instead", "run galera_new_cluster there instead");
+    case advice::bootstrap_last:
+      return either("set pc.bootstrap=yes at the node that left last",
+                    "run galera_new_cluster at the server that was stopped last");
+    case advice::start_here:
+      return either("start this node without pc.bootstrap", "start this server as usual");
+    case advice::start_all:
+      return either("start all nodes without pc.bootstrap", "start all servers as usual");
+    case advice::force_newest:
+      return either(
+          "start the node with the newest data once with pc.bootstrap=force",
+          "stop the server with the newest data, write safe_to_bootstrap: 1 to its grastate.dat, and "
+          "start it with galera_new_cluster (--wsrep-new-cluster)");
+    case advice::force_here:
+      return either("start this node with pc.bootstrap=force",
+                    "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");
+    case advice::force_running:
+      return either("force this node (kill -USR2 or group::force_primary)",
+                    "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");
+    case advice::forget_here:
+      return either("stop it, empty its node.state_dir and start it again",
+                    "check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "
+                    "hauberk.gvwstate.dat out of its datadir and start it again: it then takes a copy");
+    case advice::forget_all:
+      return either("stop all nodes, empty node.state_dir at each, and begin a new group",
+                    "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");
+  }
+  return {};
+}
+
+std::string sentence_for(advice step, reader of) {
+  std::string words = words_for(step, of);
+  words.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(words.front())));
+  return words;
+}
+
+std::string bootstrap_is_refused(reader of) {
+  return of == reader::program ? "pc.bootstrap=yes is refused: " : "the bootstrap is refused: ";
+}
+
+std::string last_resort(reader of) {
+  return ". If what is missing is gone for good, " + words_for(advice::force_newest, of) +
+         "; what only the others have is lost then";
+}
+
+}  // namespace hauberk::replica

@@ -1,0 +1,36 @@
+// What an operator can do about a group that does not begin. A program and a MariaDB server have other
+// commands for each step, so every line that advises one takes its words from here.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace hauberk::replica {
+
+/// Whose log it is.
+enum class reader : std::uint8_t { program, mariadb };
+
+enum class advice : std::uint8_t {
+  bootstrap_first,  ///< of a new group
+  bootstrap_here,
+  bootstrap_there,  ///< at the node that the line has named
+  bootstrap_last,   ///< at the node that left last
+  start_here,       ///< without a bootstrap
+  start_all,
+  force_newest,  ///< stop it first, if it waits
+  force_here,
+  force_running,  ///< a member that has lost the quorum
+  forget_here,    ///< it gets its state from the others then
+  forget_all,     ///< and begin a new group
+};
+
+/// A clause in the imperative.
+[[nodiscard]] std::string words_for(advice step, reader of);
+/// The same at the beginning of a sentence.
+[[nodiscard]] std::string sentence_for(advice step, reader of);
+/// What a refusal of the operator's bootstrap begins with.
+[[nodiscard]] std::string bootstrap_is_refused(reader of);
+/// The sentence that ends the line of a node that waits for others.
+[[nodiscard]] std::string last_resort(reader of);
+
+}  // namespace hauberk::replica

@@ -1,0 +1,69 @@
+// What a node knows when it starts: what its operator wants, and what its files and its application have.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/time.hpp"
+#include "hauberk/types.hpp"
+#include "replica/messages.hpp"
+
+namespace hauberk::startup {
+
+/// Each goes further than the one before.
+enum class intent : std::uint8_t {
+  join,       ///< or wait for the members of `pc.bootstrap_expect`
+  bootstrap,  ///< `pc.bootstrap=yes`
+  chosen,     ///< the same, and the operator has made sure that no other node has more: `host::may_found`
+  force,      ///< `pc.bootstrap=force`
+};
+
+/// What the state file says.
+struct past {
+  replica::record known;
+  bool has_left_last = false;   ///< of the members with data
+  recovered_position left_at;   ///< nil unless it left in order
+  position_t last_message = 0;  ///< before that; 0 in older files
+};
+
+/// The other members of the last views of the node with this record and name.
+[[nodiscard]] std::set<std::string> former_peers(const replica::record& known, const std::string& name);
+
+struct facts {
+  intent wants = intent::join;
+  std::string name;
+  uuid process;
+  std::vector<std::string> peers;     ///< their addresses
+  std::vector<std::string> expected;  ///< `pc.bootstrap_expect`
+  base::duration suspect_timeout{};
+  bool is_guest = false;  ///< it only stands in for a keeper that needs a copy
+
+  past before;
+
+  // The history file.
+  replica::file_state file;
+  bool has_only_views = false;  ///< it has its history from the beginning, and that had no message yet
+  /// Its end, if the application can go through it before a new history begins.
+  std::optional<recovered_position> on_file;
+
+  // The application: see `hauberk::host`.
+  /// A nil history: the state is the one from before the first message. Nothing: it has not said.
+  std::optional<recovered_position> recovered;
+  bool needs_copy = false, has_unplaced_state = false;
+  std::optional<position_t> last_foreign_message;  ///< `host::last_message`
+
+  [[nodiscard]] recovered_position position() const { return recovered.value_or(recovered_position{}); }
+  [[nodiscard]] bool has_position() const { return !position().history.is_nil(); }
+  /// The history file counts in a durable group, so the keepers decide when that goes on.
+  [[nodiscard]] bool is_keeper() const { return file.can_claim() && file.newest().keepers.is_binding(); }
+  /// It has been in a group, and no other member with data ever was.
+  [[nodiscard]] bool was_always_alone() const;
+  /// Whether that state has all messages that there were when this node left, and nothing that came later.
+  /// Else the history went on without the state file, which may be an old copy.
+  [[nodiscard]] bool has_all_it_left_with(const recovered_position& state) const;
+};
+
+}  // namespace hauberk::startup

@@ -1,0 +1,55 @@
+// Decides how a node comes into a group: it joins, continues its history, begins a new one, or refuses. A
+// state machine without I/O, whose rules are in README.md.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "startup/decision.hpp"
+#include "startup/expected_members.hpp"
+#include "startup/facts.hpp"
+#include "startup/probe.hpp"
+
+namespace hauberk::startup {
+
+/// Why a dial has brought no link.
+enum class silence : std::uint8_t {
+  nobody_listens,  ///< or a node that will never be of this group
+  unknown,         ///< no answer, or a certificate of another CA: a member may run there
+};
+
+class machine {
+ public:
+  machine(facts of, base::time_point now);
+
+  void handle_dial(std::uint64_t dial, const std::string& address);
+  void handle_dial_up(std::uint64_t dial);
+  void handle_dial_failed(std::uint64_t dial, silence why);
+  void handle_link(const uuid& process, const std::string& name, base::time_point now);
+  void handle_message(const uuid& process, const replica::envelope& said, const linked_peers& links,
+                      base::time_point now);
+
+  /// Once; nothing while it asks around or waits for the expected members.
+  [[nodiscard]] std::optional<decision> next_decision(base::time_point now, const linked_peers& links);
+  [[nodiscard]] base::time_point next_deadline(base::time_point now) const;
+
+  /// Why a node without a past that it can use finds no group. Nothing once a group has been heard: that one
+  /// says itself why it keeps this node out.
+  [[nodiscard]] std::optional<reason> waits_for(const linked_peers& links) const;
+
+ private:
+  enum class stage : std::uint8_t { joining, awaiting_expected, asking, decided };
+  [[nodiscard]] std::optional<decision> decide_by_expected(base::time_point now,
+                                                           const linked_peers& links) const;
+  [[nodiscard]] std::optional<decision> decide_by_answers(base::time_point now) const;
+
+  const facts of_;
+  stage stage_;
+  probe probe_;
+  expected_members expected_;
+  const base::time_point founds_from_;  // by then a live group at gmcast.peers has answered
+  bool has_heard_group_ = false;
+};
+
+}  // namespace hauberk::startup

@@ -1,0 +1,154 @@
+#include "startup/rules.hpp"
+
+#include <algorithm>
+
+#include "base/assert.hpp"
+#include "base/format.hpp"
+
+namespace hauberk::startup {
+namespace {
+
+/// The application must have a position to have a state. Others keep none, or have said nothing about it.
+bool has_no_state(const facts& of) { return of.needs_copy && !of.has_position() && !of.has_unplaced_state; }
+
+/// A first start that was interrupted: the history began with this node's data, and nothing has changed them
+/// since (DURABLE 9).
+bool is_at_beginning(const facts& of) {
+  return of.needs_copy && !of.has_position() && of.is_keeper() && of.has_only_views && of.was_always_alone();
+}
+
+bool has_had_messages(const facts& of) {
+  constexpr position_t first_view = 1;
+  const bool has_filed_one = of.file.can_claim() && !of.has_only_views;
+  return has_filed_one || of.before.known.messages_upto != 0 || of.before.last_message > first_view;
+}
+
+/// This node's history file is a quorum of the keepers by itself, under whichever name.
+bool is_only_keeper(const facts& of) {
+  return of.file.newest().keepers.agreed([&](const replica::keeper& one) { return one.id == of.file.id; });
+}
+
+bool was_renamed(const facts& of) { return !of.file.newest().keepers.names(of.name); }
+
+/// A keeper that does not force only joins, and the keepers decide. Would it wait for ever if it were alone?
+bool cannot_go_on_alone(const facts& of) {
+  if (!of.is_keeper()) return false;
+  if (!is_only_keeper(of) || was_renamed(of) || of.file.is_damaged()) return true;
+  const recovered_position state = state_of(of);
+  const bool leads_on = of.file.newest().continues(state) && state.position + 1 >= of.file.first;
+  return of.needs_copy && !of.before.has_left_last && (state.history.is_nil() || !leads_on);
+}
+
+decision checked(const facts& of, decision made) {
+  const bool may_lose_data = made.what != decision::step::refuse && obstacle_to_bootstrap(of).has_value();
+  HAUBERK_ASSERT(!may_lose_data || of.wants >= intent::chosen,
+                 "only an operator gives up what others may have");
+  HAUBERK_ASSERT(made.what != decision::step::go_on || !made.from.history.is_nil(), "a history has a name");
+  HAUBERK_ASSERT(made.what != decision::step::refuse || made.why, "a refusal has a reason");
+  return made;
+}
+
+}  // namespace
+
+file_verdict judge_history_file(const file_facts& of) {
+  if (of.state.history.is_nil()) return file_verdict::keep;
+  // START 1. An option that was left in the configuration would discard new commits at the next bootstrap.
+  if (of.is_restored && of.wants != intent::join) {
+    if (of.end <= of.state.position) return file_verdict::keep;
+    return of.was_restored ? file_verdict::refuse : file_verdict::set_aside;
+  }
+  // START 2. A history file in another folder misses a restore. The state file does not: it is gone then, or
+  // says that this node left before those messages. A folder that was saved while the node ran looks like a
+  // power cut.
+  const bool has_left = !of.before.left_at.history.is_nil();
+  const bool can_tell = of.is_apart && (has_left || of.before.known.is_empty());
+  const bool is_file_newer = of.last_delivered > std::max(of.state.position, of.before.left_at.position);
+  return can_tell && is_file_newer ? file_verdict::set_aside : file_verdict::keep;
+}
+
+recovered_position state_of(const facts& of) { return is_at_beginning(of) ? of.file.end : of.position(); }
+
+// To have left last is not enough: only now it shows what the application has kept.
+std::optional<reason> obstacle_to_bootstrap(const facts& of) {
+  const past& before = of.before;
+  const recovered_position state = of.position();
+  // START 7. It would serve an empty state as that of the group.
+  if (has_no_state(of) && has_had_messages(of) && before.known.ahead_of(state).empty())
+    return reason{cause::state_lost};
+  if (before.known.is_empty()) return std::nullopt;
+
+  // START 8. The others may have gone on without it.
+  const replica::view& last = *before.known.newest();
+  if (const auto others = former_peers(before.known, of.name); !before.has_left_last && !others.empty())
+    return reason{cause::not_last_to_leave, base::join(others, ", "), last.number, {last.history, 0}};
+
+  // START 9. A database acknowledges what only its own tables have, so one that left earlier may have more.
+  const std::vector<std::string> ahead = before.known.ahead_of(state);
+  if (of.needs_copy && !of.has_unplaced_state && !ahead.empty())
+    return reason{cause::former_member_ahead, base::join(ahead, ", "), 0, state};
+
+  // START 10. The application has lost messages that those who left earlier had. A keeper's file brings them
+  // to an application that begins with nothing.
+  const bool begins_empty = of.recovered && !of.has_position() && !of.is_keeper() && has_had_messages(of);
+  const bool is_behind = state.history == before.left_at.history && state.position < before.last_message;
+  if (before.has_left_last && (is_behind || begins_empty))
+    return reason{
+        cause::application_behind, {}, 0, {before.left_at.history, state.position}, before.last_message};
+  return std::nullopt;
+}
+
+bool overrides_files(const facts& of) {
+  // START 11. The provider counts the last server to stop as chosen, too. That one continues its history, so
+  // the choice counts only where the node could not begin without it.
+  if (of.wants == intent::chosen) return cannot_go_on_alone(of) || obstacle_to_bootstrap(of).has_value();
+  // START 12. Keepers are found by name, so it would wait for itself. Nobody else can have more.
+  const bool is_renamed_last =
+      of.is_keeper() && of.before.has_left_last && is_only_keeper(of) && was_renamed(of);
+  return of.wants == intent::bootstrap && is_renamed_last && !obstacle_to_bootstrap(of);
+}
+
+decision found_group(const facts& of) {
+  decision made{.what = decision::step::begin_anew, .from = state_of(of)};
+  made.is_forced = of.wants == intent::force || overrides_files(of);
+  if (const auto why = obstacle_to_bootstrap(of); why && !made.is_forced)
+    return checked(of, {.what = decision::step::refuse, .why = why});
+
+  // START 13. The first node after another replication system continues that history.
+  const past& before = of.before;
+  if (before.known.is_empty() && of.last_foreign_message && of.has_position()) {
+    made.what = decision::step::go_on;
+    made.last_message = of.last_foreign_message;
+    return checked(of, made);
+  }
+  // START 14. The last to leave continues its history, so the others join without a copy.
+  const bool has_all = !of.recovered || of.has_all_it_left_with(made.from);
+  if (!before.known.is_empty() && before.has_left_last && has_all && !made.is_forced) {
+    made.what = decision::step::go_on;
+    made.from = before.left_at;
+    if (before.last_message != 0) made.last_message = before.last_message;
+    return checked(of, made);
+  }
+  // START 15. A new history forks where this node's data end, and these include its history file.
+  made.takes_own_file = of.on_file.has_value() && made.from == of.recovered;
+  return checked(of, made);
+}
+
+decision join_instead(const facts& of, const uuid& history) {
+  // START 5. After an interrupted first start only its arbitrator is there, which has no state to give.
+  const recovered_position state = state_of(of);
+  const bool is_own_group = of.was_always_alone() && history == of.before.known.newest()->history;
+  if (is_own_group && state.history.is_nil() && overrides_files(of)) return found_group(of);
+
+  // START 4. Arbitrators and observers that it left behind keep no more than it had. So it goes on where it
+  // left, as it would without them.
+  decision made{.from = of.position(), .why = reason{cause::peer_in_group}};
+  const bool has_all =
+      of.recovered ? of.has_all_it_left_with(*of.recovered) : !has_no_state(of) || !has_had_messages(of);
+  if (has_all && of.before.has_left_last && of.before.left_at.history == history)
+    made.from = of.before.left_at;
+  else if (!of.recovered && state.history == history)
+    made.from = state;
+  return made;
+}
+
+}  // namespace hauberk::startup

@@ -1,0 +1,102 @@
+// The words for each reason.
+#include "base/format.hpp"
+#include "startup/decision.hpp"
+
+namespace hauberk::startup {
+namespace {
+
+using replica::advice;
+
+std::string cause_of_refusal(const reason& why, const setting& of) {
+  const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
+  const auto now = [&](advice step) { return replica::sentence_for(step, of.reader); };
+  const std::string history = to_string(why.at.history);
+  if (why.is == cause::peer_is_newer)
+    return fmt::format(
+        "this node's state is older than that of {}, which runs and has view {} of history {}{}. {}, or {}: "
+        "after a "
+        "crash the group re-forms by itself once all nodes are back",
+        why.names, why.view, history,
+        why.at.position == 0 ? "" : fmt::format(" and position {}", why.at.position),
+        now(advice::bootstrap_there), then(advice::start_here));
+  if (why.is == cause::not_last_to_leave)
+    return fmt::format(
+        "this node was not the last to leave its group. Its state file {} has view {} of history {} with {}, "
+        "and "
+        "their state may be newer. After a crash {}: the group re-forms by itself. After an orderly stop {}",
+        of.state_file, why.view, history, why.names, then(advice::start_all), then(advice::bootstrap_last));
+  if (why.is == cause::former_member_ahead)
+    return fmt::format(
+        "this node's application has recovered {}, and nodes that left before may have more: {}. {}: the one "
+        "with "
+        "the newest data then re-forms the group",
+        why.at.history.is_nil() ? "no position" : fmt::format("only position {}", why.at.position), why.names,
+        now(advice::start_all));
+  return fmt::format(
+      "when this node left its group, the last message was at position {} of history {}, but its application "
+      "has "
+      "recovered only position {}, and nodes that left before may have more. {}: it then gets the rest from "
+      "its "
+      "history file or from them",
+      why.due, history, why.at.position, now(advice::start_all));
+}
+
+}  // namespace
+
+std::string words_for(const reason& why, const setting& of) {
+  const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
+  const std::string refused = replica::bootstrap_is_refused(of.reader);
+  const std::string begins_there =
+      "no running member was found. A new group begins at " + why.names + " (pc.bootstrap_expect)";
+  switch (why.is) {
+    case cause::peer_is_newer:
+    case cause::not_last_to_leave:
+    case cause::former_member_ahead:
+    case cause::application_behind:
+      return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
+             then(advice::force_here) + "; what only the others have is lost then";
+    case cause::state_lost:
+      return refused +
+             "this node has been in a group that had messages, and its application has no state of it. " +
+             replica::sentence_for(advice::start_all, of.reader) +
+             ": it then gets a copy. If no node has the state any more, restore a backup, or " +
+             then(advice::forget_all);
+    case cause::restored_option_left:
+      return fmt::format(
+          "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it would "
+          "discard "
+          "everything after position {}, which may have been acknowledged. If the data are a backup, move {} "
+          "away",
+          why.at.position, of.history_file);
+    case cause::peer_in_group:
+      return "the bootstrap begins no new group: a configured peer is in one already, and this node joins it";
+    case cause::peer_has_history:
+      return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
+    case cause::no_member_found:
+      return "this node has found no running member of group " + of.group + " and waits for one" +
+             (why.names.empty() ? "; no gmcast.peers are configured" : ", at one of " + why.names) +
+             ". If the group is new, " + then(advice::bootstrap_first);
+    case cause::data_of_unknown_group:
+      return fmt::format(
+                 "no running member was found, and no state file in reach knows history {} of this node's "
+                 "data. Start the other nodes",
+                 to_string(why.at.history)) +
+             replica::last_resort(of.reader);
+    case cause::has_earlier_data:
+      return "no running member was found, and pc.bootstrap_expect begins no new group, since " +
+             (why.names.empty() ? "this node" : why.names) +
+             " has data of an earlier one. If that is a restored backup, " +
+             then(why.names.empty() ? advice::bootstrap_here : advice::bootstrap_there);
+    case cause::expected_missing:
+      return "pc.bootstrap_expect: a new group begins here once all its members are there. This node waits "
+             "for " +
+             why.names;
+    case cause::first_expected_waits:
+      return begins_there + ": its log says what it waits for";
+    case cause::first_expected_absent:
+      return begins_there + ", and no node of that name has a link with this one, " + of.node;
+  }
+  return {};
+}
+
+}  // namespace hauberk::startup

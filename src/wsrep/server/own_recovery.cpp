@@ -1,0 +1,88 @@
+#include "wsrep/server/own_recovery.hpp"
+
+#include <charconv>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "wsrep/os/process.hpp"
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+/// `UUID:SEQNO`, and with `wsrep_gtid_mode` a comma and the GTID. Empty if the output has none.
+std::string position_in(const std::string& output) {
+  constexpr std::string_view mark = "WSREP: Recovered position: ";
+  const std::size_t at = output.rfind(mark);
+  if (at == std::string::npos) return {};
+  const std::size_t begin = at + mark.size();
+  return output.substr(begin, output.find_first_of(" \n", begin) - begin);
+}
+
+std::optional<abi::gtid> parse_position(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  const auto history = parse_uuid(text.substr(0, colon));
+  if (!history || colon == std::string_view::npos) return std::nullopt;
+  abi::gtid read{to_abi(*history), abi::no_seqno};
+  std::from_chars(text.data() + colon + 1, text.data() + text.size(), read.position);
+  return from_abi(read) ? std::optional(read) : std::nullopt;
+}
+
+/// Later errors only follow from the first. One about an option file comes before the log has its form.
+std::string first_error_in(const std::string& output) {
+  const std::size_t marked = output.find("[ERROR]");
+  const std::size_t at = marked == std::string::npos ? 0 : marked;
+  return output.substr(at, output.find('\n', at) - at);
+}
+
+/// With these methods the server has opened its tables before it loads the provider.
+bool are_tables_open(const server_exports& names) {
+  const std::string_view method = *names.sst_method == nullptr ? "" : *names.sst_method;
+  return method == "mysqldump" || method == "skip";
+}
+
+}  // namespace
+
+own_recovery recover_position(abi::log_call log) {
+  const server_exports names{os::find_symbol};
+  if (!names.is_mariadb || names.sst_method == nullptr) return {};
+  const auto say = [log](abi::log_level level, const std::string& text) {
+    if (log != nullptr) log(level, text.c_str());
+  };
+  if (are_tables_open(names)) {
+    if (names.position_in_tables == nullptr) return {};
+    const abi::gtid read = names.position_in_tables();
+    return from_abi(read) ? own_recovery{read} : own_recovery{};
+  }
+
+  say(abi::log_info,
+      "neither grastate.dat nor wsrep_start_position has a position: this server runs itself with "
+      "--wsrep-recover to read that from its tables");
+  const auto output = os::run_own_program({"--wsrep-recover", "--skip-networking", "--skip-log-error"});
+  if (!output) {
+    say(abi::log_info, "this server was told to stop before it had joined its cluster, and ends");
+    os::end_with(0);
+  }
+  const std::string text = position_in(*output);
+  if (text.empty()) {
+    const std::string failure =
+        "the position of its tables is not known, because mariadbd --wsrep-recover has failed under the "
+        "server's account: " +
+        first_error_in(*output) +
+        ". Remove that cause, or run that command yourself and start the server with "
+        "--wsrep-start-position=UUID:SEQNO";
+    say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
+    return {.failure = failure};
+  }
+  const std::optional<abi::gtid> found = parse_position(text);
+  say(abi::log_info, found ? "the tables are at " + text : "the tables have no position");
+  if (!found) return {};
+  // The server has allocated this variable, and frees it at its end.
+  if (names.gtids.start_position != nullptr && names.copy_text != nullptr && names.free_text != nullptr)
+    names.free_text(std::exchange(*names.gtids.start_position, names.copy_text(0, text.c_str(), 0)));
+  if (names.gtids.take_position != nullptr) names.gtids.take_position(text.c_str());
+  return {found};
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,22 @@
+// After a crash only the tables know their position. Debian's unit reads it with `mariadbd --wsrep-recover`
+// before each start, and passes it on. Red Hat's does not, and neither do most containers. Without it a
+// cluster that has died could not tell which server has the newest data.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "wsrep/server/abi.hpp"
+
+namespace hauberk::wsrep {
+
+struct own_recovery {
+  std::optional<abi::gtid> position{};  ///< nothing also if the tables have none
+  std::string failure{};                ///< why they could not be read, and what to do
+};
+
+/// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything
+/// else reads that.
+[[nodiscard]] own_recovery recover_position(abi::log_call log);
+
+}  // namespace hauberk::wsrep

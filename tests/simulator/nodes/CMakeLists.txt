@@ -1,0 +1,31 @@
+# The object files of the library and the provider, without those of `net` that use sockets.
+find_package(Boost REQUIRED COMPONENTS context)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+foreach(file allow_list signals standard_files threads worker)
+  list(APPEND sources ${PROJECT_SOURCE_DIR}/src/net/${file}.cpp)
+endforeach()
+add_executable(hauberk_node_sim ${sources} ../world.cpp ../mutants.cpp)
+foreach(room base replica mesh tls wire startup link history engine api machine)
+  target_link_libraries(hauberk_node_sim PRIVATE hauberk_${room})
+endforeach()
+target_link_libraries(hauberk_node_sim PRIVATE hauberk_wsrep_parts hauberk_proto_hauberk hauberk_proto_wsrep
+  hauberk_warnings hauberk_paths Boost::context OpenSSL::SSL OpenSSL::Crypto PkgConfig::HAUBERK_LZ4
+  PkgConfig::HAUBERK_ZSTD ${CMAKE_DL_LIBS})
+target_include_directories(hauberk_node_sim PRIVATE ${PROJECT_SOURCE_DIR}/tests)
+set_target_properties(hauberk_node_sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/..)
+hauberk_unite(hauberk_node_sim)
+set_target_properties(hauberk_node_sim PROPERTIES UNITY_BUILD_BATCH_SIZE 7)
+hauberk_optimise_less(-O1 hauberk_node_sim)
+set_source_files_properties(engine_probe.cpp PROPERTIES COMPILE_OPTIONS -fno-access-control)
+set_source_files_properties(${PROJECT_SOURCE_DIR}/src/net/allow_list.cpp system/thread_calls.cpp system/file_calls.cpp
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # they use or define names of the system, such as `socket` and `time`
+
+# NAME, its seeds for every 600 of HAUBERK_SIM_SEEDS, and its flags. Fewer than 600 need not reach every moment.
+foreach(run "mariadb;150" "mariadb_durable;120;--durable" "mariadb_operator;60;--operator"
+    "mariadb_durable_operator;120;--durable;--operator" "service;60;--service" "service_operator;300;--service;--operator")
+  list(POP_FRONT run name seeds)
+  list(JOIN run " " flags)
+  add_test(NAME simulator.${name} COMMAND sh -c "n=\${HAUBERK_SIM_SEEDS:-600}; [ $n -lt 600 ] || all=--all-moments
+    exec $<TARGET_FILE:hauberk_node_sim> ${flags} $all --from 1 --seeds $((n * ${seeds} / 600 + 1))")
+  set_tests_properties(simulator.${name} PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
+endforeach()

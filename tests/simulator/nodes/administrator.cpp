@@ -1,0 +1,255 @@
+#include "simulator/nodes/administrator.hpp"
+
+#include <algorithm>
+
+namespace hauberk::simulator::nodes {
+namespace {
+
+constexpr duration stop_max = 40s;
+
+bool tells_past(const std::string& file) {
+  return file == "hauberk.state" || file == "hauberk.gvwstate.dat" || file == "grastate.dat";
+}
+
+}  // namespace
+
+void administrator::work() {
+  group_.has_mishap = true;
+  omits_recovery_ = group_.is_mariadb && chance_.percent(30);
+  start_first();
+  for (int round = 0; round < 2; ++round) play_round();
+  if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
+}
+
+// docs/durability.md, "Restore a backup".
+void administrator::take_service_back() {
+  group_.time.say("", "-- the operator begins to take the group back --");
+  node& first = *group_.nodes.front();
+  stop_in_order(first);
+  back_up(first);
+  bring_up();
+  write_for(1s);
+  for (node* one : shuffled()) stop_in_order(*one);
+  const backup& kept = backups_.at(first.index);
+  first.disk.write("hauberk.snapshot", kept.files.at("hauberk.snapshot"));
+  group_.book.excuse_loss(true);
+  start(first, {.forces = true, .is_restored = true});
+  group_.run_until([&] { return first.serves(); }, stop_max);
+  bring_up();
+  if (first.data().content != kept.data.content)
+    fail("restore_works", "the group has other data than its backup");
+}
+
+void administrator::start(node& one, start_order how) {
+  how.bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);
+  how.lacks_position = omits_recovery_;
+  one.start(how);
+}
+
+std::vector<node*> administrator::shuffled() {
+  std::vector<node*> all;
+  for (node* one : group_.nodes)
+    all.insert(all.begin() + static_cast<std::ptrdiff_t>(chance_.below(all.size() + 1)), one);
+  return all;
+}
+
+void administrator::expect_members() {
+  if (!expects_) return;
+  const std::string key = ";pc.bootstrap_expect=";
+  group_.options = group_.options.substr(0, group_.options.find(key)) + key;
+  for (const node* one : group_.nodes) group_.options += (one->index == 0 ? "" : ",") + one->name;
+}
+
+// After an interruption it repeats its command, or only starts the node as a service manager would.
+void administrator::start_first() {
+  expects_ = chance_.percent(50);
+  expect_members();
+  keeps_bootstrap_ = !expects_ && !group_.is_mariadb && chance_.percent(50);
+  for (node* one : shuffled()) {
+    start(*one, {.bootstraps = !expects_ && one->index == 0});
+    group_.run_for(chance_.below(duration(300ms)));
+  }
+  for (std::uint64_t cuts = chance_.below(3); cuts != 0; --cuts) {
+    group_.run_for(chance_.below(pick<duration>(chance_, {100ms, 1s, 5s})));
+    std::vector<node*> some = shuffled();
+    some.resize(chance_.between(1, some.size()));
+    some.front()->reach(moment::first_start_cut);
+    stop(some);
+    for (node* one : some) start(*one, {.bootstraps = !expects_ && one->index == 0 && chance_.percent(50)});
+  }
+  bring_up();
+}
+
+void administrator::write_for(duration span) {
+  for (const time_point until = group_.time.now() + span; group_.time.now() < until;) {
+    group_.nodes[chance_.below(group_.nodes.size())]->run_client();
+    group_.run_for(chance_.below(duration(80ms)));
+  }
+}
+
+void administrator::play_round() {
+  group_.time.say("", "-- the operator begins a round --");
+  done_.clear();
+  has_forced_blindly_ = false;
+  write_for(500ms);
+  const auto level = [this] {
+    if (!await_level(60s)) fail("no_person", "they do not settle:" + group_.describe());
+    group_.run_for(3s);  // no server is in doubt any more, and all files have all
+  };
+  if (backups_.empty()) {
+    level();
+    for (node* one : group_.nodes) back_up(*one);
+  }
+  write_for(1500ms);
+  const bool is_level = chance_.percent(70);
+  if (is_level) level();
+
+  std::vector<node*> down = shuffled();
+  if (chance_.percent(30)) down.resize(chance_.between(1, down.size()));
+  stop(down);
+  const auto percent_meddled = pick<std::uint64_t>(chance_, {0, 30, 30, 70});
+  for (node* one : down)
+    if (chance_.percent(percent_meddled)) meddle(*one);
+  if (down.size() == group_.nodes.size()) move(down);
+
+  std::map<node*, start_order> orders;
+  for (node* one : down) orders[one] = draw_start(*one);
+  const bool is_loss_excused = may_lose(is_level);
+  const bool has_lines =
+      std::ranges::any_of(done_, [](const auto& one) { return one.second.is_rolled_back; });
+  if (is_loss_excused) group_.book.excuse_loss(has_lines);
+  for (node* one : shuffled()) {
+    if (!orders.contains(one)) continue;
+    start(*one, orders[one]);
+    const auto gap = chance_.below(pick<duration>(chance_, {10ms, 1s, 5s}));
+    is_loss_excused ? group_.run_for(gap) : write_for(gap);
+  }
+  bring_up();
+  judge(is_loss_excused, is_level);
+}
+
+void administrator::stop(const std::vector<node*>& some) {
+  const std::uint64_t how = chance_.below(5);
+  for (node* one : some) {
+    if (how == 0) one->kill();
+    if (how == 1) one->cut_power();
+    if (how == 2) one->terminate();  // all at once
+  }
+  for (node* one : some) stop_in_order(*one);
+}
+
+void administrator::stop_in_order(node& one) {
+  one.terminate();
+  if (!group_.run_until([&] { return !one.is_up(); }, stop_max))
+    fail("ends_at_term", one.name + " does not end");
+}
+
+void administrator::meddle(node& one) {
+  const backup& older = backups_.at(one.index);
+  const std::uint64_t how = chance_.below(5);
+  if (how == 0) return wipe(one);
+  if (how == 1) {
+    one.say("is restored");
+    one.disk.restore(older.files);
+    one.replace_data(older.data);
+    done_[one.index] = {true, true, true};
+    return one.reach(moment::file_restored);
+  }
+  for (const std::string& file : one.disk.names())
+    if (chance_.percent(35)) meddle_with(one, file);
+}
+
+void administrator::meddle_with(node& one, const std::string& file) {
+  const volume::image& older = backups_.at(one.index).files;
+  meddling& done = done_[one.index];
+  done.has_lost_files = true;
+  done.has_lost_past = done.has_lost_past || tells_past(file);
+  // A text without a checksum is only cut: another digit in it would be an edit that nothing can show.
+  const bool is_text = file == "grastate.dat";
+  const std::uint64_t how = chance_.below(4);
+  one.say("the operator touches " + file);
+  if (how == 0 && older.contains(file)) {
+    done.is_rolled_back = true;
+    one.disk.write(file, older.at(file));
+    one.reach(moment::file_restored);
+  } else if (how == 1) {
+    const std::string bytes = one.disk.read(file).value_or("");
+    const std::size_t left = is_text ? 0 : chance_.below(bytes.size());
+    done.is_rolled_back = done.is_rolled_back || left != 0;  // as if its last writes had not been
+    one.disk.write(file, bytes.substr(0, left));
+    one.reach(moment::file_damaged);
+  } else if (how == 2 && !is_text) {
+    one.disk.damage(file, chance_);
+    one.reach(moment::file_damaged);
+  } else {
+    one.disk.remove(file);
+    one.reach(moment::file_deleted);
+  }
+}
+
+// All are down, so each gets the new addresses of the others.
+void administrator::move(const std::vector<node*>& some) {
+  const bool renames = chance_.percent(15), readdresses = chance_.percent(15),
+             is_of_all = chance_.percent(60);
+  const std::string suffix = std::to_string(++moves_);
+  for (node* one : some) {
+    if (!is_of_all && one != some.front()) break;
+    if (renames) {
+      one->reach(moment::renamed);
+      one->name += "r" + suffix;
+    }
+    if (readdresses) {
+      one->reach(moment::readdressed);
+      one->address = "10.0." + suffix + "." + std::to_string(one->index + 1);
+    }
+  }
+  expect_members();
+}
+
+// A node that has lost the files about its past cannot know better than its operator.
+start_order administrator::draw_start(node& one) {
+  start_order how;
+  if (one.is_arbitrator) return how;
+  how.bootstraps = chance_.percent(15);
+  how.forces = chance_.percent(4);
+  if (how.bootstraps) one.reach(moment::bootstrapped_wrongly);
+  if (how.forces) one.reach(moment::forced_wrongly);
+  const bool bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);
+  has_forced_blindly_ = has_forced_blindly_ || how.forces || (bootstraps && done_[one.index].has_lost_past);
+  return how;
+}
+
+bool administrator::is_sound(const node& one) const {
+  const auto done = done_.find(one.index);
+  return !one.is_arbitrator && (done == done_.end() || !done->second.has_lost_files);
+}
+
+bool administrator::may_lose(bool was_level) const {
+  const auto count = [this](bool meddling::*what) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(done_, [&](const auto& one) { return one.second.*what; }));
+  };
+  const std::size_t spoiled = count(&meddling::has_lost_files),
+                    rolled_back = count(&meddling::is_rolled_back);
+  if (has_forced_blindly_ || std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); }))
+    return true;
+  // Older files that are a quorum go on by themselves, and nothing can show them the rollback.
+  if (was_level) return 2 * rolled_back >= group_.nodes.size();
+  // The newest commits may have been on the disks of those nodes alone.
+  return spoiled != 0;
+}
+
+void administrator::judge(bool is_loss_excused, bool was_level) {
+  const tables& left = group_.nodes.front()->data();
+  group_.book.close(left, !is_loss_excused);
+  if (group_.book.lacks_acknowledged(left)) {
+    group_.nodes.front()->reach(moment::newer_data_given_up);
+    const bool had_witness =
+        was_level && std::ranges::any_of(group_.nodes, [this](node* one) { return is_sound(*one); });
+    if (group_.is_durable && had_witness && !group_.book.is_loss_told())
+      fail("silent_loss", "acknowledged transactions are gone, and no node that had them has said so");
+  }
+  group_.book.go_on_from(left);
+}
+
+}  // namespace hauberk::simulator::nodes

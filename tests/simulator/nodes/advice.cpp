@@ -1,0 +1,163 @@
+// What the operator does when the group does not come back by itself. It knows only what the logs say, and
+// the manual's steps for that.
+#include <algorithm>
+#include <array>
+#include <ranges>
+
+#include "simulator/nodes/administrator.hpp"
+#include "simulator/nodes/engine_probe.hpp"
+
+namespace hauberk::simulator::nodes {
+namespace {
+
+/// Longer than a node waits before it says why, and than a chosen one asks around.
+constexpr duration reads_logs_after = 25s;
+constexpr int steps_max = 8;
+
+bool has_said(const node& one, std::string_view words) {
+  const auto has_them = [&](const std::string& line) { return line.find(words) != std::string::npos; };
+  return std::ranges::any_of(one.complaints | std::views::reverse | std::views::take(3), has_them);
+}
+
+/// A service's: it never forces then.
+bool lacks_state(const node& one) {
+  const auto is_damage = [](const std::string& line) {
+    return line.find("snapshot is damaged") != std::string::npos;
+  };
+  return !one.group.is_mariadb &&
+         (!one.disk.read("hauberk.snapshot") || std::ranges::any_of(one.complaints, is_damage));
+}
+
+}  // namespace
+
+// A service manager starts again what has not ended with an error.
+bool administrator::await_level(duration patience) {
+  const auto is_level = [this] {
+    for (node* one : group_.nodes)
+      if (!one->has_failed()) start(*one);
+    return group_.is_level();
+  };
+  return group_.run_until(is_level, patience);
+}
+
+void administrator::bring_up() {
+  for (int step = 0; !await_level(reads_logs_after); ++step) {
+    if (step < steps_max && follow_advice()) continue;
+    if (await_level(3 * reads_logs_after)) return;
+    fail("advice_works",
+         (step < steps_max ? "no node says what to do:" : "it does not help:") + group_.describe());
+  }
+}
+
+bool administrator::follow_advice() {
+  const auto is_split = [](node* one) { return one->serves() && has_said(*one, "split brain: "); };
+  if (const auto side = std::ranges::find_if(group_.nodes, is_split); side != group_.nodes.end()) {
+    give_up_other_side(**side);
+    return true;
+  }
+  // The most harmless comes first. A node that has lost its files thinks that the group may be new.
+  static constexpr auto known = std::to_array<advice>({
+      {"is refused: ", &administrator::start_as_usual},
+      {"or bootstrap at another node", &administrator::start_as_usual},
+      {"To keep the data, stop the running group", &administrator::keep_newer_group},
+      {"Stop the nodes of the wrong", &administrator::stop_wrong_line},
+      {"To begin without them, ", &administrator::bootstrap_here},
+      {"pc.bootstrap=force", &administrator::force_newest},
+      {"safe_to_bootstrap: 1", &administrator::force_newest},
+      {"start its first ", &administrator::bootstrap_first},
+  });
+  for (const advice& one : known) {
+    for (node* at : shuffled()) {
+      if (at->serves() || !has_said(*at, one.words)) continue;
+      at->say("the operator reads \"" + std::string(one.words) + "\"");
+      at->reach(at->is_up() ? moment::advice_followed : moment::start_refused);
+      (this->*one.follow)(*at);
+      for (node* other : group_.nodes) start(*other);
+      return true;
+    }
+  }
+  return false;
+}
+
+void administrator::start_as_usual(node& at) {
+  keeps_bootstrap_ = keeps_bootstrap_ && at.index != 0;
+  stop_in_order(at);
+  start(at);
+}
+
+void administrator::bootstrap_here(node& at) {
+  stop_in_order(at);
+  start(at, {.bootstraps = true});
+}
+
+void administrator::bootstrap_first(node& /*at*/) {
+  node& best = newest();
+  bootstrap_here(best);
+  group_.run_until([&] { return best.serves() || !best.is_up(); }, reads_logs_after);
+  give_up_if_told(best);
+}
+
+// It knows which nodes it has meddled with.
+node& administrator::newest() {
+  const auto merit = [this](node* one) {
+    return std::tuple(!one->is_arbitrator, is_sound(*one), !lacks_state(*one), history_of(*one).rank(),
+                      group_.book.count(one->data()));
+  };
+  return **std::ranges::max_element(group_.nodes, {}, merit);
+}
+
+// docs/outage.md, "Force the cluster".
+void administrator::force_newest(node& /*at*/) {
+  node& chosen = newest();
+  for (node* one : shuffled()) {
+    if (one->is_up() && !one->serves()) one->reach(moment::waiter_ended);
+    stop_in_order(*one);
+  }
+  chosen.reach(moment::forced_by_advice);
+  start(chosen, {.forces = true});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, reads_logs_after);
+  give_up_if_told(chosen);
+}
+
+void administrator::give_up_if_told(node& best) {
+  if (!best.has_failed() || !has_said(best, "empty node.state_dir at each")) return;
+  for (node* one : group_.nodes) wipe(*one);
+  start(best, {.bootstraps = true});
+}
+
+void administrator::stop_wrong_line(node& /*at*/) {
+  for (node* one : group_.nodes)
+    if (done_[one->index].is_rolled_back) stop_in_order(*one);
+  group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, reads_logs_after);
+}
+
+// The other one has begun at a node that had lost its files.
+void administrator::keep_newer_group(node& at) {
+  const bool is_running_one_right =
+      std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
+  keeps_bootstrap_ = false;
+  std::vector<node*> wrong{&at};
+  if (!is_running_one_right) {
+    wrong = group_.nodes;
+    std::erase_if(wrong, [](node* one) { return !one->serves(); });
+  }
+  for (node* one : wrong) wipe(*one);
+}
+
+void administrator::give_up_other_side(node& at) {
+  const uuid kept = replica_of(at)->current().history;
+  keeps_bootstrap_ = false;
+  for (node* one : group_.nodes)
+    if (replica_of(*one) != nullptr && replica_of(*one)->current().history != kept) wipe(*one);
+}
+
+void administrator::wipe(node& at) {
+  stop_in_order(at);
+  at.say("is wiped");
+  at.disk.restore({});
+  at.replace_data({});
+  done_[at.index] = {.has_lost_files = true, .has_lost_past = true};
+  at.reach(moment::file_deleted);
+}
+
+}  // namespace hauberk::simulator::nodes

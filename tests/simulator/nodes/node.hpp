@@ -1,0 +1,71 @@
+// A machine with a member of the group, as its operator and its service manager see it. An arbitrator runs
+// here; MariaDB and services derive from it.
+#pragma once
+
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "hauberk/log.hpp"
+#include "simulator/nodes/cluster.hpp"
+#include "simulator/nodes/system/machine.hpp"
+
+namespace hauberk::simulator::nodes {
+
+/// What the operator says for one start.
+struct start_order {
+  bool bootstraps = false;
+  bool forces = false;          ///< also bootstraps
+  bool is_restored = false;     ///< `pc.restored=yes`, for a service
+  bool lacks_position = false;  ///< MariaDB's unit does not run `--wsrep-recover`
+};
+
+class node : public machine {
+ public:
+  node(cluster& its_cluster, bool is_only_arbitrator);
+
+  cluster& group;
+  std::string name;
+  const bool is_arbitrator;
+  /// The warnings and errors of its last process.
+  std::vector<std::string> complaints;
+
+  /// Does nothing while it is up.
+  void start(const start_order& how = {});
+  /// SIGTERM.
+  void terminate();
+  /// From its process. A service manager starts it again, unless it has ended with an error.
+  [[noreturn]] void exit(bool is_error);
+  void log(log_level level, const std::string& text);
+  void say(const std::string& text) const { time.say(name, text); }
+  void reach(moment what) const;
+
+  /// It is primary, and takes clients.
+  [[nodiscard]] bool serves();
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
+  /// What its program keeps outside of the library's files.
+  [[nodiscard]] virtual tables& data() = 0;
+  /// While it is down.
+  virtual void replace_data(const tables& by) = 0;
+  /// Starts one that reads or writes, if it takes clients.
+  virtual void run_client() = 0;
+  [[nodiscard]] virtual bool has_client() = 0;
+
+ protected:
+  /// For a program that calls the library itself.
+  [[nodiscard]] std::string options_of_program(const start_order& how) const;
+  [[nodiscard]] std::stop_token stop_token() const { return stop_.get_token(); }
+
+  virtual void start_program(process& in, const start_order& how) = 0;
+  /// `stop_token` tells it, too.
+  virtual void terminate_program() {}
+  [[nodiscard]] virtual bool takes_clients() = 0;
+
+ private:
+  void arbitrate();
+
+  std::stop_source stop_;
+  bool has_failed_ = false;
+};
+
+}  // namespace hauberk::simulator::nodes

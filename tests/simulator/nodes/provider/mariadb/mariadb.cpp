@@ -1,0 +1,503 @@
+// Its life, its operators' commands, and views.
+#include "simulator/nodes/provider/mariadb/mariadb.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <cstring>
+#include <span>
+#include <utility>
+
+#include "simulator/nodes/provider/mariadb/session.hpp"
+#include "simulator/nodes/provider/server.hpp"
+#include "wsrep/provider.hpp"
+
+extern "C" int wsrep_loader(hauberk::wsrep::abi::provider* to);
+
+namespace hauberk::simulator::nodes {
+namespace {
+
+constexpr int clients_max = 6;
+
+mariadb& self() { return *this_server().database(); }
+
+bool is_by_dump(const site& around) { return around.sst_method == std::string_view("mysqldump"); }
+
+std::set<uuid> members_of(const abi::view& now) {
+  std::set<uuid> all;
+  const auto* const first = reinterpret_cast<const abi::member*>(&now + 1);
+  for (const abi::member& one : std::span(first, static_cast<std::size_t>(now.member_count)))
+    all.insert(wsrep::from_abi(one.server));
+  return all;
+}
+
+}  // namespace
+
+// After a regular stop nobody has to ask the tables for their position.
+mariadb::mariadb(process& in, const start_order& how)
+    : process_(in),
+      home_(static_cast<server&>(in.home)),
+      around_(home_.around),
+      store_(in, provider_),
+      source_(store_, around_.has_source && home_.index == 0),
+      is_new_cluster_(how.bootstraps || how.forces),
+      tables_folder_(home_.disk.folder()),
+      server_id_(home_.index + 1),
+      gtid_domain_(static_cast<std::uint32_t>(100 + home_.index)) {
+  const std::string says = home_.disk.read(position_file).value_or("");
+  std::string line = says;
+  std::ranges::replace(line, '\n', ' ');
+  around_.time.say(home_.name, "has GTID " + store_.data.counter.text() + " in its tables, and " + line);
+  if (says.find("# in doubt") != std::string::npos) home_.reach(moment::started_in_doubt);
+  if (says.find("# in the change") != std::string::npos) home_.reach(moment::started_in_change);
+  const bool has_crashed = says.empty() || says.find("seqno:   -1") != std::string::npos;
+  const bool is_asked = !how.lacks_position && (has_crashed || in.chance.percent(50));
+  if (is_asked) start_text_ = "," + store_.data.counter.text();
+  start_position_ = start_text_.c_str();
+  in.start_thread([this, is_asked] {
+    if (is_by_dump(around_)) open_tables();
+    load(is_asked);
+    connect(is_new_cluster_);
+    store_.wait([this] { return is_open_ && has_started_; });
+    source_.load();
+  });
+}
+
+void mariadb::load(bool is_asked) {
+  const recovered_position& at = store_.data.at;
+  const abi::gtid recovered = is_asked && !at.history.is_nil() ? wsrep::to_abi(at) : wsrep::nowhere;
+  abi::start from{};
+  from.name = home_.name.c_str();
+  from.address = home_.address.c_str();
+  from.folder = tables_folder_.c_str();
+  from.options = around_.options.c_str();
+  from.protocol = 4;
+  from.recovered = &recovered;
+  from.log = [](abi::log_level level, const char* text) { self().log(level, text); };
+  from.connected = [](void* /*server*/, const abi::view* now) {
+    const auto* const members = reinterpret_cast<const abi::member*>(now + 1);
+    if (now->own_index < 0) fail("calls", "a server is connected to a view without itself");
+    self().id_ = self().store_.id = wsrep::from_abi(members[now->own_index].server);
+    if (self().link_ == link::disconnected) self().link_ = link::connected;
+    self().store_.is_ready = false;
+    return 0;
+  };
+  from.view = [](void* /*server*/, void* /*applier*/, const abi::view* now, const char* /*state*/,
+                 std::size_t /*size*/) {
+    self().show(*now);
+    return 0;
+  };
+  from.request_copy = [](void* /*server*/, void** request, std::size_t* size) {
+    const std::string text = self().request_copy();
+    *size = text.size();
+    *request = std::memcpy(std::malloc(*size + 1), text.c_str(), *size + 1);  // NOLINT(*-no-malloc)
+    return 0;
+  };
+  from.apply = [](void* applier, const abi::handle* handle, std::uint32_t flags, const abi::buffer* data,
+                  const abi::meta* about, bool* /*is_last*/) {
+    return self().store_.apply({*handle, *about}, flags, *data, applier != nullptr);
+  };
+  from.donate = [](void* /*server*/, void* /*applier*/, const abi::buffer* request, const abi::gtid* at,
+                   const abi::buffer* /*state*/, bool /*is_bypassed*/) {
+    self().give_copy({static_cast<const char*>(request->bytes), request->size}, *at);
+    return 0;
+  };
+  from.synced = [](void* /*server*/) {
+    self().note_synced();
+    return 0;
+  };
+  wsrep_loader(&provider_);
+  provider_.ours = std::make_unique<wsrep::provider>(from, around_.sizes).release();
+}
+
+void* mariadb::find_symbol(const std::string& name) {
+  const std::map<std::string, void*> exported{
+      {"opt_bin_log", &around_.has_gtids},
+      {"_current_thd", address_of(+[]() -> void* {
+         fiber* const mine = &process::this_thread();
+         return self().store_.ddl_thread == mine ? mine : self().source_.own_session();
+       })},
+      {"sync_binlog_period", &around_.binary_log_sync_period},
+      {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
+      {"thd_get_error_number", address_of(+[](const void* /*session*/) { return self().store_.ddl_error; })},
+      {"thd_get_error_message", address_of(+[](const void* /*session*/) { return ""; })},
+      {"wsrep_ignore_apply_errors", &store_.ignored_errors},
+      {"use_slave_mask", &skips_errors_},
+      {"_Z14get_rpl_filterP25st_mysql_const_lex_string",
+       address_of(+[](const wsrep::server_exports::text* /*name*/) -> void* { return &self(); })},
+      {"_ZN10Rpl_filter5is_onEv", address_of(+[](void* /*filter*/) { return false; })},
+      {"_ZN10Rpl_filter11is_db_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
+      {"mysql_real_data_home", tables_folder_.data()},
+      {"error_handler_hook", static_cast<void*>(&on_error_)},
+      {"abort_loop", &is_shutting_down_},
+      {"COND_wsrep_server_state", this},  // only its address is used
+      {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},
+      {"_Z19intern_find_sys_varPKcm", address_of(+[](const char* text, std::size_t size) -> const void* {
+         const void* const found = self().source_.find_variable({text, size});
+         return found != nullptr ? found : &self().store_.flush_setting;
+       })},
+      {"_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string",
+       address_of(+[](const void* variable, void* session, int /*scope*/,
+                      const wsrep::server_exports::text* /*base*/) -> void* {
+         // Only the replica's thread has variables of its own.
+         if (session != nullptr && session != self().source_.own_session()) return nullptr;
+         return const_cast<void*>(variable);  // NOLINT(*-const-cast)
+       })},
+      {"wsrep_gtid_mode", &around_.has_gtids},
+      {"wsrep_new_cluster", &is_new_cluster_},
+      {"wsrep_cluster_address", static_cast<void*>(&address_)},
+      {"wsrep_start_position", static_cast<void*>(&start_position_)},
+      {"my_strdup", address_of(+[](unsigned /*key*/, const char* text, unsigned long /*flags*/) {
+         return ::strdup(text);
+       })},
+      {"my_free", address_of(+[](const void* /*text*/) {})},
+      {"server_id", &server_id_},
+      {"wsrep_gtid_domain_id", &gtid_domain_},
+      {"wsrep_gtid_server", &store_.counter},
+      {"_Z27wsrep_gtid_domain_id_updateP7sys_varP3THD13enum_var_type",
+       address_of(+[](void* /*variable*/, void* /*session*/, int /*scope*/) {
+         self().store_.counter.origin.domain = self().gtid_domain_;
+         return false;
+       })},
+      {"_Z23wsrep_get_SE_checkpointI19wsrep_server_gtid_tET_v",
+       address_of(+[] { return self().store_.data.counter; })},
+      {"_Z23wsrep_get_SE_checkpointIN5wsrep4gtidEET_v",
+       address_of(+[] { return wsrep::to_abi(self().store_.data.at); })},
+      {"_Z25wsrep_start_position_initPKc", address_of(+[](const char* text) {
+         self().store_.counter = *wsrep::binlog_gtid::parse(std::strchr(text, ',') + 1);
+         return false;
+       })},
+      {"_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t", address_of(+[](wsrep::binlog_gtid* of) {
+         const bool is_there = of->origin == self().store_.data.logged.origin;
+         if (is_there) *of = self().store_.data.logged;
+         return is_there;
+       })},
+      {"_Z15wsrep_init_gtidv", address_of(+[] { self().read_gtid(); })}};
+  const auto found = exported.find(name);
+  return found == exported.end() ? source_.find_symbol(name) : found->second;
+}
+
+void mariadb::connect(bool founds) {
+  is_bootstrap_ = founds;
+  if (provider_.connect(&provider_, around_.name.c_str(), address_, "", founds) != abi::ok)
+    home_.exit(!is_told_to_stop_);
+  start_applier();
+}
+
+// One that has failed stays up, and takes no clients until an operator restarts it.
+void mariadb::start_applier() {
+  ++appliers_;
+  process_.start_thread([this] {
+    const bool has_failed = provider_.recv(&provider_, nullptr) != abi::ok;
+    if (has_failed)
+      store_.wait([this] { return link_ == link::disconnected; });  // it may end at its last view
+    if (has_failed && !is_told_to_stop_ && !is_reconnecting_) {
+      if (!around_.has_mishap) fail("no_person", home_.name + " has failed: " + last_error_);
+      home_.reach(moment::failed);
+      if (!is_open_) home_.exit(true);
+      shut_down();
+    }
+    --appliers_;
+    store_.notify();
+  });
+}
+
+void mariadb::open_tables() {
+  process_.sleep_below(100ms);
+  is_open_ = true;
+  read_gtid();
+  if (is_new_cluster_) choose_gtid();
+  store_.notify();
+}
+
+// From the tables, or else from the binary log. The domain stays.
+void mariadb::read_gtid() {
+  const tables& data = store_.data;
+  const std::uint32_t domain = store_.counter.origin.domain;
+  store_.counter = data.counter;
+  if (data.counter.origin.server == 0) store_.counter = {{domain, static_cast<std::uint32_t>(server_id_)}, 0};
+  if (data.counter.origin.server == 0 && data.logged.number != 0 && data.logged.origin.domain == domain)
+    store_.counter = data.logged;
+  store_.counter.origin.domain = domain;
+}
+
+// It goes on behind the last one that its binary log has under its own server id, which may be old.
+void mariadb::choose_gtid() {
+  wsrep::binlog_gtid& made = store_.counter;
+  made.origin = {gtid_domain_, static_cast<std::uint32_t>(server_id_)};
+  if (made.origin == store_.data.logged.origin)
+    made.number = store_.data.logged.number;
+  else if (made.number != 0 && process_.chance.percent(50))
+    made.number = process_.chance.below(made.number);
+}
+
+void mariadb::disconnect() {
+  if (link_ == link::connected) {
+    link_ = link::disconnecting;
+    store_.is_ready = false;
+    provider_.disconnect(&provider_);
+    store_.wait([this] { return link_ == link::disconnected; });
+  }
+  ++store_.closings;
+  store_.notify();
+  store_.wait([this] { return clients_ == 0 && appliers_ == 0; });
+}
+
+void mariadb::log(abi::log_level level, const std::string& text) {
+  static constexpr auto signs = std::to_array<std::pair<std::string_view, moment>>({
+      {"This server waits for", moment::waits_for_absent},
+      {"the cluster goes on from these", moment::skipped},
+      {": this server takes a copy", moment::left_for_copy},
+      {"this server takes a dump", moment::dump_at_running},
+      {"Inconsistency detected", moment::outvoted},
+      {"half of the cluster goes on", moment::went_on_as_half},
+      {"again, and the cluster has all up to", moment::source_repeated},
+      {"rebuilt the certification index", moment::replayed},
+      {"and the checkpoint at", moment::replayed_from_checkpoint},
+  });
+  home_.log(level <= abi::log_error     ? log_level::error
+            : level == abi::log_warning ? log_level::warning
+                                        : log_level::info,
+            text);
+  if (text.starts_with("Shifting SYNCED")) around_.has_lost_synced = true;
+  if (text.starts_with("a call of the server failed")) fail("calls", text);
+  if (level <= abi::log_error) last_error_ = text;
+  for (const auto& [words, what] : signs)
+    if (text.find(words) != std::string::npos) home_.reach(what);
+}
+
+// ---- clients and operators ----
+
+void mariadb::serve_client(std::function<void()> work) {
+  if (!store_.is_ready || home_.is_paused() || clients_ == clients_max) return;
+  ++clients_;
+  process_.start_thread([this, work = std::move(work)] {
+    if (store_.is_ready) work();
+    --clients_;
+    store_.notify();
+  });
+}
+
+void mariadb::idle_for(duration span) {
+  store_.wait([this, closings = store_.closings] { return closings != store_.closings; },
+              process_.now() + span);
+}
+
+void mariadb::run(statement kind) {
+  serve_client([this, kind] { session(store_, kind).run(); });
+}
+
+void mariadb::follow_source() {
+  serve_client([this] { source_.follow(); });
+}
+
+void mariadb::shut_down() {
+  if (std::exchange(is_told_to_stop_, true)) return;
+  process_.start_thread([this] {
+    store_.wait([this] { return is_open_; });
+    is_shutting_down_ = true;
+    store_.wait([this] { return (has_started_ || (appliers_ == 0 && !id_.is_nil())) && !is_reconnecting_; });
+    disconnect();
+    provider_.free(&provider_);
+    if (has_started_) home_.check_for_galera();
+    home_.reach(moment::stopped);
+    process_.sleep_below(50ms);
+    home_.innodb.sync_redo_log();
+    home_.exit(false);
+  });
+}
+
+void mariadb::reconnect() {
+  if (!store_.is_ready || is_told_to_stop_ || std::exchange(is_reconnecting_, true)) return;
+  process_.start_thread([this] {
+    disconnect();
+    has_started_ = false;
+    home_.reach(moment::reconnected);
+    connect(false);
+    is_reconnecting_ = false;
+    store_.notify();
+  });
+}
+
+void mariadb::desync_for(duration span) {
+  serve_client([this, span] {
+    if (provider_.desync(&provider_) != abi::ok) return;
+    home_.reach(moment::desynced);
+    idle_for(span);
+    provider_.resync(&provider_);
+  });
+}
+
+void mariadb::hold_still_for(duration span) {
+  serve_client([this, span] {
+    const bool is_desynced = provider_.desync(&provider_) == abi::ok;
+    if (pause()) {
+      home_.reach(moment::held_still);
+      const std::uint32_t content = store_.data.content;
+      idle_for(span);
+      if (store_.data.content != content) fail("calls", home_.name + " commits while it is paused");
+      resume();
+    }
+    if (is_desynced) provider_.resync(&provider_);
+  });
+}
+
+bool mariadb::pause() {
+  store_.wait([this] { return !is_paused_; });
+  is_paused_ = true;
+  if (provider_.pause(&provider_) != abi::no_seqno) return true;
+  is_paused_ = false;
+  store_.notify();
+  return false;
+}
+
+void mariadb::resume() {
+  provider_.resume(&provider_);
+  is_paused_ = false;
+  store_.notify();
+}
+
+void mariadb::set_weight(unsigned weight) {
+  serve_client(
+      [this, weight] { provider_.options_set(&provider_, ("pc.weight=" + std::to_string(weight)).c_str()); });
+}
+
+position_t mariadb::applied() const {
+  return static_cast<const wsrep::provider*>(provider_.ours)->inside().applied.passed();
+}
+
+bool mariadb::is_synced() const {
+  return static_cast<const wsrep::provider*>(provider_.ours)->inside().life().state() ==
+         wsrep::local_state::synced;
+}
+
+void mariadb::ask_status() {
+  serve_client([this] {
+    std::map<std::string_view, std::int64_t> numbers;
+    abi::stat* const all = provider_.stats_get(&provider_);
+    for (const abi::stat* one = all; one->name != nullptr; ++one)
+      if (one->type == abi::whole) numbers[one->name] = one->whole;  // NOLINT(*-union-access)
+    provider_.stats_free(&provider_, all);
+    synced_at_ = static_cast<position_t>(numbers.at("last_committed"));
+    if (numbers.at("local_state") != 4) synced_at_.reset();
+  });
+}
+
+// ---- views ----
+
+void mariadb::show(const abi::view& now) {
+  around_.time.say(home_.name, "is shown " + std::to_string(now.member_count) + " members at " +
+                                   std::to_string(now.at.position) +
+                                   (now.own_index < 0 ? ", without itself" : ""));
+  is_primary_ = now.status == abi::primary;
+  if (is_primary_) return show_primary(now);
+  store_.is_ready = false;
+  synced_at_.reset();
+  if (now.status == abi::non_primary) return home_.reach(moment::quorum_lost);
+  store_.drop_streams();
+  link_ = link::disconnected;
+  store_.notify();
+}
+
+// The same members as before are a group that has died and come back.
+void mariadb::show_primary(const abi::view& now) {
+  const std::set<uuid> members = members_of(now);
+  const recovered_position at{wsrep::from_abi(now.at.history), static_cast<position_t>(now.at.position)};
+  tables& data = store_.data;
+  if (!is_open_) open_tables();
+  if (data.is_mixed) fail("synced_is_equal", home_.name + " goes on with half a copy");
+  if (std::exchange(is_bootstrap_, false)) store_.erase_position();
+  store_.recover_streams();
+  store_.end_orphans(now, members, std::exchange(primary_members_, members) == members);
+
+  const bool is_new = data.view_history != at.history;
+  if (is_new) store_.erase_position();
+  store_.work();
+  data.view_history = at.history;
+  data.view_members = members;
+  abi::gtid last{};
+  provider_.last_committed_id(&provider_, &last);
+  if (is_new || last.position != now.at.position) store_.write_position(at);
+  has_started_ = true;
+  store_.notify();
+  home_.reach(moment::view_shown);
+}
+
+void mariadb::note_synced() {
+  if (!is_primary_) fail("calls", home_.name + " is told that it is synced, and has no primary view");
+  if (link_ != link::connected) return;
+  store_.is_ready = true;
+  while (appliers_ < static_cast<int>(around_.appliers)) start_applier();
+}
+
+// ---- copies ----
+
+std::string mariadb::request_copy() {
+  store_.is_ready = false;
+  if (is_open_ && !is_by_dump(around_)) return {};
+  has_started_ = has_started_ || is_open_;
+  home_.taking = &around_.lines.emplace_back();
+  process_.start_thread([this, line = home_.taking] { take_copy(*line); });
+  return around_.sst_method + std::string(1, '\0') + "127.0.0.1:4444";
+}
+
+void mariadb::take_copy(copy_line& line) {
+  while (!line.has_begun && !line.has_ended) process_.sleep(10ms);
+  if (line.has_begun) {
+    store_.data.is_mixed = true;
+    home_.innodb.binary_log.clear();
+    home_.innodb.sync();
+    home_.reach(moment::copy_begun);
+  }
+  while (!line.copy && !line.has_ended) process_.sleep(10ms);
+  if (!line.copy) {
+    home_.reach(moment::copy_broken);
+    if (process_.chance.percent(50) && !is_shutting_down_)
+      provider_.sst_received(&provider_, &wsrep::nowhere, nullptr, -1);
+    return;
+  }
+  store_.data = *line.copy;
+  source_.take_copy();
+  home_.innodb.has_copy = !is_by_dump(around_);
+  gtid_domain_ = store_.counter.origin.domain = line.gtid_domain;
+  is_by_dump(around_) ? read_gtid() : open_tables();
+  primary_members_ = store_.data.view_members;
+  is_primary_ = has_started_ = true;
+  store_.recover_streams();
+  store_.notify();
+  home_.reach(moment::copy_done);
+  const abi::gtid at = wsrep::to_abi(store_.data.at);
+  if (provider_.ours != nullptr) provider_.sst_received(&provider_, &at, nullptr, 0);
+}
+
+void mariadb::give_copy(const std::string& request, const abi::gtid& at) {
+  copy_line& line = around_.lines.at(std::stoul(request.substr(request.rfind(':') + 1)) - 1);
+  ++clients_;
+  process_.start_thread([this, &line, at] {
+    const bool is_sent = send_copy(line, at);
+    provider_.sst_sent(&provider_, &at, is_sent ? 0 : -1);
+    --clients_;
+    store_.notify();
+  });
+}
+
+// rsync holds the server still all the time, and mariabackup at the end. For a dump the provider does.
+bool mariadb::send_copy(copy_line& line, const abi::gtid& at) {
+  const auto send = [&] {
+    line.has_begun = true;
+    process_.sleep_below(300ms);
+  };
+  process_.sleep_below(50ms);
+  const bool is_backup = around_.sst_method == std::string_view("mariabackup");
+  if (is_backup) send();
+  if (!is_by_dump(around_) && !pause()) return false;
+  if (!is_backup) send();
+  const bool is_sent = !line.has_ended && !(around_.is_stormy && process_.chance.percent(5));
+  if (is_sent) line.copy = store_.data;
+  line.gtid_domain = store_.counter.origin.domain;
+  if (is_sent && is_by_dump(around_)) line.copy->at = *wsrep::from_abi(at);
+  if (!is_by_dump(around_)) resume();
+  return is_sent;
+}
+
+}  // namespace hauberk::simulator::nodes

@@ -1,0 +1,268 @@
+#include "simulator/nodes/provider/mariadb/storage.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "simulator/nodes/provider/server.hpp"
+#include "wsrep/server/server.hpp"
+#include "wsrep/server/statement.hpp"
+
+namespace hauberk::simulator::nodes {
+namespace {
+
+std::shared_ptr<holder> make_holder(holder::kind is, transaction_id id, const uuid& server = {}) {
+  auto made = std::make_shared<holder>();
+  made->is = is;
+  made->id = id;
+  made->server = server;
+  return made;
+}
+
+}  // namespace
+
+storage::storage(process& in, abi::provider& its_provider)
+    : threads(in),
+      home(static_cast<server&>(in.home)),
+      provider(its_provider),
+      data(home.innodb.now),
+      flush_setting(home.around.syncs_commits ? 1 : 2),
+      ignored_errors(home.around.ignored_errors) {
+  // A prepared transaction has no GTID yet.
+  if (home.around.has_gtids && data.ends_with_commit && threads.chance.percent(30)) data.counter = {};
+}
+
+duration storage::home_step() const { return home.around.step_max; }
+
+bool storage::is_clean() const {
+  return data.parts.empty() && streams_.empty() && std::ranges::count(locks_, nullptr) == rows_max;
+}
+
+// ---- locks ----
+
+void storage::unlock_all(const holder& of) {
+  for (auto& one : locks_)
+    if (one.get() == &of) one.reset();
+  notify();
+}
+
+void storage::seize(const std::shared_ptr<holder>& by, std::size_t row, abi::seqno at, bool is_ddl) {
+  while (const std::shared_ptr<holder> owner = locks_.at(row)) {
+    if (owner->is == holder::kind::stream && is_ddl) {
+      end_stream(owner->id);
+    } else if (owner->is != holder::kind::client) {
+      fail("certification", home.name + " applies transaction " + std::to_string(by->id) + " beside " +
+                                std::to_string(owner->id) + ", and both want row " + std::to_string(row));
+    } else {
+      abort(*owner, at, is_ddl);
+      wait([&] { return locks_.at(row) != owner; });
+    }
+  }
+  lock(by, row);
+}
+
+void storage::abort(holder& victim, abi::seqno by, bool is_everywhere) {
+  const std::lock_guard hold(victim.mutex);
+  abi::seqno victim_at = 0;
+  if (victim.must_abort || victim.at == holder::stage::ending ||
+      provider.abort_certification(&provider, by, victim.id, &victim_at) != abi::ok)
+    return;
+  home.around.time.say(home.name, "aborts transaction " + std::to_string(victim.id));
+  victim.must_abort = true;
+  victim.is_aborted_everywhere = is_everywhere;
+  if (victim.at == holder::stage::executing) take_back(victim);
+  notify();
+}
+
+// Its own fragments stay until the rollback has come back.
+void storage::take_back(holder& client) {
+  streaming_clients.erase(client.id);
+  notify();
+  if (!client.has_parts || std::exchange(client.is_taken_back, true) || client.is_aborted_everywhere) return;
+  if (has_recovered_streams_)
+    streams_.try_emplace(client.id, make_holder(holder::kind::stream, client.id, id));
+  provider.rollback(&provider, client.id, nullptr);
+  taken_back_.insert(client.id);
+}
+
+// ---- writing ----
+
+void storage::write_position(const recovered_position& at, bool is_judged) {
+  data.at = at;
+  data.counter = counter;
+  data.ends_with_commit = unseen_ != 0;
+  if (flush_setting == 1 || threads.chance.percent(5)) home.innodb.sync_redo_log();
+  const transaction_id last = std::exchange(unseen_, 0);
+  if (!is_ready || !is_judged) return;
+  home.around.book.show(home.name, data);
+  if (last != 0) home.around.book[last].was_seen = true;
+}
+
+void storage::erase_position() {
+  data.at = {};
+  data.counter = {};
+  if (flush_setting == 1) home.innodb.sync_redo_log();
+  home.reach(moment::position_erased);
+  work();
+}
+
+bool storage::in_order(const ordered_set& set, const std::function<void()>& change, const failure& error) {
+  if (provider.commit_order_enter(&provider, &set.handle, &set.about) != abi::ok) return false;
+  work();
+  if (change) change();
+  write_position(*wsrep::from_abi(set.about.at), error.code == 0);
+  if (error.code != 0) home.reach(moment::vote_begun);
+  const abi::buffer words{error.words.data(), error.words.size()};
+  return provider.commit_order_leave(&provider, &set.handle, &set.about, &words) == abi::ok;
+}
+
+void storage::commit(transaction_id which, const abi::meta& about) {
+  const recovered_position at = *wsrep::from_abi(about.at);
+  home.around.time.say(home.name,
+                       "commits transaction " + std::to_string(which) + " at " + std::to_string(at.position));
+  home.around.time.mix(which + at.position);
+  if (at.history == data.at.history && at.position <= data.at.position)
+    fail("sequence", home.name + " commits at position " + std::to_string(at.position) + " again");
+  for (const auto& [other, by] : data.ended_elsewhere)
+    if (by != which && data.parts.contains(other))
+      fail("parts",
+           home.name + " goes on with parts of transaction " + std::to_string(other) + " that DDL has ended");
+  ledger& book = home.around.book;
+  book.commit(home.name, data, which);
+  if (book[which].from_source == 0) {  // else it keeps the GTID that it has there
+    ++counter.number;
+    if (home.around.has_gtids) data.logged = counter;
+  }
+  data.parts.erase(which);
+  if (home.around.binary_log_sync_period == 1 && !book[which].read.empty() &&
+      !home.innodb.binary_log.insert(which).second)
+    fail("once", home.name + " writes transaction " + std::to_string(which) + " to its binary log again");
+  if (!book[which].read.empty()) unseen_ = which;  // DDL does not count until the provider has synced it
+}
+
+// One that fails takes a GTID, too.
+failure storage::change_schema(transaction_id which, const abi::meta& about) {
+  const auto me = make_holder(holder::kind::applier, which);
+  const transaction& one = home.around.book[which];
+  for (const auto& [other, has] : data.parts)
+    if (taken_back_.contains(other) && streams_.contains(other) &&
+        std::ranges::count(one.rows, home.around.book[other].rows.front()) != 0)
+      data.ended_elsewhere[other] = which;
+  for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
+  work();
+  constexpr unsigned table_exists = 1050, no_room_to_sort = 1878;
+  failure error;
+  if (one.kind == statement::failing_alter) {
+    ++counter.number;
+    if (next_mishap != mishap::lone_success) error.code = table_exists;
+    if (error.code == 0) next_mishap = mishap::none;
+  } else if (one.kind == statement::alter && next_mishap == mishap::cannot_alter) {
+    ++counter.number;
+    error.code = no_room_to_sort;
+    next_mishap = mishap::none;
+    home.reach(moment::failed_alone);
+  } else {
+    commit(which, about);
+    home.innodb.sync_redo_log();
+    home.reach(moment::change_half_done);
+  }
+  wait([] { return false; }, stalled_until);
+  work();
+  unlock_all(*me);
+  ddl_thread = &process::this_thread();
+  ddl_error = error.code;
+  const bool is_ignored = wsrep::ignored_errors{ignored_errors}.has_all_ddl();
+  if (error.code != 0 && !is_ignored) error.words = "Error_code: " + std::to_string(error.code) + ";";
+  return error;
+}
+
+int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffer& bytes, bool is_replay) {
+  if ((flags & abi::rolls_back) != 0 && wsrep::from_abi(set.about.at) == data.at &&
+      data.parts.contains(static_cast<transaction_id>(set.about.from.transaction)))
+    home.reach(moment::parts_outlive_change);
+  wait([] { return false; }, stalled_until);
+  if ((flags & abi::rolls_back) != 0) {
+    const auto which = static_cast<transaction_id>(set.about.from.transaction);
+    if ((flags & abi::begins) != 0 || !streams_.contains(which)) return in_order(set, {}) ? 0 : 1;
+    home.reach(moment::parts_rolled_back);
+    return in_order(set, [&] { end_stream(which); }) ? 0 : 1;
+  }
+  event_bytes what;
+  std::memcpy(&what, bytes.bytes, sizeof what);
+  if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
+    return apply_rows(set, flags, what, is_replay);
+  const failure error = change_schema(what.id, set.about);
+  if (error.words.empty()) ddl_error = 0;  // an applier forgets what it ignores
+  return in_order(set, {}, error) ? 0 : 1;
+}
+
+// A part of a transaction that the server does not know is passed over.
+int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event_bytes& what,
+                        bool is_replay) {
+  const bool begins = (flags & abi::begins) != 0, ends = (flags & abi::ends) != 0;
+  const uuid from = wsrep::from_abi(set.about.from.server);
+  if (begins && ends && !is_replay && next_mishap == mishap::cannot_apply) {
+    next_mishap = mishap::none;
+    return in_order(set, {}, {1114, "The table is full, Error_code: 1114;"}) ? 0 : 1;
+  }
+  auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
+  if (begins && !ends && !streams_.try_emplace(what.id, me).second)
+    fail("once", home.name + " gets the first part of transaction " + std::to_string(what.id) + " again");
+  if (!begins && !is_replay) {
+    if (!streams_.contains(what.id)) return in_order(set, {}) ? 0 : 1;
+    me = streams_.at(what.id);
+  }
+  if (what.first != (data.parts.contains(what.id) ? data.parts.at(what.id).rows : 0))
+    fail("parts", home.name + " goes on with transaction " + std::to_string(what.id) + ", and lacks a part");
+  for (std::size_t i = is_replay ? 0 : what.first; i < what.end; ++i) {
+    seize(me, home.around.book[what.id].rows.at(i), set.about.at.position, false);
+    work();
+  }
+  const bool is_done = in_order(set, [&] {
+    if (!ends) return void(data.parts[what.id] = {from, what.end});
+    commit(what.id, set.about);
+    streams_.erase(what.id);
+    unlock_all(*me);
+  });
+  if (ends) unlock_all(*me);
+  return is_done ? 0 : 1;
+}
+
+// ---- parts of other servers' transactions ----
+
+void storage::end_stream(transaction_id which) {
+  home.around.time.say(home.name, "drops the parts of transaction " + std::to_string(which));
+  data.parts.erase(which);
+  if (const auto one = streams_.extract(which)) unlock_all(*one.mapped());
+}
+
+void storage::recover_streams() {
+  if (std::exchange(has_recovered_streams_, true)) return;
+  for (const auto& [which, has] : std::map(data.parts)) {
+    const auto me = streams_[which] = make_holder(holder::kind::stream, which, has.server);
+    // Parts that were about to be rolled back may have rows that others have taken since.
+    for (std::size_t i = 0; i < has.rows; ++i)
+      if (const std::size_t row = home.around.book[which].rows.at(i); is_free(row)) lock(me, row);
+    home.reach(moment::parts_recovered);
+  }
+}
+
+void storage::drop_streams() {
+  for (const auto& [which, one] : std::exchange(streams_, {})) unlock_all(*one);
+  has_recovered_streams_ = false;
+}
+
+void storage::end_orphans(const abi::view& now, const std::set<uuid>& members, bool is_reborn) {
+  while ((is_reborn || now.own_index < 0) && !streaming_clients.empty()) {
+    const std::shared_ptr<holder> victim = streaming_clients.begin()->second;
+    abort(*victim, now.number, true);
+    wait([&] { return !streaming_clients.contains(victim->id); });
+  }
+  for (const auto& [which, one] : std::map(streams_)) {
+    if (!is_reborn && members.contains(one->server)) continue;
+    end_stream(which);
+    home.reach(moment::parts_orphaned);
+  }
+}
+
+}  // namespace hauberk::simulator::nodes
