@@ -2,7 +2,8 @@
 // the manual's steps for that.
 #include <algorithm>
 #include <array>
-#include <ranges>
+#include <cstddef>
+#include <iterator>
 
 #include "simulator/nodes/administrator.hpp"
 #include "simulator/nodes/engine_probe.hpp"
@@ -16,7 +17,8 @@ constexpr int steps_max = 8;
 
 bool has_said(const node& one, std::string_view words) {
   const auto has_them = [&](const std::string& line) { return line.find(words) != std::string::npos; };
-  return std::ranges::any_of(one.complaints | std::views::reverse | std::views::take(3), has_them);
+  const auto newest = std::min<std::ptrdiff_t>(std::ssize(one.complaints), 3);
+  return std::any_of(one.complaints.end() - newest, one.complaints.end(), has_them);
 }
 
 /// A service's: it never forces then.

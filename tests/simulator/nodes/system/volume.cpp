@@ -71,7 +71,7 @@ void cached_file::sync() {
   on_disk_.clear();
   if (synced_size_ <= mapped_bytes_max) keep_sectors(0, synced_size_);
   if (written_.front().empty()) return;
-  std::ranges::rotate(written_, written_.end() - 1);
+  std::rotate(written_.begin(), written_.end() - 1, written_.end());
   written_.front().clear();
 }
 
