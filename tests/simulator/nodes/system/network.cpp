@@ -96,7 +96,7 @@ duration network::draw_delay(const machine& from, const machine& to) {
 }
 
 void network::connect(machine& from, const std::string& host, time_point until,
-                      std::function<void(dialled)> then) {
+                      const std::function<void(dialled)>& then) {
   const auto found = std::ranges::find(machines_, host, &machine::address);
   machine* const to = found == machines_.end() ? nullptr : *found;
   if (to == nullptr || !leads(from, *to) || !leads(*to, from)) {

@@ -81,7 +81,8 @@ class network {
     bool is_refused = false;
   };
   /// `then` is called outside of any process.
-  void connect(machine& from, const std::string& host, time_point until, std::function<void(dialled)> then);
+  void connect(machine& from, const std::string& host, time_point until,
+               const std::function<void(dialled)>& then);
 
  private:
   friend socket;
