@@ -56,7 +56,7 @@ TEST_F(Services, CommandsOfAMemberThatIsCutOffHappenOnceAndInOrder) {
     ASSERT_TRUE(at("c").set_options("gmcast.isolate=0"));
     ASSERT_TRUE(eventually([&] { return answered == sent.size(); })) << answered;
   }
-  EXPECT_EQ(state("c").restores, 1) << "it has joined again, with a copy";
+  EXPECT_EQ(state("c").restores, 2) << "its snapshot, and the copy with which it has joined again";
   EXPECT_THAT(words_.said(), testing::Not(HasSubstr("bring a full copy")));
   std::vector<std::string> got = read("c");
   EXPECT_TRUE(got == read("a"));

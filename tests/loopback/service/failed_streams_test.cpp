@@ -88,7 +88,7 @@ TEST_F(FailedStreams, AMemberThatHasMissedTooMuchJoinsAgainWithoutASnapshotOfIts
   flood("a");
   ASSERT_TRUE(at("c").set_options("gmcast.isolate=0"));
   EXPECT_EQ(read("c").size(), 401U);
-  EXPECT_EQ(state("c").restores, 1);
+  EXPECT_EQ(state("c").restores, 2) << "its snapshot, and the copy";
 }
 
 TEST_F(FailedStreams, AreNoCopyAndTheJoinerIsToldWhy) {

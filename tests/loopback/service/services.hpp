@@ -100,6 +100,8 @@ class Services : public GroupTest {
   void begin_three_at_c() {
     for (const char* name : {"c", "a", "b"}) begin(name);
     await_keepers("c", 3);
+    begin("c");  // now it knows its peers
+    await_keepers("c", 3);
   }
   /// Without their labels.
   std::string metrics_of(const std::string& name) {
