@@ -21,7 +21,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/src/net/allow_list.cpp system/
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # they use or define names of the system, such as `socket` and `time`
 
 # NAME, its seeds for every 600 of HAUBERK_SIM_SEEDS, and its flags. Fewer than 600 need not reach every moment.
-foreach(run "mariadb;150" "mariadb_durable;120;--durable" "mariadb_operator;60;--operator"
+foreach(run "mariadb;150" "mariadb_durable;180;--durable" "mariadb_operator;60;--operator"
     "mariadb_durable_operator;120;--durable;--operator" "service;60;--service" "service_operator;300;--service;--operator")
   list(POP_FRONT run name seeds)
   list(JOIN run " " flags)
