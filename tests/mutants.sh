@@ -97,8 +97,12 @@ mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n "$share~${shares}p")
 built_at=$SECONDS
 
 # Without a bug nothing may be noticed, or the table below says nothing.
-{ "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 30 && "$parts"; } >"$log" ||
+{ "$directed" --seeds 5 && "$unit" && "$files" && "$provider" --seeds 100 && "$parts"; } >"$log" ||
   { cat "$log"; exit 1; }
+if [[ " ${names[*]}" == *" start_"* ]]; then
+  sound=("$provider" --operator --seeds 100 --jobs 2)
+  { "${sound[@]}" && "${sound[@]}" --durable && "${sound[@]}" --service; } >"$log" || { cat "$log"; exit 1; }
+fi
 
 # look COMMAND…: runs it until its first violation; leaves who noticed it, and where, in `oracle` and `where`.
 look() {
