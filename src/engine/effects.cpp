@@ -142,6 +142,8 @@ void core::carry_out(replica::bring_history& one) {
   const recovered_position here = !is_for_founding ? past_.own.beyond(one.from)
                                   : is_as_planned  ? one.upto
                                                    : recovered_position{};
+  if (!one.lender.empty() && is_as_planned)
+    return past_.to_replica.begin_copy(one.from, one.lender, one.upto);
   const auto own = here.history.is_nil() || !one.may_use_own ? nullptr : past_.own.source(one.from, here);
   if (one.is_own) return past_.to_replica.begin_with(one.from, own);
   past_.to_replica.begin(one.from, own ? here : past_.own.short_of(one.from), own, one.leader);

@@ -107,6 +107,7 @@ class core {
     storing_.handle_file(std::move(state), answers);
     if (!my_.is_gone() && !my_.is_idle()) judge_primacy();
   }
+  void handle_first_unsaved(position_t position) { storing_.note_first_unsaved(position); }
   void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
   void handle_progress(const application_progress& now) { lag_.note(now); }
   [[nodiscard]] std::optional<payload_limit> tightest_limit() const { return flow_.tightest_limit(); }
@@ -123,6 +124,7 @@ class core {
   [[nodiscard]] std::optional<past> next_past(position_t after) { return history_feed_.next(after); }
 
   [[nodiscard]] view_ptr view_for_file() const { return storing_.view_for_file(); }
+  [[nodiscard]] position_t safe_without_arbitrators() const { return storing_.safe_without_arbitrators(); }
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;

@@ -404,6 +404,7 @@ struct synced {
   uuid id;  ///< nil: it does not count
   position_t upto = 0;
   position_t stored = 0;
+  position_t first_unsaved = 0;  ///< by my application; 0 from releases that do not say it
 
   bool operator==(const synced&) const = default;
 };

@@ -153,6 +153,7 @@ struct bring_history {
   recovered_position upto{};  ///< with `is_own`, in a durable group: the end of the file
   uuid leader{};              ///< nil if it is not known
   bool may_use_own = true;    ///< for a part of it, once a member has said that the group went on from there
+  std::string lender{};       ///< with `upto`: the file of this node is read instead, if it has that end, too
 };
 /// Change the label of the history file, behind all that was handed to it, sync it, and say so by
 /// `handle_file`; also if that has failed.
@@ -387,6 +388,8 @@ class replica {
   /// The history file has this on its disk: after each sync of a file with an id, and when it has failed.
   /// `answers`: the newest `label_file` that was carried out.
   void handle_file(time_point now, file_state state, std::uint64_t answers);
+  /// After a power cut the application would need the history from here on.
+  void handle_first_unsaved(position_t position);
   /// So many bytes of the events that were taken wait in the owner's spool. They are part of the backlog that
   /// others are told, and a member without weight is behind until none is left. Nobody waits for them.
   void handle_spooled(std::uint64_t bytes);
@@ -417,6 +420,8 @@ class replica {
   [[nodiscard]] std::optional<past> next_past(position_t after);
   /// By which the history file is cut, before it gets `next_past`. Null: it has to stay as it is for now.
   [[nodiscard]] view_ptr view_for_file() const;
+  /// An arbitrator's file has to retain all behind this (DURABLE 20). It may fall when a member goes.
+  [[nodiscard]] position_t safe_without_arbitrators() const;
 
   [[nodiscard]] status current() const;
   /// Empty unless the group is durable.

@@ -324,7 +324,7 @@ void core::fill_from_file() {
   log_.set_durable(true);
   log_.store_upto(plan.stored);
   if (plan.end.position == my_.log.end()) return refound();
-  catch_up_.begin_here(plan.end);
+  catch_up_.begin_here(plan.end, plan.lender);
   take_new_seat();
 }
 

@@ -12,12 +12,13 @@ namespace hauberk::startup {
 
 enum class cause : std::uint8_t {
   // Of a refusal.
-  peer_is_newer,         ///< `names` runs, with `view` and perhaps the data `at`
-  not_last_to_leave,     ///< `names` were with it in `view` of the history `at`
-  former_member_ahead,   ///< `names` may have more than `at`
-  application_behind,    ///< it has `at`, and had `due` when it left
-  state_lost,            ///< the application has nothing, and the group had messages
-  restored_option_left,  ///< `pc.restored=yes` would discard all after `at` a second time
+  peer_is_newer,          ///< `names` runs, with `view` and perhaps the data `at`
+  not_last_to_leave,      ///< `names` were with it in `view` of the history `at`
+  former_member_ahead,    ///< `names` may have more than `at`
+  application_behind,     ///< it has `at`, and had `due` when it left
+  state_lost,             ///< the application has nothing, and the group had messages
+  state_only_in_history,  ///< the same, and the history file has all of them
+  restored_option_left,   ///< `pc.restored=yes` would discard all after `at` a second time
   // Of joining instead.
   peer_in_group,
   peer_has_history,  ///< `names`

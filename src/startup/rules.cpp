@@ -23,6 +23,8 @@ bool has_had_messages(const facts& of) {
   return has_filed_one || of.before.known.messages_upto != 0 || of.before.last_message > first_view;
 }
 
+bool has_whole_history(const facts& of) { return of.file.can_claim() && of.file.first == 1; }
+
 /// This node's history file is a quorum of the keepers by itself, under whichever name.
 bool is_only_keeper(const facts& of) {
   return of.file.newest().keepers.agreed([&](const replica::keeper& one) { return one.id == of.file.id; });
@@ -73,8 +75,8 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   const past& before = of.before;
   const recovered_position state = of.position();
   // START 7. It would serve an empty state as that of the group.
-  if (has_no_state(of) && has_had_messages(of) && before.known.ahead_of(state).empty())
-    return reason{cause::state_lost};
+  if (has_no_state(of) && has_had_messages(of))
+    return reason{has_whole_history(of) ? cause::state_only_in_history : cause::state_lost};
   if (before.known.is_empty()) return std::nullopt;
 
   // START 8. The others may have gone on without it.

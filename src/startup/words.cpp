@@ -7,6 +7,11 @@ namespace {
 
 using replica::advice;
 
+constexpr const char* how_to_replay =
+    ". A service that began with an empty state loses nothing: this node's history file has all commands. "
+    "Empty the program's own data here, create an empty file hauberk.snapshot.none in node.state_dir, and "
+    "start all nodes again";
+
 std::string cause_of_refusal(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   const auto now = [&](advice step) { return replica::sentence_for(step, of.reader); };
@@ -46,6 +51,7 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
 std::string words_for(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   const std::string refused = replica::bootstrap_is_refused(of.reader);
+  const bool may_replay = why.is == cause::state_only_in_history && of.reader == replica::reader::program;
   const std::string begins_there =
       "no running member was found. A new group begins at " + why.names + " (pc.bootstrap_expect)";
   switch (why.is) {
@@ -56,11 +62,12 @@ std::string words_for(const reason& why, const setting& of) {
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
              then(advice::force_here) + "; what only the others have is lost then";
     case cause::state_lost:
+    case cause::state_only_in_history:
       return refused +
              "this node has been in a group that had messages, and its application has no state of it. " +
              replica::sentence_for(advice::start_all, of.reader) +
              ": it then gets a copy. If no node has the state any more, restore a backup, or " +
-             then(advice::forget_all);
+             then(advice::forget_all) + (may_replay ? how_to_replay : "");
     case cause::restored_option_left:
       return fmt::format(
           "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it would "

@@ -400,7 +400,8 @@ std::optional<replica::body> take_body(taker& with, const Frame& head, const bas
     case Frame::kPolicyProofFieldNumber:
       return take(with, head.policy_proof());
     case Frame::kSyncedFieldNumber:
-      return replica::synced{with.id(head.synced().id()), head.synced().upto(), head.synced().stored()};
+      return replica::synced{with.id(head.synced().id()), head.synced().upto(), head.synced().stored(),
+                             head.synced().first_unsaved()};
     case 0:
       with.fail("a frame has one kind, got none");
       return std::nullopt;

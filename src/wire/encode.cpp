@@ -276,6 +276,7 @@ void put(Frame& frame, const replica::synced& what) {
   put(into.mutable_id(), what.id);
   into.set_upto(what.upto);
   into.set_stored(what.stored);
+  into.set_first_unsaved(what.first_unsaved);
 }
 
 void put(Frame& frame, const replica::promise& what) {

@@ -10,7 +10,6 @@
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/os/process.hpp"
-#include "wsrep/server/own_recovery.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
@@ -55,9 +54,9 @@ abi::start provider::with_position(abi::start from) {
   if (from.recovered != nullptr && from_abi(*from.recovered)) return from;
   const std::string folder = from.folder != nullptr ? from.folder : "";
   const auto saved = position_file(folder).load();
-  const bool has_crashed = saved && !saved->history.is_nil() && !saved->position;
-  const bool has_lost_file = !saved && !os::is_missing(folder + "/hauberk.gvwstate.dat");
-  if (has_crashed || has_lost_file) found_ = recover_position(from.log);
+  // Also after a regular stop: the tables or that file may have been restored alone since.
+  const bool has_data = saved ? !saved->history.is_nil() : !os::is_missing(folder + "/hauberk.gvwstate.dat");
+  if (has_data) found_ = recover_position(from.log, saved && saved->position);
   if (found_.position) from.recovered = &*found_.position;
   return from;
 }

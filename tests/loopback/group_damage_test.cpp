@@ -97,6 +97,29 @@ TEST_F(GroupDamage, ADamagedFileCountsBesideTheSoundOneAndIsRepaired) {
   expect_messages("db3", more);
 }
 
+TEST_F(GroupDamage, AnArbitratorKeepsAndLendsWhatTheOnlyMemberWithDataHasNotSaved) {
+  common_ += "; gcache.size=8M";
+  form({"db1", "db2", "arbiter"});
+  ASSERT_TRUE(has_keepers(3));
+  at("db2")->isolate();
+  nodes_.erase("db2");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "arbiter"}));
+  const recovered_position saved{at("db1").log().views().back().history, write("db1", 1).back().position};
+  ASSERT_TRUE(at("db1")->saved(saved.position));
+  at("db1").send(std::string(5000, '.') + "early" + std::string(5000, '.'));
+  ASSERT_TRUE(at("db1").log().wait_messages(2));
+  std::vector<seen_message> all;
+  for (int i = 0; i < 30; ++i) all = write("db1", 10, 40000);
+  all.erase(all.begin());
+  crash_all();
+  zero_block_of("db1", "early");
+  restart("arbiter");
+  restart("db1", {}, saved);
+  expect_messages("db1", all);
+  EXPECT_TRUE(has_said("gets what it missed from the history file of arbiter"));
+  expect_nothing_lost();
+}
+
 TEST_F(GroupDamage, TheScrubFindsDamageAndTheOthersRepairIt) {
   (void)write_without_db3();
   zero_block_of("db2", "late-4");

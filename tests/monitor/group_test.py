@@ -87,6 +87,12 @@ class Reports(GroupTest):
         monitor.process.terminate()
         self.assertEqual(monitor.process.wait(), 0)
 
+    def test_a_waiting_member_says_why(self):
+        self.configure(more="pc.bootstrap_expect=db1,db2,db3\n")
+        self.start(0)
+        self.start(1)
+        self.monitor().wait(lambda now: any("This node waits for db3" in one["detail"] for one in now["findings"]))
+
     def test_a_frozen_member_is_reported_and_comes_back(self):
         self.configure()
         self.start_all()

@@ -272,6 +272,11 @@
   M(fork_voids_donor, "a founder takes no copy from a node whose state lies beyond a fork")                 \
   /* the start of a node: hauberk_node_sim --operator looks for these */                                    \
   M(start_backup_replayed, "delivers what the history file has behind a backup, in spite of pc.restored")   \
+  M(start_apart_replayed, "delivers what a history file in another folder has behind a backup")             \
+  M(start_forks_foreign, "begins a new history when it takes over from Galera")                             \
+  M(start_trusts_file, "believes the seqno of grastate.dat without asking the tables")                      \
+  M(start_without_position, "bootstraps although its tables could not be read")                             \
+  M(start_leaves_file_out, "a bootstrap without grastate.dat leaves out its history file")                  \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
   M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \
@@ -302,6 +307,8 @@
   M(durable_serves_dropped, "serves from a log that it has dropped with its seat")                          \
   M(guest_never_stands_in, "a keeper that needs a copy does not make the quorum")                           \
   M(durable_dropped_for_good, "a keeper that was dropped while it was away stays dropped")                  \
+  M(durable_arbitrator_overwrites, "an arbitrator overwrites what only one other file has")                 \
+  M(durable_other_state_counts, "counts a keeper whose state the files do not include")                     \
   M(durable_old_era_counts, "counts what a file has of an earlier history")                                 \
   M(durable_own_disk_enough, "takes what its own disk has for stored")                                      \
   M(durable_delivers_at_once, "delivers what is committed in memory")                                       \

@@ -123,7 +123,7 @@ message_ptr hostile_voice::change_numbers(const replica::envelope& what) {
     change(proof->prepared_in);
     if (chance_.percent(30)) proof->state = replica::proof::proved;
   } else if (auto* file = std::get_if<replica::synced>(&made.what)) {
-    change(file->upto, file->stored);
+    change(file->upto, file->stored, file->first_unsaved);
   } else if (auto* request = std::get_if<replica::lease_request>(&made.what)) {
     change(request->epoch, request->stamp, request->pledge_us);
   } else if (auto* grant = std::get_if<replica::lease_grant>(&made.what)) {

@@ -109,7 +109,10 @@ class machine {
   void hang_history() { keeping_.hangs = true; }
   /// Its next sync takes so long.
   void stall_history(duration span) { keeping_.stalled_for = span; }
+  /// Until it starts again, its application saves no more than it has now.
+  void stop_saving() { keeping_.saves_upto = state().position; }
   void damage_history() { archive_.damage(chance_); }
+  [[nodiscard]] position_t history_end() const { return archive_.last(); }
   void mend_history() { archive_.mend(); }
   /// Its folder is restored from a backup with this state file, and without a history file.
   void restore_file(const replica::record& older) {
@@ -204,6 +207,7 @@ class machine {
   [[nodiscard]] bool is_confirmed(const recovered_position& end) const;
   [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
   void bring_own(const replica::bring_history& wanted);
+  void bring_lent(const replica::bring_history& wanted);
   void bring_own_next(position_t next, const recovered_position& upto, std::function<void()> then);
   /// What the replica lacks comes from one machine after the other, a record at a time.
   void bring_past(const recovered_position& from, bool may_use_own);
@@ -246,6 +250,7 @@ class machine {
     std::uint64_t answered = 0;
     time_point gap_since = base::never;
     duration stalled_for{};
+    position_t saves_upto = ~position_t{0};
     replica::view_ptr idle_in{};  // the file has been settled for it, and has not changed since
     bool is_syncing = false, has_failed = false, hangs = false;
     bool has_brought = false;  // the sync is for records that were brought

@@ -119,9 +119,29 @@ void machine::bring_own(const replica::bring_history& wanted) {
                                   : is_as_planned              ? wanted.upto
                                                                : recovered_position{};
   process_->who->filed = upto;
+  if (is_as_planned && !wanted.lender.empty()) return bring_lent(wanted);
   bring_own_next(from.position + 1, upto, [this, upto] {
     is_brought_ = false;
     process_->core.handle_past_end(local(), upto.history);
+    finish_step(local());
+  });
+}
+
+// All of it at once, or nothing.
+void machine::bring_lent(const replica::bring_history& wanted) {
+  const machine& lender = *std::ranges::find(*around_.machines, wanted.lender, &machine::name);
+  const bool is_there = lender.is_running() && lender.keeper_->state().end == wanted.upto &&
+                        lender.archive_.covers(wanted.from.position + 1);
+  std::vector<replica::past> lent;
+  for (position_t at = wanted.from.position; is_there && at < wanted.upto.position; at = lent.back().last())
+    lent.push_back(lender.archive_.at(at + 1));
+  around_.time.after(1ms, [this, lent, history = wanted.upto.history, generation = generation_] {
+    if (generation_ != generation) return;
+    for (const replica::past& one : lent)
+      if (!process_->core.handle_past(local(), one) && !around_.hostile)
+        throw violation("archive", name_ + " is lent what does not go on from what its application has");
+    is_brought_ = false;
+    process_->core.handle_past_end(local(), lent.empty() ? uuid{} : history);
     finish_step(local());
   });
 }

@@ -79,7 +79,9 @@ void machine::work_keeper() {
   const replica::status now = process_->core.current();
   constexpr position_t saved_lag_max = 200;
   const position_t lag = chance_.percent(10) ? 0 : chance_.below(saved_lag_max);
-  saved_ = std::max(saved_, now.delivered - std::min(now.delivered, lag));
+  saved_ = std::max(saved_, std::min(now.delivered - std::min(now.delivered, lag), keeping_.saves_upto));
+  if (who()->is_arbitrator) saved_ = std::min(saved_, process_->core.safe_without_arbitrators());
+  process_->core.handle_first_unsaved(saved_ + 1);
   archive_.retain_from(saved_ + 1);
   const replica::file_state before = keeper_->state();
   judge_cut(*by);

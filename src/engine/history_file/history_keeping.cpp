@@ -46,7 +46,10 @@ bool history_file::take_as_keeper() {
   const replica::view_ptr by = work_.count == 0 ? strand_.replica->view_for_file() : nullptr;
   if (!by || kept_.id.is_nil()) return false;
   const replica::status now = strand_.replica->current();
-  writer_.note_delivered(now.delivered);
+  writer_.note_delivered(settings_.arbitrator
+                             ? std::min(now.delivered, strand_.replica->safe_without_arbitrators())
+                             : now.delivered);
+  strand_.replica->handle_first_unsaved(writer_.first_unsaved());
   batch made{.by = by, .by_at = now.view_at, .stored = now.released, .is_primary = now.primary};
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;

@@ -93,12 +93,14 @@ void history_transfer::begin(const recovered_position& behind, const recovered_p
   begin_round();
 }
 
-void history_transfer::begin_copy(const recovered_position& behind, const std::string& from) {
+void history_transfer::begin_copy(const recovered_position& behind, const std::string& from,
+                                  std::optional<recovered_position> end) {
   stop();
   is_under_way_ = true;
   begun_at_ = at_ = filed_ = asked_ = behind;
   gives_up_at_ = {};
   copied_from_ = from;
+  copy_ends_ = end;
   left_ = {from};
   ask_next();
 }
@@ -120,6 +122,7 @@ void history_transfer::stop() {
   came_.clear();
   left_.clear();
   copied_from_.clear();
+  copy_ends_.reset();
   asks_again_at_ = base::never;
   is_under_way_ = false;
 }
@@ -176,6 +179,8 @@ void history_transfer::ask_next() {
 }
 
 void history_transfer::hear(past_source_ptr answer) {
+  if (answer && copy_ends_ && answer->brings() != *copy_ends_)
+    std::exchange(answer, nullptr)->close("that file has changed");
   if (!answer) return ask_next();
   if (asked_.position < at_.position && answer->brings().position + asked_.position < 2 * at_.position) {
     source_ = std::move(answer);  // the file lacks more than the application: that would wait too long

@@ -26,8 +26,10 @@ class history_transfer {
   /// between; if it is earlier, this node's file lacks it. The `leader` is asked last in its segment.
   void begin(const recovered_position& behind, const recovered_position& rather, past_source_ptr own,
              const uuid& leader);
-  /// All that follows `behind` in the file of that node, stored or not (`replica::copy_file`).
-  void begin_copy(const recovered_position& behind, const std::string& from);
+  /// All that follows `behind` in the file of that node, stored or not (`replica::copy_file`). With
+  /// `end`, nothing unless the file ends there.
+  void begin_copy(const recovered_position& behind, const std::string& from,
+                  std::optional<recovered_position> end = {});
   /// What `own` has, alone.
   void begin_with(const recovered_position& behind, past_source_ptr own);
   /// As if it had not begun: nobody is told.
@@ -67,6 +69,7 @@ class history_transfer {
   recovered_position rather_;
   uuid leader_;
   std::string copied_from_;  ///< nobody else is asked; empty = all are
+  std::optional<recovered_position> copy_ends_;
   past_source_ptr own_;
   base::time_point gives_up_at_{}, asks_again_at_ = base::never;
 

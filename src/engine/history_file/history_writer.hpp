@@ -63,6 +63,7 @@ class history_writer {
   void note_delivered(position_t position) { delivered_ = position; }
   /// Before this the application has had no turn to say what it has saved, and deliveries do not count.
   void note_receiving() { is_received_.store(true, std::memory_order_relaxed); }
+  [[nodiscard]] position_t first_unsaved() const;
   /// Batches that wait for the disk go by it, too. True: it is another one, and `keep_wanted` is due.
   [[nodiscard]] bool want_from(position_t first) { return wanted_from_.exchange(first) != first; }
 
@@ -92,8 +93,6 @@ class history_writer {
 
  private:
   static constexpr position_t never_saved = ~position_t{0};
-
-  [[nodiscard]] position_t first_unsaved() const;
 
   [[nodiscard]] result<void> keep(history_batch what);
   [[nodiscard]] result<void> keep_as_keeper(history_batch what);

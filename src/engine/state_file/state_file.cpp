@@ -127,9 +127,10 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
     log(base::level::info,
         "the state file " + path_ + " is new: if this node was in a group before, it has lost its state");
   } else if (!is_damaged) {
-    // Whole and without a word: it was made by a start that came into no group.
+    // Whole and without a word: it was made by a start that came into no group, or only asked for a copy.
     log(is_cut ? base::level::warning : base::level::info,
-        "the state file " + path_ + " is empty" + as_if_new);
+        "the state file " + path_ + " is empty" +
+            (is_cut ? as_if_new : " until this node has joined a group"));
   } else {
     return set_aside(version.empty() ? std::string(is_cut ? "is cut off" : "is damaged")
                                      : "has format " + std::string(version) +

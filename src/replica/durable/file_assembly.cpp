@@ -24,6 +24,13 @@ bool has_lost_beginning(const claim& c) {
          c.file.lost.second >= known.pending_at;
 }
 
+/// If no file has lost anything. While durability is being switched, applications may rightly have more.
+bool has_all_delivered(const file_assembly::one* best) {
+  if (best == nullptr) return false;
+  const keeper_set& keepers = best->said->file.newest().keepers;
+  return keepers.is_binding() && !keepers.is_ending();
+}
+
 }  // namespace
 
 file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
@@ -96,11 +103,9 @@ const keeper_set& file_assembly::keepers() const {
   return has_them ? best_->said->file.newest().keepers : newest_->keepers;
 }
 
-// While durability is being switched, applications may rightly have more than the files.
 const file_assembly::one* file_assembly::ahead() const {
-  if (best_ == nullptr) return nullptr;
+  if (!has_all_delivered(best_)) return nullptr;
   const file_state& best = best_->said->file;
-  if (!best.newest().keepers.is_binding() || best.newest().keepers.is_ending()) return nullptr;
   const auto merit = [](const one& c) {
     return std::tuple(c.said->recovered.position, c.said->file.can_claim(), c.process);
   };
@@ -112,6 +117,13 @@ const file_assembly::one* file_assembly::ahead() const {
       found = &c;
   }
   return found;
+}
+
+// That state may be of a later era, beside a file that was restored. A group that needs this keeper would
+// neither admit it nor send it away, and so never be backed.
+bool file_assembly::has_other_state(const one& who) const {
+  const recovered_position& has = who.said->recovered;
+  return has_all_delivered(best_) && has.position != 0 && !best_->said->file.newest().continues(has);
 }
 
 bool file_assembly::may_have_had_more(const one& who) const {
@@ -145,7 +157,7 @@ bool file_assembly::has_retired_with_no_more(const keeper& wanted) const {
 bool file_assembly::are_enough(const std::function<bool(const file_state&)>& counts) const {
   const auto is_here = [&](const keeper& wanted) {
     const one* c = find(wanted);
-    return c != nullptr && counts(c->said->file);
+    return c != nullptr && !has_other_state(*c) && counts(c->said->file);
   };
   const auto may_have_stored_more = [&](const std::vector<keeper>& side) {
     return keeper_set::is_majority(side, [&](const keeper& wanted) {
@@ -203,13 +215,17 @@ std::string file_assembly::missing() const {
     for (const keeper& wanted : *side) {
       total += wanted.weight;
       const one* c = find(wanted);
-      if (c != nullptr && !may_have_had_more(*c, *side)) {
+      if (c != nullptr && !has_other_state(*c) && !may_have_had_more(*c, *side)) {
         here += wanted.weight;
         continue;
       }
       const auto has_its_file = [&](const one& other) { return other.said->file.id == wanted.id; };
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
-      if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
+      if (c != nullptr && has_other_state(*c))
+        away.back() +=
+            " (here, but its data are of another history than the history files in reach: a file was "
+            "restored, or its data were replaced)";
+      else if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
         away.back() += fmt::format(
             " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
             c->said->file.lost.second);
@@ -253,7 +269,8 @@ const file_assembly::one* file_assembly::founder() const {
   const file_state& best = best_->said->file;
   const auto needs_no_help = [&](const claim& said) { return said.can_replay || said.recovered == best.end; };
   const auto merit = [&](const one& c) {
-    return std::tuple(needs_no_help(*c.said), c.said->weight > 0, c.said->file.rank(), c.process);
+    return std::tuple(needs_no_help(*c.said), lender_for(*c.said) == nullptr, c.said->weight > 0,
+                      c.said->file.rank(), c.process);
   };
   const one* found = nullptr;
   for (const one& c : all_) {
@@ -261,7 +278,8 @@ const file_assembly::one* file_assembly::founder() const {
     // A database that needs help gets the entries all the same, and settles with the others who has the data.
     const bool can_receive =
         said.needs_copy && !said.recovered.history.is_nil() && said.file.first <= said.recovered.position + 1;
-    if (!(needs_no_help(said) || can_receive) || !said.file.can_claim() ||
+    const bool can_borrow = said.file.rank() == best.rank() && lender_for(said) != nullptr;
+    if (!(needs_no_help(said) || can_receive || can_borrow) || !said.file.can_claim() ||
         !best.newest().continues(said.recovered) || said.recovered.position > best.end.position ||
         said.file.rank() > best.rank())
       continue;
@@ -282,6 +300,16 @@ const file_assembly::one* file_assembly::source_for(const file_state& own) const
     if (shared >= own.first && shared + 1 >= file.first) found = &c;
   }
   return found;
+}
+
+const file_assembly::one* file_assembly::lender_for(const claim& said) const {
+  const recovered_position& has = said.recovered;
+  const auto leads_on = [&](const file_state& file) { return file.first <= has.position + 1; };
+  if (has.history.is_nil() || leads_on(said.file)) return nullptr;
+  const auto found = std::ranges::find_if(all_, [&](const one& c) {
+    return c.said->file.can_claim() && c.said->file.end == said.file.end && leads_on(c.said->file);
+  });
+  return found == all_.end() ? nullptr : &*found;
 }
 
 position_t file_assembly::stored_of(const file_state& own) const {

@@ -42,6 +42,9 @@ class file_assembly {
   [[nodiscard]] const one* ahead() const;
   /// The highest file that is higher than `own`, and has what follows their common entries; null if none has.
   [[nodiscard]] const one* source_for(const file_state& own) const;
+  /// Damage has taken from that node's file what follows its state: the node whose file has that, and the
+  /// same end. Null if it needs none, or there is none.
+  [[nodiscard]] const one* lender_for(const claim& said) const;
   /// Up to where `own` is known to be stored.
   [[nodiscard]] position_t stored_of(const file_state& own) const;
   /// The highest number of a view that any of them has seen.
@@ -52,6 +55,8 @@ class file_assembly {
   [[nodiscard]] bool has_weight(const one& who, const view& in) const;
   [[nodiscard]] const one* find(const keeper& wanted) const;
   void pass_over_unusable();
+  /// The best file's history does not include its application's state (DURABLE 21).
+  [[nodiscard]] bool has_other_state(const one& who) const;
   [[nodiscard]] bool may_have_had_more(const one& who) const;
   /// The same, and that may have been stored by a quorum of this side of `keepers()`.
   [[nodiscard]] bool may_have_had_more(const one& who, const std::vector<keeper>& side) const;

@@ -219,6 +219,7 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
   const bool has_more = (claims_.mine().can_replay || !is_insisting_) && my_.file.can_claim() &&
                         my_.file.newest().continues(has) && has.position < my_.file.end.position;
   made.end = has_more ? my_.file.end : has;
+  if (const auto* lender = has_more ? those.lender_for(claims_.mine()) : nullptr) made.lender = lender->name;
   made.stored = those.stored_of(my_.file);
   view base = my_.file.can_claim() ? my_.file.newest() : view{};
   if (!is_insisting_) {

@@ -28,6 +28,7 @@ class refounding {
     keeper_set keepers;
     position_t stored = 0;   ///< its application may have the entries up to here at once
     recovered_position end;  ///< of the log, by then
+    std::string lender;      ///< see `file_assembly::lender_for`; mostly empty
   };
   struct decision {
     bool is_durable = false;  ///< if not, `reforming` decides

@@ -10,7 +10,8 @@ void storing::handle(const peer& from, const synced& m) {
   word& its = words_[from];
   const bool is_same = its.seat == from.seat && its.history == from.history && its.what.id == m.id;
   // A relayed frame may be overtaken.
-  its = {from.seat, from.history, {m.id, is_same ? std::max(its.what.upto, m.upto) : m.upto, m.stored}};
+  const position_t upto = is_same ? std::max(its.what.upto, m.upto) : m.upto;
+  its = {from.seat, from.history, {m.id, upto, m.stored, m.first_unsaved}};
   if (from.process == my_.leader() || my_.is_in_current_views({from.process, from.seat}))
     log_.store_upto(m.stored);
 }
@@ -31,7 +32,7 @@ synced storing::mine() const {
   // Without a mark, a damaged file could not tell later that it has had more than before the damage.
   const bool is_ranked = file_.can_claim() || !file_.is_damaged();
   const position_t upto = is_ranked && file_.end.history == my_.history.id ? file_.end.position : 0;
-  return {file_.id, std::min(upto, my_.disk.held_upto), my_.progress.released()};
+  return {file_.id, std::min(upto, my_.disk.held_upto), my_.progress.released(), first_unsaved_};
 }
 
 void storing::note_committed(const view& v, position_t at) {
@@ -107,7 +108,21 @@ position_t storing::counted() const {
   return std::min(agreed, with_data);
 }
 
-// An arbitrator's file overwrites what is stored, and it has no state that would keep it (DURABLE 15).
+// DURABLE 20. No one damaged file takes an entry that is in two, or in one and in an application's own data.
+position_t storing::safe_without_arbitrators() const {
+  if (!is_in_durable_view()) return my_.progress.released();
+  position_t in_one = 0, safe = 0;
+  for (const member& m : my_.views.committed->members) {
+    const synced its = said_by(m);
+    if (m.arbitrator || its.id.is_nil()) continue;
+    const position_t saved = its.first_unsaved == 0 ? its.upto : its.first_unsaved - 1;
+    safe = std::max({safe, saved, std::min(in_one, its.upto)});
+    in_one = std::max(in_one, its.upto);
+  }
+  return safe;
+}
+
+// An arbitrator has no state, so its file cannot lead anybody on for good (DURABLE 15).
 bool storing::are_arbitrators_enough() const {
   const view& now = *my_.views.committed;
   return std::ranges::any_of(now.members, &member::arbitrator) && now.keepers.agreed([&](const keeper& one) {

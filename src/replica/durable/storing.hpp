@@ -20,6 +20,7 @@ class storing {
   void handle(const peer& from, const synced& m);
   /// See `replica::handle_file`.
   void handle_file(file_state now, std::uint64_t answers);
+  void note_first_unsaved(position_t position) { first_unsaved_ = position; }
 
   /// The view at `at` is committed.
   void note_committed(const view& v, position_t at);
@@ -42,6 +43,8 @@ class storing {
   [[nodiscard]] bool keeps_up() const { return mine().upto >= my_.progress.released(); }
   /// How far a quorum of the committed view's keepers has told this member that it has synced.
   [[nodiscard]] position_t counted() const;
+  /// See `replica::safe_without_arbitrators`.
+  [[nodiscard]] position_t safe_without_arbitrators() const;
   /// Until when no quorum of keepers can have promised a later era.
   [[nodiscard]] time_point lease() const;
   /// A quorum of these keepers had promised no later era when this member sent the beat with that number.
@@ -85,6 +88,7 @@ class storing {
   std::vector<keeper> keepers_;   ///< of the committed view; the old ones during a change
   position_t keepers_since_ = 0;  ///< the view that made them that
   synced told_;
+  position_t first_unsaved_ = 1;
   per_link<position_t> stored_told_;
   bool is_due_ = false;
   bool has_asked_for_id_ = false;  ///< and got none: the file cannot be used

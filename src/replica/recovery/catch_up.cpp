@@ -7,13 +7,13 @@
 
 namespace hauberk::replica {
 
-void catch_up::begin_here(const recovered_position& upto) {
+void catch_up::begin_here(const recovered_position& upto, const std::string& lender) {
   is_stored_ = upto.history.is_nil();
   joining_.stop();
   is_under_way_ = true;
   text_.clear();
   known_ = nullptr;
-  out_.emit(bring_history{joining_.recovered(), true, upto});
+  out_.emit(bring_history{.from = joining_.recovered(), .is_own = true, .upto = upto, .lender = lender});
 }
 
 bool catch_up::is_possible() const {

@@ -23,8 +23,8 @@ class catch_up {
       : my_(my), out_(out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
-  /// `upto`: see `bring_history`.
-  void begin_here(const recovered_position& upto = {});
+  /// `upto`, `lender`: see `bring_history`.
+  void begin_here(const recovered_position& upto = {}, const std::string& lender = {});
   /// A history file of another member could help this one.
   [[nodiscard]] bool is_possible() const;
   /// A joiner lacks more than the others have in memory. `text` says so: the farewell, if nobody has a file.

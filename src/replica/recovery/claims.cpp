@@ -106,6 +106,8 @@ const recovered_position& claims::reach() const {
   if (filed.position <= recovered.position || recorder_.known().is_empty() || my_.identity.weight == 0 ||
       my_.is_leaving)
     return recovered;
+  const bool has_lost_some = my_.file.first > recovered.position + 1;  // by damage that has shown since
+  if (has_lost_some) return recovered;
   const view* newest = recorder_.known().newest().get();
   for (const auto& [process, p] : my_.peers) {
     const view* told = of(p) != nullptr ? of(p)->known.newest().get() : nullptr;

@@ -56,13 +56,6 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
                all.is_end_damaged() || kept.is_damaged()};
 }
 
-/// A server then distrusts its tables, and applies nothing of its history file to them.
-bool lacks_position_file(const std::filesystem::path& data) {
-  std::error_code unknown;
-  return std::filesystem::exists(data / "aria_log_control", unknown) &&
-         !std::filesystem::exists(data / "grastate.dat", unknown);
-}
-
 void print(const reach& found, bool knows_state, bool knows_era) {
   std::cout << "era       " << (knows_era ? std::to_string(found.era) : "not known") << "\n"
             << "position  " << to_string(found.at.history) << ":" << found.at.position << "\n";
@@ -89,16 +82,9 @@ int run_position(const position_request& what) {
     return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");
   const bool is_server = *options->get("node.profile") == "mariadb";
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
-  auto found =
+  const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state);
   if (!found) return words.said(bad_material, found.error().text);
-  if (is_server && lacks_position_file(*options->get("node.state_dir"))) {
-    const std::string why = "grastate.dat is missing, so only the tables count, and not the history file";
-    if (what.recovered.empty())
-      return words.said(bad_material, why + ": add --recovered with what mariadbd --wsrep-recover prints");
-    words(log_level::warning, why);
-    found->at = *state;
-  }
   const bool knows_era = found->era != 0 || (!found->is_damaged && *options->get("pc.durable") != "yes");
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},

@@ -50,6 +50,13 @@ class examination {
     return names_where([&](const member_status& member) { return member.is == is; });
   }
 
+  /// As its own log has it. Empty unless it waits, and says why.
+  [[nodiscard]] static std::string cause_of_waiting(const member_status& member) {
+    if (member.is != standing::waiting || member.own->said.last.text.empty()) return {};
+    return member.name +
+           " says: " + link::printable(member.own->said.last.text, base::limits::reason_bytes_max) + ".";
+  }
+
   void check_quorum() {
     if (now_.answering() == 0) return add_no_answer();
     if (now_.primaries() == 0) return add_no_quorum();
@@ -84,6 +91,13 @@ class examination {
       detail += "A majority has no leader, or has only just lost contact. ";
     if (const std::string waiting = names_with(standing::waiting); !waiting.empty())
       detail += "Waiting for the group to form: " + waiting + ". ";
+    // Mostly all of them say the same.
+    for (const member_status& member : now_.members) {
+      if (const std::string why = cause_of_waiting(member); !why.empty()) {
+        detail += why + " ";
+        break;
+      }
+    }
     const std::string unreachable = names_with(standing::unreachable);
     const bool is_all_known = unreachable.empty() && !now_.sides.empty();
     if (!unreachable.empty()) detail += "The monitor cannot reach " + unreachable + ". ";
@@ -107,7 +121,9 @@ class examination {
           "Repair the network between " + name + " and the others. It then rejoins by itself.");
     if (member.is == standing::waiting && now_.primaries() > 0)
       add(severity::warning, "member_waiting", name, name + " runs, but has not joined yet",
-          "It may be receiving a copy of the data, or lack a link to one of the members.",
+          cause_of_waiting(member).empty()
+              ? "It may be receiving a copy of the data, or lack a link to one of the members."
+              : cause_of_waiting(member),
           fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
     if (member.is == standing::member) check_state(member);
     if (!member.own || member.own->said.clock == 0) return;

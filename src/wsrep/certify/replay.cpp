@@ -15,7 +15,9 @@ class index_replay {
  public:
   index_replay(position_t tables, std::optional<wire::Checkpoint> checkpoint, index_limits limits,
                bool is_apart)
-      : tables_(tables), is_apart_(is_apart), checkpoint_(std::move(checkpoint)), made_{certifier(limits)} {}
+      : tables_(tables), is_apart_(is_apart), checkpoint_(std::move(checkpoint)), made_{certifier(limits)} {
+    made_.first_possible_change = tables + 1;
+  }
 
   void take(const event& one) {
     const auto* const got = std::get_if<message>(&one);
@@ -26,6 +28,9 @@ class index_replay {
       // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
       if (is_read && !set_.is_note()) look_ahead(set_.said);
+      const bool is_change =
+          is_read && ((set_.said.flags() & abi::isolated) != 0 || set_.said.creates_table());
+      if (at == made_.first_possible_change && !is_change) ++made_.first_possible_change;
       return;
     }
     bool is_refused = false;

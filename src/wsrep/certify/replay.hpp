@@ -20,7 +20,9 @@ struct rebuilt_index {
   std::uint64_t admitting_view = 0;  ///< the number of the last one
   judgements verdicts{};             ///< up to the position of the tables; without a history
   position_t checkpoint_at = 0;      ///< 0: none was used
-  bool may_fall_short = false;       ///< of a transaction that the file has behind the tables
+  /// Behind the tables: the first change of the schema, or else the first position that the file lacks.
+  position_t first_possible_change = 0;
+  bool may_fall_short = false;  ///< of a transaction that the file has behind the tables
 };
 
 /// For `Checkpoint::message`. `sender` is the id of that member.

@@ -65,8 +65,11 @@ bool stays::is_chosen(const found_data& data) {
   return data.is_file_missing;
 }
 
+// Whoever removes grastate.dat asks for a copy, unless the server is to bootstrap: then its data are the
+// best.
 bool stays::replays(const found_data& data) const {
-  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change);
+  const bool is_chosen_without_file = stay_.may_found && data.is_file_missing;
+  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change || is_chosen_without_file);
 }
 
 bool stays::accept_copy(const recovered_position& at, const found_data& data) {

@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/server.hpp"
@@ -44,7 +45,7 @@ bool are_tables_open(const server_exports& names) {
 
 }  // namespace
 
-own_recovery recover_position(abi::log_call log) {
+own_recovery recover_position(abi::log_call log, bool has_stopped_in_order) {
   const server_exports names{os::find_symbol};
   if (!names.is_mariadb || names.sst_method == nullptr) return {};
   const auto say = [log](abi::log_level level, const std::string& text) {
@@ -57,9 +58,12 @@ own_recovery recover_position(abi::log_call log) {
   }
 
   say(abi::log_info,
-      "neither grastate.dat nor wsrep_start_position has a position: this server runs itself with "
-      "--wsrep-recover to read that from its tables");
-  const auto output = os::run_own_program({"--wsrep-recover", "--skip-networking", "--skip-log-error"});
+      "wsrep_start_position has no position: this server runs itself with --wsrep-recover to read that from "
+      "its tables");
+  std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
+  // Only a crash needs the binary log, and each run with it begins a new file.
+  if (has_stopped_in_order) arguments.emplace_back("--skip-log-bin");
+  const auto output = os::run_own_program(arguments);
   if (!output) {
     say(abi::log_info, "this server was told to stop before it had joined its cluster, and ends");
     os::end_with(0);
@@ -72,7 +76,10 @@ own_recovery recover_position(abi::log_call log) {
         first_error_in(*output) +
         ". Remove that cause, or run that command yourself and start the server with "
         "--wsrep-start-position=UUID:SEQNO";
-    say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
+    say(abi::log_warning,
+        (has_stopped_in_order ? "this server goes by grastate.dat alone: "
+                              : "this server can only take a copy from a running cluster: ") +
+            failure);
     return {.failure = failure};
   }
   const std::optional<abi::gtid> found = parse_position(text);

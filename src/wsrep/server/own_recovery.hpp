@@ -1,6 +1,7 @@
 // After a crash only the tables know their position. Debian's unit reads it with `mariadbd --wsrep-recover`
 // before each start, and passes it on. Red Hat's does not, and neither do most containers. Without it a
-// cluster that has died could not tell which server has the newest data.
+// cluster that has died could not tell which server has the newest data, and a server would believe a
+// grastate.dat that was written for other tables.
 #pragma once
 
 #include <optional>
@@ -16,7 +17,7 @@ struct own_recovery {
 };
 
 /// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything
-/// else reads that.
-[[nodiscard]] own_recovery recover_position(abi::log_call log);
+/// else reads that. `has_stopped_in_order`: grastate.dat names a position.
+[[nodiscard]] own_recovery recover_position(abi::log_call log, bool has_stopped_in_order);
 
 }  // namespace hauberk::wsrep

@@ -32,13 +32,19 @@ void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_
 void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index) {
   note_durability();
   const recovered_position at = here.value_or(recovered_position());
-  order_.start(at.position, of_.folder.with(&folder_state::is_apart));
+  const bool is_apart = of_.folder.with(&folder_state::is_apart);
+  order_.start(at.position, is_apart);
   const bool is_copy =
       of_.decide(&stays::enter, here, !of_.folder.with(&folder_state::servers_with_parts).empty(),
                  of_.folder.with(&folder_state::members));
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
-  if (index && !is_copy) order_.resume(std::move(*index));
-  if (const auto cause = of_.folder.with(&folder_state::cut_in)) order_.resume(*cause, is_chosen_);
+  std::optional<cut_change> cause = of_.folder.with(&folder_state::cut_in);
+  if (index && !is_copy) {
+    // Without grastate.dat nothing says whether a change has begun, so the first one may have.
+    if (is_apart && !cause) cause = cut_change{index->first_possible_change, {}};
+    order_.resume(std::move(*index));
+  }
+  if (cause) order_.resume(*cause, is_chosen_);
 }
 
 bool stream_reader::run() {

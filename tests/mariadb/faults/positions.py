@@ -3,7 +3,6 @@ import os
 import re
 import shutil
 import signal
-import subprocess
 import threading
 import time
 
@@ -49,6 +48,12 @@ def position_file(cluster, given):
         third.restart()
         cluster.wait_synced()
         cluster.check_equal()
+    with step("also if its unit runs no --wsrep-recover"):
+        third.stop()
+        path.write_text(stale)
+        third.start()
+        cluster.wait_synced()
+        demand("nothing is there twice", count(third) == 5)
 
 
 @fault(
@@ -97,13 +102,6 @@ def no_recovery(cluster, given):
         first.wait_end()
         demand("the log has the cause", re.search("does not bootstrap: .*/proc/", first.log()))
         demand("its history file is as it was", history.read_bytes() == before)
-    with step("without grastate.dat only its tables count for hauberk position"):
-        saved, tables = first.folder / "data/grastate.dat", first.recover().split(":")[0] + ":1"
-        aside = saved.rename(saved.with_suffix(".aside"))
-        asked = [cluster.tool, "position", "--config", first.folder / "my.cnf", "--recovered", tables]
-        demand("it prints their position", f"{tables}\n" in subprocess.check_output(asked, text=True))
-        aside.rename(saved)
-        demand("with it the file counts", f"{tables}\n" not in subprocess.check_output(asked, text=True))
     with step("n1 waits for the others, and ends at TERM"):
         first.start()
         wait("it has found its position", lambda: "the tables are at" in first.log())
@@ -137,7 +135,7 @@ def lazy_flush(cluster, given):
         files = [one.folder / "data/hauberk.checkpoint.gvwstate.dat" for one in cluster.servers]
         wait("the files are there", lambda: all(one.exists() for one in files))
     copies = cluster.full_copies()
-    for turn in range(2):
+    for turn in range(3):
         with step("conflicts and a transaction in fragments are acknowledged; all are killed") as now:
             with second.connect() as streaming:
                 streaming.query("SET wsrep_trx_fragment_unit='rows', wsrep_trx_fragment_size=1")
@@ -161,17 +159,19 @@ def lazy_flush(cluster, given):
             newest = max(int(one.recover().split(":")[1].split(",")[0]) for one in cluster.servers)
             now.note(f"the newest tables lack {last - newest} positions")
             demand("all tables lack something", newest < last)
-        with step("n1 begins a new cluster" if turn else "all come back by themselves"):
+        with step(("all come back by themselves", "n1 begins a new cluster", "it does so without grastate.dat")[turn]):
             if turn:
                 path = first.folder / "data/grastate.dat"
                 path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))
+                if turn == 2:
+                    path.unlink()
                 first.restart("--wsrep-new-cluster")
                 first.wait_synced(1)
-            for one in cluster.servers[turn:]:
+            for one in cluster.servers[min(turn, 1):]:
                 one.restart()
             cluster.wait_synced()
             demand("nothing is lost", rows.sum() == hits and count(first) == 2 * turn + 2)
-            demand("no server has taken a copy", cluster.full_copies() == copies)
+            demand("no server has taken a copy", turn == 2 or cluster.full_copies() == copies)
             cluster.check_equal()
 
 

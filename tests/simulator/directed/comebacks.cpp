@@ -1,6 +1,4 @@
 // Groups that die at a bad moment: their files then say less, or more, than what was decided.
-#include <algorithm>
-
 #include "simulator/directed/durable_steps.hpp"
 #include "simulator/directed/scenarios.hpp"
 
@@ -16,26 +14,6 @@ void await_answers(stage& s, machine_index at) {
 }
 
 bool has_ban(const replica::view_ptr& in) { return in && !in->bans.empty(); }
-
-/// Stored entries are in no file and at no application any more, and only the bad disk and the arbitrator
-/// have anything behind them. So these two have stored them alone, and the arbitrator's ring has wrapped.
-bool is_only_copy_damaged(simulation& group, machine_index bad_disk, machine_index arbitrator) {
-  position_t reached = 0;
-  std::vector<replica::file_state> files;
-  for (machine_index i = 0; i < group.count(); ++i) {
-    files.push_back(group.at(i).kept_history());
-    if (i != arbitrator) reached = std::max(reached, group.at(i).state().position);
-  }
-  const auto goes_beyond = [&](const replica::file_state& file) { return file.end.position > reached; };
-  const auto goes_on = [&](const replica::file_state& file) {
-    return goes_beyond(file) && file.first <= reached + 1;
-  };
-  while (std::ranges::any_of(files, goes_on)) reached = std::ranges::find_if(files, goes_on)->end.position;
-  for (machine_index i = 0; i < group.count(); ++i) {
-    if (i != bad_disk && i != arbitrator && goes_beyond(files[i])) return false;
-  }
-  return goes_beyond(files[bad_disk]) && goes_beyond(files[arbitrator]);
-}
 
 }  // namespace
 
@@ -107,8 +85,8 @@ void joiner_files_what_is_never_stored(stage& s) {
   s.settle();
 }
 
-// A is away while B and an arbitrator store entries. The arbitrator's ring wraps, and B's disk damages the
-// only copy. Nobody can go on without a loss, so nobody may.
+// A is away while B and an arbitrator store more entries than the arbitrator's ring holds. B's disk damages
+// some that its application has not saved.
 void only_copy_beside_an_arbitrator_is_damaged(stage& s) {
   const machine_index a = 0, b = 1, arbitrator = 2;
   configure_durable(s);
@@ -120,20 +98,21 @@ void only_copy_beside_an_arbitrator_is_damaged(stage& s) {
   await_keepers(s, 3);
   s.settle();
   remove_by_crash(s, a, b);
+  s.at(b).stop_saving();
   const recovered_position saved = s.at(b).state();
   for (int i = 0; i < 30; ++i) write(s, b, 1);
+  const position_t last = s.delivered(b);
   s.wait(s.suspect());
   cut_power(s, {b, arbitrator});
   s.at(b).damage_history();
+  // A real ring loses no more than its newest segment from its end, and the arbitrator's ring is larger.
+  if (s.at(b).history_end() < saved.position) throw missed();
   bring_back(s, {a});
   s.restart(b, saved);
   s.at(arbitrator).start(how);
-  if (!is_only_copy_damaged(s.group(), b, arbitrator)) throw missed();
   s.arrive();
-  const auto says_why = [&] { return !s.at(b).core()->standing_warning().empty(); };
-  s.demand(says_why, "it says what it waits for");
-  s.wait(s.group().settings().inactive_timeout * 3);
-  if (s.leader() != s.count()) throw violation("durable", "a group goes on without entries that were stored");
+  demand_primary(s, {b, arbitrator});  // A may need a copy
+  s.demand([&] { return s.delivered(b) > last; }, "it goes on with all that was stored");
 }
 
 // The founder comes back with nothing, waits for the other in vain, and founds from position 0. It dies as

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "simulator/nodes/engine_probe.hpp"
+
 namespace hauberk::simulator::nodes {
 namespace {
 
@@ -19,6 +21,34 @@ void administrator::work() {
   start_first();
   for (int round = 0; round < 2; ++round) play_round();
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
+  if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
+}
+
+// Galera's users do so after a crash of all. It has chosen the right server, so nothing may be lost.
+void administrator::bootstrap_without_positions() {
+  group_.time.say("", "-- the operator begins to remove grastate.dat --");
+  done_.clear();
+  level();
+  group_.spares_schema = true;
+  write_for(1500ms);
+  node& chosen = newest();
+  const bool is_furthest = std::ranges::all_of(
+      group_.nodes, [&](node* one) { return history_of(*one).rank() <= history_of(chosen).rank(); });
+  if (!is_furthest) return;  // an arbitrator is
+  for (node* one : group_.nodes) {
+    one->cut_power();
+    one->disk.remove("grastate.dat");
+  }
+  chosen.reach(moment::positions_removed);
+  start(chosen, {.bootstraps = true});
+  group_.run_until([&] { return chosen.serves(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
+void administrator::level() {
+  if (!await_level(60s)) fail("no_person", "they do not settle:" + group_.describe());
+  group_.run_for(3s);  // no server is in doubt any more, and all files have all
 }
 
 // docs/durability.md, "Restore a backup".
@@ -26,7 +56,7 @@ void administrator::take_service_back() {
   group_.time.say("", "-- the operator begins to take the group back --");
   node& first = *group_.nodes.front();
   stop_in_order(first);
-  back_up(first);
+  back_up(first, group_.nodes.size());
   bring_up();
   write_for(1s);
   for (node* one : shuffled()) stop_in_order(*one);
@@ -36,6 +66,7 @@ void administrator::take_service_back() {
   start(first, {.forces = true, .is_restored = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
   bring_up();
+  group_.await_backlogs();
   if (first.data().content != kept.data.content)
     fail("restore_works", "the group has other data than its backup");
 }
@@ -87,19 +118,23 @@ void administrator::write_for(duration span) {
   }
 }
 
+void administrator::back_up_all() {
+  level();
+  const bool is_cold = chance_.percent(40);
+  std::size_t keepers = group_.nodes.size();
+  for (node* one : shuffled()) {
+    if (is_cold) stop_in_order(*one);
+    back_up(*one, is_cold ? keepers-- : keepers);
+  }
+  if (is_cold) bring_up();
+}
+
 void administrator::play_round() {
   group_.time.say("", "-- the operator begins a round --");
   done_.clear();
   has_forced_blindly_ = false;
   write_for(500ms);
-  const auto level = [this] {
-    if (!await_level(60s)) fail("no_person", "they do not settle:" + group_.describe());
-    group_.run_for(3s);  // no server is in doubt any more, and all files have all
-  };
-  if (backups_.empty()) {
-    level();
-    for (node* one : group_.nodes) back_up(*one);
-  }
+  if (backups_.empty()) back_up_all();
   write_for(1500ms);
   const bool is_level = chance_.percent(70);
   if (is_level) level();
@@ -146,8 +181,14 @@ void administrator::stop_in_order(node& one) {
 
 void administrator::meddle(node& one) {
   const backup& older = backups_.at(one.index);
-  const std::uint64_t how = chance_.below(5);
+  const std::uint64_t how = chance_.below(6);
   if (how == 0) return wipe(one);
+  if (how == 2) {
+    one.say("gets its older data, and keeps its other files");
+    one.replace_data(older.data);
+    done_[one.index] = {true, true, true};
+    return one.reach(moment::data_restored);
+  }
   if (how == 1) {
     one.say("is restored");
     one.disk.restore(older.files);
@@ -212,6 +253,8 @@ start_order administrator::draw_start(node& one) {
   if (one.is_arbitrator) return how;
   how.bootstraps = chance_.percent(15);
   how.forces = chance_.percent(4);
+  // After a regular stop nothing else shows a grastate.dat or tables that were restored alone.
+  how.fails_recovery = omits_recovery_ && is_sound(one) && chance_.percent(15);
   if (how.bootstraps) one.reach(moment::bootstrapped_wrongly);
   if (how.forces) one.reach(moment::forced_wrongly);
   const bool bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);
@@ -234,12 +277,16 @@ bool administrator::may_lose(bool was_level) const {
   if (has_forced_blindly_ || std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); }))
     return true;
   // Older files that are a quorum go on by themselves, and nothing can show them the rollback.
-  if (was_level) return 2 * rolled_back >= group_.nodes.size();
+  const auto is_in_older_quorum = [&](const auto& one) {
+    return one.second.is_rolled_back && 2 * rolled_back >= backups_.at(one.first).keepers;
+  };
+  if (was_level) return std::ranges::any_of(done_, is_in_older_quorum);
   // The newest commits may have been on the disks of those nodes alone.
   return spoiled != 0;
 }
 
 void administrator::judge(bool is_loss_excused, bool was_level) {
+  group_.await_backlogs();
   const tables& left = group_.nodes.front()->data();
   group_.book.close(left, !is_loss_excused);
   if (group_.book.lacks_acknowledged(left)) {

@@ -22,6 +22,7 @@ class administrator {
   struct backup {
     volume::image files;
     tables data;
+    std::size_t keepers = 0;  ///< nodes that had not been stopped before
   };
   /// What it has done to one node in this round.
   struct meddling {
@@ -40,8 +41,13 @@ class administrator {
   void expect_members();
   void play_round();
   void take_service_back();
+  void bootstrap_without_positions();
+  void level();
   void write_for(duration span);
-  void back_up(node& one) { backups_[one.index] = {one.disk.back_up(), one.data()}; }
+  void back_up_all();
+  void back_up(node& one, std::size_t keepers) {
+    backups_[one.index] = {one.disk.back_up(), one.data(), keepers};
+  }
   void stop(const std::vector<node*>& some);
   void stop_in_order(node& one);
   void meddle(node& one);
@@ -68,12 +74,13 @@ class administrator {
   void keep_newer_group(node& at);
   /// No node has a state any more.
   void give_up_if_told(node& best);
+  void replay_all_commands(node& at);
   void give_up_other_side(node& at);
   void wipe(node& at);
 
   cluster& group_;
   base::random& chance_;
-  std::map<std::size_t, backup> backups_;  // by index, as the next one
+  std::map<std::size_t, backup> backups_;  // by index, as the next one; of a running or a stopped node
   std::map<std::size_t, meddling> done_;
   bool expects_ = false;             // pc.bootstrap_expect
   bool keeps_bootstrap_ = false;     // in the options of the first node

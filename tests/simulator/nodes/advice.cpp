@@ -59,6 +59,7 @@ bool administrator::follow_advice() {
   }
   // The most harmless comes first. A node that has lost its files thinks that the group may be new.
   static constexpr auto known = std::to_array<advice>({
+      {"Remove that cause", &administrator::start_as_usual},
       {"is refused: ", &administrator::start_as_usual},
       {"or bootstrap at another node", &administrator::start_as_usual},
       {"To keep the data, stop the running group", &administrator::keep_newer_group},
@@ -123,8 +124,15 @@ void administrator::force_newest(node& /*at*/) {
 
 void administrator::give_up_if_told(node& best) {
   if (!best.has_failed() || !has_said(best, "empty node.state_dir at each")) return;
+  if (has_said(best, "hauberk.snapshot.none") && !group_.has_first_data) return replay_all_commands(best);
   for (node* one : group_.nodes) wipe(*one);
   start(best, {.bootstraps = true});
+}
+
+void administrator::replay_all_commands(node& at) {
+  at.replace_data({});
+  at.disk.write("hauberk.snapshot.none", "");
+  at.reach(moment::replayed_by_advice);
 }
 
 void administrator::stop_wrong_line(node& /*at*/) {

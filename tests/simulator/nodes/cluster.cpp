@@ -65,6 +65,12 @@ std::string cluster::describe() const {
   return all;
 }
 
+void cluster::await_backlogs() {
+  for (node* one : nodes) one->await_backlog();
+  if (!run_until([this] { return is_level(); }, 60s))
+    fail("no_person", "they do not stay level:" + describe());
+}
+
 bool cluster::is_level() const {
   return is_whole() && std::ranges::all_of(nodes, [this](node* one) {
            return one->is_arbitrator ||

@@ -31,7 +31,7 @@ namespace hauberk::simulator::nodes {
   /* of the operator */ \
   M(first_start_cut) M(file_deleted) M(file_damaged) M(file_restored) M(renamed) M(readdressed) \
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
-  M(newer_data_given_up)
+  M(newer_data_given_up) M(data_restored) M(recovery_failed) M(positions_removed) M(replayed_by_advice)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,
@@ -59,6 +59,8 @@ struct cluster {
   std::string name = "simulated";
   std::string options;  ///< without names and addresses
   bool is_mariadb = false, is_durable = false;
+  bool has_first_data = false;  ///< a service that does not begin empty
+  bool spares_schema = false;   ///< clients send no DDL for now
   scheduling threads;
 
   /// Draws the weather, the scheduler and the options that all kinds of runs vary.
@@ -69,6 +71,8 @@ struct cluster {
   [[nodiscard]] bool is_whole() const;
   /// Also all have the same, and no client is at work.
   [[nodiscard]] bool is_level() const;
+  /// Once they are level: a node that is alone may still be behind.
+  void await_backlogs();
   /// A line for each node, for a violation.
   [[nodiscard]] std::string describe() const;
   /// Lets time pass until it is so. False: it was not within `patience`.

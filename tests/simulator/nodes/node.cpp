@@ -19,7 +19,8 @@ void node::start(const start_order& how) {
       (how.forces       ? " by force"
        : how.bootstraps ? " to bootstrap"
                         : "") +
-      (how.lacks_position ? " without its position" : ""));
+      (how.lacks_position ? " without its position" : "") +
+      (how.fails_recovery ? ", and cannot recover it" : ""));
   complaints.clear();
   has_failed_ = false;
   stop_ = std::stop_source();

@@ -18,6 +18,7 @@ struct start_order {
   bool forces = false;          ///< also bootstraps
   bool is_restored = false;     ///< `pc.restored=yes`, for a service
   bool lacks_position = false;  ///< MariaDB's unit does not run `--wsrep-recover`
+  bool fails_recovery = false;  ///< and the server cannot do that itself either
 };
 
 class node : public machine {
@@ -50,6 +51,8 @@ class node : public machine {
   /// Starts one that reads or writes, if it takes clients.
   virtual void run_client() = 0;
   [[nodiscard]] virtual bool has_client() = 0;
+  /// A program may serve while it still applies what it has missed. Then a client waits for that.
+  virtual void await_backlog() {}
 
  protected:
   /// For a program that calls the library itself.

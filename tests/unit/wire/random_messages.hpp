@@ -280,7 +280,7 @@ class message_maker {
         return replica::policy_proof{number(), static_cast<replica::proof>(random_.below(3)),
                                      text(base::limits::reason_bytes_max)};
       case 23:
-        return replica::synced{id(), number(), number()};
+        return replica::synced{id(), number(), number(), number()};
       case 24:
         return replica::lease_request{number(), number(), small()};
       case 25:

@@ -18,6 +18,7 @@ void server::start_program(process& in, const start_order& how) {
     disk.write(position_file, says);
   }
   taking = nullptr;
+  fails_recovery = how.fails_recovery;
   innodb.fails_a_sync = false;
   databases_.emplace_back(in, how);
 }
@@ -46,7 +47,7 @@ void server::replace_data(const tables& by) {
 void server::run_client() {
   statement kind = chance().percent(10) ? statement::read : statement::rows;
   if (chance().percent(around.percent_streamed)) kind = statement::streamed_rows;
-  if (chance().percent(around.percent_ddl))
+  if (chance().percent(around.percent_ddl) && !around.spares_schema)
     kind = pick(chance(),
                 {statement::alter, statement::alter, statement::failing_alter, statement::create_select});
   if (database() != nullptr) database()->run(kind);
@@ -89,6 +90,10 @@ bool main_thread_waits_for(const void* /*condition*/) { return true; }
 std::optional<std::string> run_own_program(const std::vector<std::string>& /*more_arguments*/) {
   process::current().sleep_below(std::chrono::seconds(1));
   if (has_stop_signal()) return std::nullopt;
+  if (this_server().fails_recovery) {
+    this_server().reach(simulator::nodes::moment::recovery_failed);
+    return "[ERROR] InnoDB: Unable to create temporary file\n";
+  }
   const simulator::nodes::tables& data = this_server().data();
   return "[Note] WSREP: Recovered position: " + to_string(data.at.history) + ":" +
          (data.at.history.is_nil() ? "-1" : std::to_string(data.at.position)) + "," + data.counter.text() +

@@ -44,6 +44,7 @@ class server final : public node {
 
   site& around;
   tablespace innodb;
+  bool fails_recovery = false;  ///< see `start_order`
   copy_line* taking = nullptr;  ///< of the script that its process has started to take a copy
 
   void cut_power() override;

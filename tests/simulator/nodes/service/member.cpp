@@ -27,6 +27,15 @@ void member::run_client() {
   });
 }
 
+void member::await_backlog() {
+  if (is_arbitrator) return;
+  ++clients_;
+  running_process().start_thread([this, &running = *services_.back()] {
+    static_cast<void>(running.read([] {}, 30s));
+    --clients_;
+  });
+}
+
 void member::read(service& from) {
   const std::uint32_t due = group.book.acknowledged();
   if (from.read([&] { group.book.read(name, state_, due); }, 3s)) reach(moment::fresh_read);

@@ -28,6 +28,7 @@ class member final : public node, private state_machine {
   [[nodiscard]] tables& data() override { return state_; }
   void replace_data(const tables& by) override { state_ = by; }
   void run_client() override;
+  void await_backlog() override;
   [[nodiscard]] bool has_client() override { return is_up() && clients_ != 0; }
 
  private:

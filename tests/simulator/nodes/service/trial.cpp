@@ -25,6 +25,7 @@ class service_trial {
     group_.draw(chance_);
     time.say("", group_.options + (runs.keeps_state_in_file ? ", the state is in a file" : ""));
     if (!chance_.percent(50)) return;
+    group_.has_first_data = true;
     tables older;
     group_.book.commit("", older, group_.book.begin(statement::rows));
     members_.front().bring(older);
@@ -46,6 +47,7 @@ class service_trial {
     group_.wires.heal();
     for (member& one : members_) one.resume();
     settle();
+    group_.await_backlogs();
     group_.book.close(members_.front().data(), true);
   }
 

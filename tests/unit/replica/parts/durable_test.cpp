@@ -167,6 +167,16 @@ TEST_F(claimed_files, let_a_node_with_data_found_from_the_file_of_one_without) {
   EXPECT_EQ(those().founder(), nullptr) << "nobody has position 9";
 }
 
+TEST_F(claimed_files, do_not_count_one_whose_application_is_in_a_history_that_they_lack) {
+  add('a', three_, 65).recovered = {the_history, 60};
+  claim& restored = add('b', three_, 65);
+  restored.recovered = {process_of('x'), 260};
+  EXPECT_FALSE(those().has_quorum());
+  EXPECT_NE(those().missing().find("b (here, but its data are of another history"), std::string::npos);
+  add('c', three_, 65);
+  EXPECT_TRUE(those().has_quorum());
+}
+
 TEST_F(claimed_files, go_by_the_state_file_if_they_end_before_durability_was_on) {
   add('a', view_with(2, {2, {}, keepers_of("a"), true}), 3).known.decided = three_;
   ASSERT_TRUE(those().is_durable());
