@@ -25,8 +25,8 @@ bool may_be_acknowledged(const replica::file_state& file, position_t delivered, 
   if (file.marks.empty())
     return !file.id.is_nil() || delivered > shared;  // its id is new: it could not follow
   const replica::view& own = file.newest();
-  const bool is_reformed = by.root == own.root && by.keepers.era > file.era() && by.number > own.number &&
-                           by.number - own.number < replica::forced_step / 2;
+  const bool is_reformed = by.origin() == own.origin() && by.keepers.era > file.era() &&
+                           by.number > own.number && by.number - own.number < replica::forced_step / 2;
   const bool has_forgotten = shared == 0 && by.forks.size() >= base::limits::forks_max;
   return !is_reformed || (!has_forgotten && std::max(delivered, file.stored) > shared);
 }

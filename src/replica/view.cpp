@@ -101,7 +101,7 @@ std::string view::refusal_for(const std::vector<uuid>& acceptable) const {
          "was begun at a node that was empty, or had other data. To keep the data, stop the running group, "
          "and "
          "start the nodes that have them first. To give them up, start it once with pc.accept_history=" +
-         to_string(root);
+         to_string(origin());
 }
 
 position_t view::shares(const recovered_position& point) const {

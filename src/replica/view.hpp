@@ -110,7 +110,7 @@ struct lineage {
 
 struct view {
   uuid history;
-  uuid root;                              ///< the first history of the chain: the group's identity for life
+  uuid root;  ///< the first history of the chain, once that has forked: see `origin`
   std::vector<recovered_position> forks;  ///< histories that this one goes on from, newest last, each with
                                           ///< the last position that it shares; at most limits::forks_max
   std::uint64_t number = 0;
@@ -140,6 +140,8 @@ struct view {
   /// True when what was at that point of that history is what this history has there, too: no fork lies
   /// between. A nil history says "nothing", which is a prefix of everything.
   [[nodiscard]] bool continues(const recovered_position& point) const;
+  /// The group's identity for life. One that has taken over another system's history has no `root` at first.
+  [[nodiscard]] const uuid& origin() const { return root.is_nil() ? history : root; }
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group; empty if it may. See `record::acceptable`.

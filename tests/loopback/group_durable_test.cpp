@@ -104,6 +104,24 @@ TEST_F(GroupDurable, TwoOfThreeGoOnAfterACrashOfAllAndTheThirdCatchesUp) {
   EXPECT_TRUE(has_keepers(3));
 }
 
+TEST_F(GroupDurable, AGroupThatContinuesAnotherSystemsHistoryIsDurableToo) {
+  const recovered_position foreign{*parse_uuid("6dab0000-1111-4222-8333-444455556666"), 59};
+  host hooks = words_.hooks("db1");
+  hooks.last_message = foreign.position;
+  auto first =
+      group::join(*config::parse(options("db1", options_of("db1") + "; pc.bootstrap=yes")), foreign, hooks);
+  ASSERT_TRUE(first) << first.error().text;
+  peers_ = "127.0.0.1:" + std::to_string(first->port());
+  nodes_["db1"] = std::make_unique<node>(std::move(*first));
+  for (const char* name : {"db2", "db3"}) restart(name, {}, foreign);
+  ASSERT_TRUE(has_keepers(3));
+  ASSERT_EQ(at("db1").log().views().back().history, foreign.history);
+  const std::vector<seen_message> all = write("db1", 10);
+  crash_all();
+  for (const char* name : {"db2", "db3"}) restart(name, {}, foreign);
+  expect_messages("db2", all);
+}
+
 TEST_F(GroupDurable, AMemberGoesOnFromTheFileOfTheArbitrator) {
   form({"db1", "db2", "arbiter"});
   ASSERT_TRUE(has_keepers(3));

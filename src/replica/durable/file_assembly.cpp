@@ -11,8 +11,8 @@ namespace {
 
 /// Nil if it knows no group.
 uuid root_of(const claim& c) {
-  if (!c.known.is_empty()) return c.known.newest()->root;
-  return c.file.can_claim() ? c.file.newest().root : uuid{};
+  if (!c.known.is_empty()) return c.known.newest()->origin();
+  return c.file.can_claim() ? c.file.newest().origin() : uuid{};
 }
 
 /// Damage has taken the view with which durability began, and its state file has that only as pending. A file
@@ -45,7 +45,7 @@ file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
     if (known.decided && known.pending && known.decided->keepers.is_ending()) note(c, known.pending.get());
     const file_state& file = c.said->file;
     if (has_lost_beginning(*c.said)) note(c, known.pending.get());
-    if (!file.can_claim() || file.newest().root != root) continue;
+    if (!file.can_claim() || file.newest().origin() != root) continue;
     note(c, &file.newest());
     if (best_ == nullptr || file.rank() > best_->said->file.rank()) best_ = &c;
   }
@@ -290,6 +290,7 @@ const file_assembly::one* file_assembly::founder() const {
 }
 
 const file_assembly::one* file_assembly::source_for(const file_state& own) const {
+  if (best_ == nullptr) return nullptr;  // all files are of an earlier group than the state files
   const one* found = nullptr;
   for (const one& c : all_) {
     const file_state& file = c.said->file;

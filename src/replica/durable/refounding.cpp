@@ -46,7 +46,7 @@ bool are_launched_apart(const record& one, const record& other) {
   const std::vector<launch>&its = one.line.launches, &others = other.line.launches;
   if (one.is_empty() || other.is_empty() || its.empty() || others.empty()) return false;
   const view &a = *one.newest(), &b = *other.newest();
-  return (a.root == b.root || a.goes_on_from(b.root) || b.goes_on_from(a.root)) &&
+  return (a.origin() == b.origin() || a.goes_on_from(b.origin()) || b.goes_on_from(a.origin())) &&
          std::ranges::find_first_of(its, others) == its.end();
 }
 

@@ -29,6 +29,11 @@ matching::match matching::handle(const peer& from, const epoch_start& m) {
   // What an arbitrator has of another history is void: its last position may be this one's, too, and stand
   // for something else.
   if (may_skip && m.history != my_.history.id) prefix = skip_to(m.window_start);
+  if (prefix < my_.committed() && my_.is_joiner() && has_no_message_behind(prefix))
+    return {.instead = step::say_farewell{
+                errc::state_transfer_needed,
+                "it has caught up with views that the group has replaced at a bootstrap, from position " +
+                    std::to_string(prefix + 1) + " on: it needs a full state transfer"}};
   if (prefix < my_.committed()) {
     out_.refuse(from.process,
                 "its log contradicts position " + std::to_string(prefix + 1) + ", which is committed here");
@@ -47,6 +52,14 @@ matching::match matching::handle(const peer& from, const epoch_start& m) {
   if (!is_again) return {.prefix = prefix};
   if (m.window_start > prefix + 1 && is_left_behind()) return {.instead = step::end_seat{}};
   return {.is_repeated = true};
+}
+
+// A founder has no-ops for the views behind the last message, and other history files have those views. A
+// joiner whose catching up has ended among them could never match. It gives up no data with them.
+bool matching::has_no_message_behind(position_t prefix) const {
+  for (position_t at = prefix + 1; at <= my_.committed(); ++at)
+    if (!my_.log.holds(at) || my_.log.at(at).what == kind::message) return false;
+  return true;
 }
 
 position_t matching::skip_to(position_t start) {

@@ -25,6 +25,7 @@ class matching {
 
  private:
   [[nodiscard]] position_t common_prefix(const epoch_start& m) const;
+  [[nodiscard]] bool has_no_message_behind(position_t prefix) const;
   position_t skip_to(position_t start);
   bool is_left_behind();
 

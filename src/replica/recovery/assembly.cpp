@@ -19,7 +19,7 @@ bool is_newer(const view_ptr& a, const view_ptr& b) {
 
 /// Both are of one group, however often that went on anew.
 bool is_kin(const view& a, const view& b) {
-  return a.root == b.root || a.goes_on_from(b.history) || b.goes_on_from(a.history);
+  return a.origin() == b.origin() || a.goes_on_from(b.history) || b.goes_on_from(a.history);
 }
 
 /// Once, though two views need it.

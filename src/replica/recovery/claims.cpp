@@ -111,7 +111,7 @@ const recovered_position& claims::reach() const {
   const view* newest = recorder_.known().newest().get();
   for (const auto& [process, p] : my_.peers) {
     const view* told = of(p) != nullptr ? of(p)->known.newest().get() : nullptr;
-    if (told != nullptr && told->number > newest->number && told->root == newest->root) newest = told;
+    if (told != nullptr && told->number > newest->number && told->origin() == newest->origin()) newest = told;
   }
   // A file without an id has no note of what is stored (DURABLE 2).
   if (my_.file.id.is_nil() && newest->keepers.is_binding()) return recovered;

@@ -18,7 +18,7 @@ bool tells_past(const std::string& file) {
 void administrator::work() {
   group_.has_mishap = true;
   omits_recovery_ = group_.is_mariadb && chance_.percent(30);
-  start_first();
+  group_.is_mariadb&& chance_.percent(15) ? take_over_from_galera() : start_first();
   for (int round = 0; round < 2; ++round) play_round();
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
@@ -62,8 +62,14 @@ void administrator::take_service_back() {
   for (node* one : shuffled()) stop_in_order(*one);
   const backup& kept = backups_.at(first.index);
   first.disk.write("hauberk.snapshot", kept.files.at("hauberk.snapshot"));
+  // A history file in another folder shows by the state file that it has missed the restore.
+  const bool needs_option = !group_.has_history_apart || chance_.percent(30);
+  if (!needs_option) {
+    first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
+    first.reach(moment::restored_beside_history);
+  }
   group_.book.excuse_loss(true);
-  start(first, {.forces = true, .is_restored = true});
+  start(first, {.forces = true, .is_restored = needs_option});
   group_.run_until([&] { return first.serves(); }, stop_max);
   bring_up();
   group_.await_backlogs();
@@ -89,6 +95,28 @@ void administrator::expect_members() {
   const std::string key = ";pc.bootstrap_expect=";
   group_.options = group_.options.substr(0, group_.options.find(key)) + key;
   for (const node* one : group_.nodes) group_.options += (one->index == 0 ? "" : ",") + one->name;
+}
+
+// docs/galera.md. The cluster keeps its UUID, by which replicas, backups and Galera itself know it.
+void administrator::take_over_from_galera() {
+  tables left;
+  left.at = {chance_.id(), chance_.between(1, 100)};
+  left.view_history = left.at.history;
+  for (node* one : group_.nodes) {
+    if (one->is_arbitrator) continue;
+    one->replace_data(left);
+    one->disk.write("galera.cache", "");
+    one->disk.write("grastate.dat",
+                    "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(left.at.history) +
+                        "\nseqno:   " + std::to_string(left.at.position) +
+                        "\nsafe_to_bootstrap: " + (one->index == 0 ? "1\n" : "0\n"));
+  }
+  node& first = *group_.nodes.front();
+  first.reach(moment::taken_over);
+  start(first, {.bootstraps = true});
+  group_.run_until([&] { return first.serves(); }, stop_max);
+  bring_up();
+  if (first.data().at.history != left.at.history) fail("take_over", "the cluster has got another UUID");
 }
 
 // After an interruption it repeats its command, or only starts the node as a service manager would.

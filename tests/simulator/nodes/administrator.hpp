@@ -38,6 +38,7 @@ class administrator {
 
   // administrator.cpp
   void start_first();
+  void take_over_from_galera();
   void expect_members();
   void play_round();
   void take_service_back();

@@ -31,7 +31,9 @@ namespace hauberk::simulator::nodes {
   /* of the operator */ \
   M(first_start_cut) M(file_deleted) M(file_damaged) M(file_restored) M(renamed) M(readdressed) \
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
-  M(newer_data_given_up) M(data_restored) M(recovery_failed) M(positions_removed) M(replayed_by_advice)
+  M(newer_data_given_up) M(data_restored) \
+  /* rare, or only with one kind of program */ \
+  M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,
@@ -59,8 +61,9 @@ struct cluster {
   std::string name = "simulated";
   std::string options;  ///< without names and addresses
   bool is_mariadb = false, is_durable = false;
-  bool has_first_data = false;  ///< a service that does not begin empty
-  bool spares_schema = false;   ///< clients send no DDL for now
+  bool has_first_data = false;     ///< a service that does not begin empty
+  bool has_history_apart = false;  ///< a service whose `gcache.dir` is another folder
+  bool spares_schema = false;      ///< clients send no DDL for now
   scheduling threads;
 
   /// Draws the weather, the scheduler and the options that all kinds of runs vary.

@@ -173,7 +173,7 @@ class runs {
 std::pair<std::size_t, std::size_t> moments_of(const command& how) {
   const auto durable = static_cast<std::size_t>(moment::started_in_change);
   const auto of_operator = static_cast<std::size_t>(moment::first_start_cut);
-  if (how.has_operator) return {of_operator, nodes::moment_names.size()};
+  if (how.has_operator) return {of_operator, static_cast<std::size_t>(moment::recovery_failed)};
   if (how.is_service) return {};
   return how.is_durable ? std::pair(durable, of_operator) : std::pair(std::size_t{0}, durable);
 }

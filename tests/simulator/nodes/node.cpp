@@ -70,6 +70,7 @@ std::string node::options_of_program(const start_order& how) const {
   std::string all = group.options + ";group.name=" + group.name + ";node.name=" + name +
                     ";node.address=" + address + ";gmcast.peers=" + group.addresses() +
                     ";node.state_dir=" + disk.folder();
+  if (group.has_history_apart) all += ";gcache.dir=" + disk.path_of(volume::other_folder);
   if (how.is_restored) all += ";pc.restored=yes";
   if (how.forces) return all + ";pc.bootstrap=force";
   return how.bootstraps ? all + ";pc.bootstrap=yes" : all;

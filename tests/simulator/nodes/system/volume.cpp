@@ -102,7 +102,7 @@ void cached_file::damage(base::random& chance) {
 }
 
 volume::volume(const std::string& folder) : folder_(std::filesystem::absolute(folder)) {
-  std::filesystem::create_directory(folder_);
+  std::filesystem::create_directories(path_of(other_folder));
 }
 
 std::shared_ptr<cached_file> volume::file_at(const std::string& path) {
@@ -117,7 +117,8 @@ std::shared_ptr<cached_file> volume::file_at(const std::string& path) {
 
 std::set<std::string> volume::names() const {
   std::set<std::string> all;
-  for (const auto& one : std::filesystem::directory_iterator(folder_)) all.insert(one.path().filename());
+  for (const auto& one : std::filesystem::recursive_directory_iterator(folder_))
+    if (!one.is_directory()) all.insert(one.path().native().substr(folder_.size() + 1));
   return all;
 }
 

@@ -53,6 +53,9 @@ class volume {
   /// The files of a folder, by their names.
   using image = std::map<std::string, std::string>;
 
+  /// Within it. The names of its files begin with this and a slash.
+  static constexpr std::string_view other_folder = "other";
+
   /// Makes that folder.
   explicit volume(const std::string& folder);
 

@@ -177,6 +177,14 @@ TEST_F(claimed_files, do_not_count_one_whose_application_is_in_a_history_that_th
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, give_no_source_if_all_are_of_an_earlier_group) {
+  view later = *three_;
+  later.history = later.root = process_of('x');
+  claim &own = add('a', three_, 8), &other = add('b', three_, 10);
+  own.known.decided = other.known.decided = std::make_shared<const view>(later);
+  EXPECT_EQ(those().source_for(own.file), nullptr);
+}
+
 TEST_F(claimed_files, go_by_the_state_file_if_they_end_before_durability_was_on) {
   add('a', view_with(2, {2, {}, keepers_of("a"), true}), 3).known.decided = three_;
   ASSERT_TRUE(those().is_durable());
