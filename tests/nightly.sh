@@ -181,13 +181,15 @@ node_seeds="HAUBERK_SIM_SEEDS=${HAUBERK_SIM_SEEDS:-3000} seeds hauberk_node_sim 
 step simulator-provider "$node_seeds; $node_seeds --durable"
 step simulator-service "$node_seeds --service"
 step simulator-operator "$node_seeds --operator; $node_seeds --operator --durable; $node_seeds --operator --service"
+step simulator-coverage tests/simulator/nodes/coverage.sh
 shares mutants 4 "tests/mutants.sh --share"
 step model "need spin; tests/model/check.sh"
 step history torn_history
 step service "need iproute2 nftables e2fsprogs; release hauberk_tool replicated_map; tests/examples/map_faults.py build/release --rounds 100"
 step rotation rotation
 step largest "HAUBERK_LARGEST_PAYLOAD=1 tests/run.sh -R TheLargestPayload"  # 2 GiB - 1, in 10 GiB of memory
-step sanitizers-address "HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address -L simulator"  # CI has the rest
+step sanitizers-address "tests/sanitized.sh address -L '^(unit|scenario|loopback)$'"
+step sanitizers-simulators "HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address -L simulator"
 step sanitizers-thread "tests/sanitized.sh thread -L '^(unit|loopback)$'"  # the simulators have one thread
 step fuzz fuzz
 step valgrind under_valgrind

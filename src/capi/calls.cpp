@@ -121,6 +121,10 @@ int hauberk_set_desynced(hauberk_group* group, int is_desynced, hauberk_error* e
   return on_group(group, error, [&](stay& here) { return here->set_desynced(is_desynced != 0); });
 }
 
+int hauberk_save_left_out(hauberk_group* group, uint64_t first, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) { return here->save_left_out(first); });
+}
+
 int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) { return here->report_problem(text(problem, "problem")); });
 }

@@ -224,6 +224,12 @@ result<void> engine::set_desynced(bool is_desynced) {
   return {};
 }
 
+result<void> engine::save_left_out(position_t first) {
+  if (submissions_.is_closed()) return left_group();
+  core_.save_left_out(first);
+  return {};
+}
+
 result<void> engine::report_problem(std::string text) {
   if (submissions_.is_closed()) return left_group();
   core_.report_problem(std::move(text));

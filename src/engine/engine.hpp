@@ -127,6 +127,8 @@ class engine {
   result<void> watch_progress(std::function<application_progress()> ask);
   /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
+  /// See `group::save_left_out`.
+  result<void> save_left_out(position_t first);
   /// See `group::report_problem`.
   result<void> report_problem(std::string text);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }

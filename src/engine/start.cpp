@@ -201,6 +201,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .peers = settings_.meshing.seeds,
           .expected = settings_.expected_members,
           .suspect_timeout = replication().suspect_timeout,
+          .is_durable = settings_.common.is_durable,
           .is_guest = settings_.is_guest,
           .before = kept_.past(),
           .file = past_.own.kept(),

@@ -14,6 +14,7 @@ enum class cause : std::uint8_t {
   // Of a refusal.
   peer_is_newer,          ///< `names` runs, with `view` and perhaps the data `at`
   not_last_to_leave,      ///< `names` were with it in `view` of the history `at`
+  past_unknown,           ///< it has the data `at` of a durable group, and no file that knows that group
   former_member_ahead,    ///< `names` may have more than `at`
   application_behind,     ///< it has `at`, and had `due` when it left
   state_lost,             ///< the application has nothing, and the group had messages

@@ -39,7 +39,8 @@ struct facts {
   std::vector<std::string> peers;     ///< their addresses
   std::vector<std::string> expected;  ///< `pc.bootstrap_expect`
   base::duration suspect_timeout{};
-  bool is_guest = false;  ///< it only stands in for a keeper that needs a copy
+  bool is_durable = false;  ///< by its options
+  bool is_guest = false;    ///< it only stands in for a keeper that needs a copy
 
   past before;
 

@@ -77,9 +77,13 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   // START 7. It would serve an empty state as that of the group.
   if (has_no_state(of) && has_had_messages(of))
     return reason{has_whole_history(of) ? cause::state_only_in_history : cause::state_lost};
+  // START 8. The others may have gone on without it. Those of a durable group would give that up for its
+  // data, which an option that is left from the first day must not bring about.
+  const bool may_be_backup =
+      of.is_durable && of.has_position() && !of.last_foreign_message && !of.is_keeper();
+  if (before.known.is_empty() && may_be_backup && of.wants == intent::bootstrap && !of.peers.empty())
+    return reason{.is = cause::past_unknown, .at = state};
   if (before.known.is_empty()) return std::nullopt;
-
-  // START 8. The others may have gone on without it.
   const replica::view& last = *before.known.newest();
   if (const auto others = former_peers(before.known, of.name); !before.has_left_last && !others.empty())
     return reason{cause::not_last_to_leave, base::join(others, ", "), last.number, {last.history, 0}};

@@ -30,6 +30,11 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
         "and "
         "their state may be newer. After a crash {}: the group re-forms by itself. After an orderly stop {}",
         of.state_file, why.view, history, why.names, then(advice::start_all), then(advice::bootstrap_last));
+  if (why.is == cause::past_unknown)
+    return fmt::format(
+        "this node has data up to position {} of history {}, and its state file {} knows no group, so others "
+        "may have more. {}",
+        why.at.position, history, of.state_file, now(advice::start_all));
   if (why.is == cause::former_member_ahead)
     return fmt::format(
         "this node's application has recovered {}, and nodes that left before may have more: {}. {}: the one "
@@ -57,6 +62,7 @@ std::string words_for(const reason& why, const setting& of) {
   switch (why.is) {
     case cause::peer_is_newer:
     case cause::not_last_to_leave:
+    case cause::past_unknown:
     case cause::former_member_ahead:
     case cause::application_behind:
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +

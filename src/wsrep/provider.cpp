@@ -37,6 +37,13 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       !node_.folder.file.save(*saved))
     throw std::runtime_error("grastate.dat in " + node_.host.folder +
                              " cannot be written: " + os::last_cause());
+  // A server erases the position in its tables only while this file names one.
+  if (found_.has_none && saved && saved->is_own && !saved->position) {
+    node_.folder.with(&folder_state::disown);
+    node_.host.log(log_level::warning,
+                   "the tables have no position, so they are not those that grastate.dat was written for. "
+                   "This server counts as one without data, and takes a copy");
+  }
   node_.decide(&stays::load, saved, cache_.exists());
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
   if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
@@ -54,10 +61,19 @@ abi::start provider::with_position(abi::start from) {
   if (from.recovered != nullptr && from_abi(*from.recovered)) return from;
   const std::string folder = from.folder != nullptr ? from.folder : "";
   const auto saved = position_file(folder).load();
-  // Also after a regular stop: the tables or that file may have been restored alone since.
-  const bool has_data = saved ? !saved->history.is_nil() : !os::is_missing(folder + "/hauberk.gvwstate.dat");
-  if (has_data) found_ = recover_position(from.log, saved && saved->position);
+  if (saved && saved->history.is_nil()) return from;
+  // Whatever the files say, the tables may have been restored without them.
+  const bool may_have_crashed = saved ? !saved->position : !os::is_missing(folder + "/hauberk.gvwstate.dat");
+  found_ = recover_position(from.log, may_have_crashed);
   if (found_.position) from.recovered = &*found_.position;
+  // The file keeps its UUID, since the right tables may come back.
+  if (found_.has_none && saved && saved->has_stopped) {
+    saved_position crashed = *saved;
+    crashed.position = crashed.tables = std::nullopt;
+    crashed.has_stopped = crashed.may_found = false;
+    if (!position_file(folder).save(crashed))
+      throw std::runtime_error("grastate.dat in " + folder + " cannot be written: " + os::last_cause());
+  }
   return from;
 }
 

@@ -122,6 +122,19 @@ TEST_F(GroupDurable, AGroupThatContinuesAnotherSystemsHistoryIsDurableToo) {
   expect_messages("db2", all);
 }
 
+TEST_F(GroupDurable, AnOptionOfTheFirstDayBeginsNoGroupFromOldData) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  const recovered_position old{at("db1").log().views().back().history, write("db1", 1).back().position};
+  const std::string peers = peers_;
+  crash_all();
+  std::filesystem::remove_all(folder_ + "/db1");
+  peers_ = peers;
+  const auto refused = join(options("db1", options_of("db1") + "; pc.bootstrap=yes"), old);
+  ASSERT_FALSE(refused);
+  EXPECT_THAT(refused.error().text, testing::HasSubstr("knows no group, so others may have more"));
+}
+
 TEST_F(GroupDurable, AMemberGoesOnFromTheFileOfTheArbitrator) {
   form({"db1", "db2", "arbiter"});
   ASSERT_TRUE(has_keepers(3));

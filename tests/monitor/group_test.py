@@ -91,7 +91,7 @@ class Reports(GroupTest):
         self.configure(more="pc.bootstrap_expect=db1,db2,db3\n")
         self.start(0)
         self.start(1)
-        self.monitor().wait(lambda now: any("This node waits for db3" in one["detail"] for one in now["findings"]))
+        self.monitor().wait(lambda now: any("waits for db3" in one["detail"] for one in now["findings"]))
 
     def test_a_frozen_member_is_reported_and_comes_back(self):
         self.configure()

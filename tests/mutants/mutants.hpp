@@ -277,6 +277,8 @@
   M(start_trusts_file, "believes the seqno of grastate.dat without asking the tables")                      \
   M(start_without_position, "bootstraps although its tables could not be read")                             \
   M(start_leaves_file_out, "a bootstrap without grastate.dat leaves out its history file")                  \
+  M(start_with_empty_tables, "believes grastate.dat beside tables without a position")                      \
+  M(start_taken_over_in_memory, "a durable group with Galera's history re-forms as in memory")              \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
   M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \

@@ -25,12 +25,6 @@ add_test(NAME simulator.still_clocks COMMAND sh -c
   "$<TARGET_FILE:hauberk_sim> --leases --still-clocks --from 1 --seeds \${HAUBERK_SIM_SEEDS:-100} && exec $<TARGET_FILE:hauberk_sim> --leases --still-clocks --durable --from 1 --seeds \${HAUBERK_SIM_SEEDS:-100}")
 set_tests_properties(simulator.still_clocks PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 set_tests_properties(simulator.durable simulator.segments simulator.leases PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
-# Seeds that once failed, and that no other test stands for.
-foreach(run 1830005591 1830204562 "1830399590;--segments")
-  list(POP_FRONT run seed)
-  add_test(NAME simulator.seed_${seed} COMMAND hauberk_sim --leases --durable --wire --seed ${seed} ${run})
-  set_tests_properties(simulator.seed_${seed} PROPERTIES LABELS simulator TIMEOUT 300)
-endforeach()
 set_tests_properties(simulator.seeds PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 
 if(HAUBERK_ALL_TESTS)

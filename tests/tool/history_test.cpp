@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "machine/snapshot_file.hpp"
 #include "tool/running_group.hpp"
 
 namespace hauberk::test {
@@ -105,6 +106,31 @@ TEST_F(HistoryLog, AFileInClearIsTakenOnlyWithANewKey) {
     EXPECT_EQ(refused.code, 3);
     EXPECT_THAT(refused.out + refused.err, HasSubstr("is not encrypted, and its key is older than a day"));
   }
+}
+
+TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
+  write_config(0);
+  start(0, true);
+  const std::string file = dir_ / "n1/hauberk.history", line = std::string(50000, 'x') + "\n";
+  for (int i = 0; i < 300; ++i) nodes_[0]->write(line);
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 300; })) << nodes_[0]->err();
+  nodes_[0]->send_signal(SIGTERM);
+  (void)nodes_[0]->wait_exit();
+  const auto ask = [&] {
+    return nlohmann::json::parse(tool({"position", "--json", "--config", config(0)}).out);
+  };
+  const auto with_snapshot_at = [&](position_t at) {
+    const uuid history = parse_uuid(ask()["history"].get<std::string>()).value();
+    machine::snapshot_file made(dir_ / "n1/hauberk.snapshot", machine::snapshot_file::use::draft);
+    made.write({history, at}, "", [](std::ostream& to) { to << "state"; });
+    made.replace();
+    return ask()["position"];
+  };
+  const auto kept = nlohmann::json::parse(log_of(file).out);
+  const position_t first = kept["first"];
+  ASSERT_GT(first, 2U);
+  EXPECT_EQ(with_snapshot_at(first - 1), kept["last"]);
+  EXPECT_EQ(with_snapshot_at(first - 2), first - 2);
 }
 
 TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {

@@ -312,7 +312,8 @@ section membership_options() {
        .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.replication.recovers; }),
        .meaning = "after a crash of all nodes the group re-forms by itself",
-       .manual = "Lets the group re-form by itself after all nodes have crashed."},
+       .manual =
+           "Lets the group re-form by itself after all nodes have crashed. A durable group always does."},
       {.key = "pc.durable",
        .type = option_type::boolean,
        .fallback = "no",

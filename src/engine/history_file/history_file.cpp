@@ -142,6 +142,10 @@ void history_file::forget_behind_backup(position_t backup) {
              "node that was restored and others run,");
 }
 
+void history_file::save_left_out(position_t first) {
+  if (thread_) thread_->run([this, first] { writer_.save_left_out(first); });
+}
+
 void history_file::forget_now(position_t shared, const std::string& why) {
   if (!thread_) return;
   fed_ = {};

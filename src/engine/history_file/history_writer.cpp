@@ -113,6 +113,16 @@ void history_writer::forget(position_t shared, const std::string& why) {
   to_forget_.reset();
 }
 
+void history_writer::save_left_out(position_t first) {
+  if (!ring_) return;
+  const position_t applied = std::max<position_t>(first, 1) - 1;
+  if (const auto done =
+          save_lost(*ring_, applied,
+                    "this node's application cannot apply all that its history file has:", settings_, keys_);
+      !done)
+    fail(done.error());
+}
+
 void history_writer::sync_the_proof(position_t delivered) {
   if (!ring_ || !keeper_->has_id()) return;
   ring_->note_delivered(delivered);

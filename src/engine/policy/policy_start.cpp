@@ -56,6 +56,11 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
       text +=
           "; the options alone would give a different policy: " + link::policy_difference(now, configured);
     settings_.log(base::level::info, text);
+    if (replica::wants_durability(known.text) && !replica::wants_durability(now))
+      settings_.log(base::level::warning,
+                    "pc.durable=yes is gone from this node's options since its last start. A group that it "
+                    "begins is not durable, and nodes that still have the option cannot join it. Unless you "
+                    "want that, put it back and restart this node");
     return {};
   }
   if (settings_.intent == startup::intent::force) {

@@ -20,7 +20,9 @@ void claims::handle(const peer& from, const claim& m) {
 // A joiner waits a little, since a live group may answer first. A member that has lost the quorum waits, too,
 // since mostly it comes back by itself.
 bool claims::is_seeking() const {
-  if (!my_.settings.recovers || my_.is_idle()) return false;
+  // A durable group has no other way back, not even by a bootstrap.
+  const bool takes_part = my_.settings.recovers || !my_.file.id.is_nil();
+  if (!takes_part || my_.is_idle()) return false;
   if (catch_up_.is_under_way()) return catch_up_.is_here();
   if (my_.is_frozen()) return true;
   // Without a state file, too: others may need what it has, or that it promises.

@@ -5,11 +5,14 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <stdexcept>
 #include <string_view>
 
 #include "history/keeper.hpp"
 #include "history/ring.hpp"
+#include "machine/snapshot_file.hpp"
 #include "tool/admin/history.hpp"
+#include "tool/admin/server_message.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/options.hpp"
@@ -38,9 +41,47 @@ std::optional<recovered_position> position_of(std::string_view text) {
   return recovered_position{*history, position};
 }
 
+/// Of a service. Nil if there is no sound snapshot.
+recovered_position position_of_snapshot(const std::filesystem::path& state_dir) {
+  try {
+    const machine::snapshot_file file(state_dir / "hauberk.snapshot", machine::snapshot_file::use::read);
+    return file.is_sound() ? file.read_head().at : recovered_position{};
+  } catch (const std::runtime_error&) {
+    return {};
+  }
+}
+
+/// The last position before the first change of the schema behind `tables`.
+position_t last_before_change(const history::ring& all, position_t tables) {
+  position_t reached = tables;
+  for (auto from = all.read(tables + 1);;) {
+    const auto record = from.next();
+    if (!record || !*record) return reached;
+    const history::past& one = **record;
+    position_t at = one.first();
+    auto payload = one.payloads.begin();
+    for (const replica::order_item& item : one.what.items) {
+      const auto* const run = std::get_if<replica::order_run>(&item);
+      for (std::uint32_t i = 0; i < (run != nullptr ? run->count : 1); ++i, ++at) {
+        const auto said = run != nullptr ? server_message::of((payload++)->bytes()) : std::nullopt;
+        if (at > tables && said && said->changes_schema()) return at - 1;
+      }
+    }
+    reached = one.last();
+  }
+}
+
+/// A server then cannot know whether it was in a change of the schema, and applies none from its history
+/// file.
+bool lacks_position_file(const std::filesystem::path& data) {
+  std::error_code unknown;
+  return std::filesystem::exists(data / "aria_log_control", unknown) &&
+         !std::filesystem::exists(data / "grastate.dat", unknown);
+}
+
 // A state beyond a fork of the file's history was given up; one of an unknown history came with a later copy.
 result<reach> read_reach(const std::string& path, const std::string& key_file,
-                         const recovered_position& state) {
+                         const recovered_position& state, bool stops_at_change) {
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -52,8 +93,12 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
       kept.can_claim() && state.history != all.history() && kept.newest().goes_on_from(state.history);
   const bool has_more =
       state.history == all.history() ? state.position > all.last() : !state.history.is_nil() && !is_older;
-  return reach{has_more ? state : recovered_position{all.history(), all.last()}, kept.era(), kept.lost.second,
-               all.is_end_damaged() || kept.is_damaged()};
+  const bool has_state = !state.history.is_nil();
+  const bool has_gap = has_state && state.position + 1 < all.first();  // the file is of no use to that state
+  recovered_position at = has_more || has_gap ? state : recovered_position{all.history(), all.last()};
+  if (stops_at_change && has_state && !has_more && !has_gap && state.position < all.last())
+    at.position = last_before_change(all, state.position);
+  return reach{at, kept.era(), kept.lost.second, all.is_end_damaged() || kept.is_damaged()};
 }
 
 void print(const reach& found, bool knows_state, bool knows_era) {
@@ -71,7 +116,7 @@ void print(const reach& found, bool knows_state, bool knows_era) {
 
 int run_position(const position_request& what) {
   const logger words("info");
-  const auto state = what.recovered.empty() ? recovered_position{} : position_of(what.recovered);
+  auto state = what.recovered.empty() ? recovered_position{} : position_of(what.recovered);
   if (!state)
     return words.said(bad_usage,
                       "--recovered: expected UUID:POSITION, as mariadbd --wsrep-recover prints it");
@@ -82,8 +127,14 @@ int run_position(const position_request& what) {
     return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");
   const bool is_server = *options->get("node.profile") == "mariadb";
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
-  const auto found =
-      read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state);
+  if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options->get("node.state_dir"));
+  const bool stops_at_change = is_server && lacks_position_file(*options->get("node.state_dir"));
+  if (stops_at_change && state->history.is_nil())
+    return words.said(bad_material,
+                      "grastate.dat is missing, so the history file counts only up to the first DDL behind "
+                      "the tables: add --recovered with the position that mariadbd --wsrep-recover prints");
+  const auto found = read_reach(folder / *options->get("gcache.name"),
+                                *options->get("gcache.encryption_key_file"), *state, stops_at_change);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || (!found->is_damaged && *options->get("pc.durable") != "yes");
   if (what.json)
@@ -93,7 +144,7 @@ int run_position(const position_request& what) {
                                         {"lost_upto", found->lost_upto}}
               << "\n";
   else
-    print(*found, !what.recovered.empty(), knows_era);
+    print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era);
   if (knows_era) return done;
   return words.said(
       bad_material,

@@ -65,6 +65,7 @@ void take_field(const field& one, server_message& into) {
   }
   if (one.tag == 15) into.lapses = one.number;
   if (one.tag == 16) into.server = one.bytes;
+  if (one.tag == 22) into.creates_table = one.number != 0;
   if (one.tag == 21)
     each_field(one.bytes, [&](const field& inner) {
       if (inner.tag == 1) into.skips_from = std::max<position_t>(inner.number, 1);

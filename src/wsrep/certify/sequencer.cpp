@@ -190,11 +190,21 @@ void sequencer::find_way_out() {
         "--wsrep-new-cluster");
   } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {
     to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
+    const bool is_forced_to_lose = to_.keeps_history() && to_.may_skip() && holds_transaction_from(*from);
+    if (is_forced_to_lose) to_.save_left_out(*from);
     wire::Skip& skip = *note_.emplace().mutable_skip();
     skip.set_from(*from);
     skip.set_view(others_.asked());
     skip.set_alone(is_apart_);
   }
+}
+
+bool sequencer::holds_transaction_from(position_t first) const {
+  return std::ranges::any_of(kept_, [first](const kept& each) {
+    const auto* const one = std::get_if<kept_message>(&each);
+    received_set got;
+    return one != nullptr && one->at >= first && read(one->payload.bytes, got) && !got.is_note();
+  });
 }
 
 // A server finishes a change of the schema on its disk before it acknowledges anything behind it. So if the

@@ -54,6 +54,8 @@ class sequence_taker {
   virtual void set_apart(bool is_so) = 0;
   /// The sequence has ended: this server has to leave, and to take a copy.
   virtual void need_copy(const std::string& why) = 0;
+  /// A skip is about to void transactions from there on, which an absent server may have acknowledged.
+  virtual void save_left_out(position_t /*first*/) {}
   /// What was done since nothing moved.
   virtual void warn(const std::string& what) = 0;
   /// Why nothing moves; empty once that is over.
@@ -130,6 +132,7 @@ class sequencer {
   void go_on();
   void answer();
   void find_way_out();
+  [[nodiscard]] bool holds_transaction_from(position_t first) const;
   void end_wait();
   void judge_ahead();
   [[nodiscard]] std::optional<bool> verdict_told(position_t at) const;

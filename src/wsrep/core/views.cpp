@@ -29,6 +29,12 @@ effect::show_last views::end(position_t last_message) {
 
 // ---- messages ----
 
+// The last server to stop goes on behind the views that it left with. Its arbitrator's no-op may come first.
+void views::take_nothing(position_t at) {
+  if (const position_t before = std::exchange(stay_.last, at); before + 1 < at)
+    common_.add(effect::pass{before + 1, at - 1});
+}
+
 bool views::take_set(position_t at, bool has_passed, bool is_part, position_t seen) {
   stay_.last = at;
   votes_.hear_set(seen);

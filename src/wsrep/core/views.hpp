@@ -42,7 +42,7 @@ class views {
   effect::show_last end(position_t last_message);
 
   // The sequence.
-  void take_nothing(position_t at) { stay_.last = at; }
+  void take_nothing(position_t at);
   /// True: grastate.dat is changed for it, which may fail.
   bool take_set(position_t at, bool has_passed, bool is_part, position_t seen);
   /// True: a view is shown at its position.

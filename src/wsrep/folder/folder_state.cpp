@@ -93,12 +93,14 @@ void folder_state::end_copy(const recovered_position& at) {
 // A server that begins a group erases the position in its tables. What it has recovered after a crash may
 // still be in the system's cache.
 bool folder_state::open() {
+  now_.has_stopped = false;
   if (!here_ || now_.position) return save();
   now_.tables = now_.position = here_->position;
   return disk_.sync() && save();
 }
 
 bool folder_state::run() {
+  now_.has_stopped = false;
   now_.position.reset();
   now_.tables.reset();
   now_.may_found = false;
@@ -107,6 +109,7 @@ bool folder_state::run() {
 
 bool folder_state::rest(position_t at) {
   now_.tables = now_.position = at;
+  now_.has_stopped = false;
   now_.may_found = false;
   return disk_.sync() && save();
 }
@@ -246,6 +249,7 @@ bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
   if (!disk_.sync()) return false;
   now_.position = std::min(at, last_message);
   now_.tables = reached_.history == now_.history ? std::max(at, reached_.position) : at;
+  now_.has_stopped = true;
   now_.may_found = is_last && at >= last_message;  // the 1 overrides every check
   written_.reset();                                // older versions wrote the same with another seqno
   return save();

@@ -35,6 +35,7 @@ struct saved_position {
   std::vector<uuid> servers{};  ///< the members when the server last saw them
   /// What the tables on the disk say themselves; only views lie between `position` and this.
   std::optional<position_t> tables{};
+  bool has_stopped = false;  ///< regularly, and has not started since: the tables surely have a position
   bool is_in_doubt = false;  ///< the data may not be what their position says
   /// Its half went on by `pc.ignore_sb`: all members before that. Empty once most of them have met again.
   weights whole{};
@@ -88,6 +89,9 @@ class folder_state {
   [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
+
+  /// At the start: the tables were read, and have no position. So they are not those that the file is about.
+  void disown() noexcept { is_unplaced_ = false; }
 
   /// Before the first byte of a copy.
   [[nodiscard]] bool begin_copy();

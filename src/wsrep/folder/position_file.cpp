@@ -26,6 +26,7 @@ constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            members_key = "# members:", aborted_key = "# aborted:",
                            message_key = "# last message:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
+constexpr std::string_view stop_mark = "# stopped";
 constexpr std::string_view source_mark = "# the change came from a source";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
@@ -78,6 +79,7 @@ std::string text_of(const saved_position& from) {
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (seqno ? std::to_string(*seqno) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
+         (from.has_stopped ? std::string(stop_mark) + "\n" : "") +
          (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
@@ -120,6 +122,7 @@ std::optional<saved_position> position_file::load() const {
   std::optional<position_t> last_message;
   for (std::string line; std::getline(from, line);) {
     if (trimmed(line) == own_mark) made.is_own = true;
+    if (trimmed(line) == stop_mark) made.has_stopped = true;
     if (trimmed(line) == doubt_mark) made.is_in_doubt = true;
     if (trimmed(line) == source_mark) made.is_change_of_source = true;
     if (trimmed(line) == lone_mark) made.has_lone_commits = true;

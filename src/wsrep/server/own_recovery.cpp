@@ -45,7 +45,7 @@ bool are_tables_open(const server_exports& names) {
 
 }  // namespace
 
-own_recovery recover_position(abi::log_call log, bool has_stopped_in_order) {
+own_recovery recover_position(abi::log_call log, bool may_have_crashed) {
   const server_exports names{os::find_symbol};
   if (!names.is_mariadb || names.sst_method == nullptr) return {};
   const auto say = [log](abi::log_level level, const std::string& text) {
@@ -54,7 +54,7 @@ own_recovery recover_position(abi::log_call log, bool has_stopped_in_order) {
   if (are_tables_open(names)) {
     if (names.position_in_tables == nullptr) return {};
     const abi::gtid read = names.position_in_tables();
-    return from_abi(read) ? own_recovery{read} : own_recovery{};
+    return from_abi(read) ? own_recovery{read} : own_recovery{.has_none = true};
   }
 
   say(abi::log_info,
@@ -62,7 +62,7 @@ own_recovery recover_position(abi::log_call log, bool has_stopped_in_order) {
       "its tables");
   std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
   // Only a crash needs the binary log, and each run with it begins a new file.
-  if (has_stopped_in_order) arguments.emplace_back("--skip-log-bin");
+  if (!may_have_crashed) arguments.emplace_back("--skip-log-bin");
   const auto output = os::run_own_program(arguments);
   if (!output) {
     say(abi::log_info, "this server was told to stop before it had joined its cluster, and ends");
@@ -76,15 +76,16 @@ own_recovery recover_position(abi::log_call log, bool has_stopped_in_order) {
         first_error_in(*output) +
         ". Remove that cause, or run that command yourself and start the server with "
         "--wsrep-start-position=UUID:SEQNO";
-    say(abi::log_warning,
-        (has_stopped_in_order ? "this server goes by grastate.dat alone: "
-                              : "this server can only take a copy from a running cluster: ") +
-            failure);
+    if (!may_have_crashed) {
+      say(abi::log_warning, "this server goes by its other files alone: " + failure);
+      return {};
+    }
+    say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
     return {.failure = failure};
   }
   const std::optional<abi::gtid> found = parse_position(text);
   say(abi::log_info, found ? "the tables are at " + text : "the tables have no position");
-  if (!found) return {};
+  if (!found) return {.has_none = true};
   // The server has allocated this variable, and frees it at its end.
   if (names.gtids.start_position != nullptr && names.copy_text != nullptr && names.free_text != nullptr)
     names.free_text(std::exchange(*names.gtids.start_position, names.copy_text(0, text.c_str(), 0)));

@@ -14,10 +14,11 @@ namespace hauberk::wsrep {
 struct own_recovery {
   std::optional<abi::gtid> position{};  ///< nothing also if the tables have none
   std::string failure{};                ///< why they could not be read, and what to do
+  bool has_none = false;                ///< they were read, and have no position
 };
 
 /// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything
-/// else reads that. `has_stopped_in_order`: grastate.dat names a position.
-[[nodiscard]] own_recovery recover_position(abi::log_call log, bool has_stopped_in_order);
+/// else reads that. Unless it `may_have_crashed` in a cluster, a failure is only a warning.
+[[nodiscard]] own_recovery recover_position(abi::log_call log, bool may_have_crashed);
 
 }  // namespace hauberk::wsrep

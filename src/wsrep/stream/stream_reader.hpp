@@ -54,6 +54,9 @@ class stream_reader final : private sequence_taker {
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
   void tell_wait(const std::string& why) override;
+  void save_left_out(position_t first) override {
+    static_cast<void>(from_.save_left_out(first));  // it may have left
+  }
   [[nodiscard]] bool may_skip() const override { return is_chosen_ || !keeps_history(); }
   [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
   [[nodiscard]] bool keeps_history() const override { return is_true(option_of(from_, "pc.durable")); }

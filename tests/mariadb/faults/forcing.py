@@ -7,10 +7,10 @@ from faults import fault
 from steps import demand, step, wait
 
 
-def position_of(cluster, server):
+def position_of(cluster, server, *more):
     said = subprocess.run(
         [cluster.tool, "position", "--json", "--config",
-         server.folder / "my.cnf"], stdout=subprocess.PIPE, check=True).stdout
+         server.folder / "my.cnf", *more], stdout=subprocess.PIPE, check=True).stdout
     found = json.loads(said)
     return found["era"], found["position"]
 
@@ -58,3 +58,34 @@ def lost_file(cluster, given):
         cluster.wait_synced(120)
         demand("it is the same",
                shown(cluster, named.search(first.log())[1]) == text)
+
+
+@fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",
+       options="pc.durable=yes")
+def left_out(cluster, given):
+    first, second, _ = cluster.servers
+    first.query("CREATE TABLE hauberk.late (a VARCHAR(20) PRIMARY KEY)")
+    with step("the tables of n1 lag behind DDL, and all are killed"), first.connect() as backup:
+        backup.query("FLUSH TABLES WITH READ LOCK")
+        second.query("INSERT INTO hauberk.late VALUES ('before')", sync=True)
+        before = int(second.status()["last_committed"])
+        second.query("ALTER TABLE hauberk.late ADD b INT")
+        second.query("INSERT INTO hauberk.late VALUES ('behind', 7)")
+        last = int(second.status()["last_committed"])
+        first.wait_on_file(last)
+        for one in cluster.servers:
+            one.freeze()
+        for one in cluster.servers:
+            one.kill()
+    with step("the tool counts its file up to the DDL"):
+        (first.folder / "data/grastate.dat").unlink()
+        _, position = position_of(cluster, first, "--recovered", first.recover())
+        demand(f"{position} is not {before}", before <= position < last - 1)
+    with step("n1 is forced all the same"):
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        demand("it has what came before", first.value("SELECT GROUP_CONCAT(a) FROM hauberk.late") == "before")
+        named = re.compile(r"\[ERROR\].* saved in (\S+)")
+        wait("it names a file", lambda: named.search(first.log()))
+        text = shown(cluster, named.search(first.log())[1])
+        demand(f"that has the rest:\n{text}", "ADD b INT" in text and "@1='behind'" in text)

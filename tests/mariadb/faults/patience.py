@@ -113,3 +113,21 @@ def expected_servers(cluster, _):
         cluster.wait_synced(120)
         demand(f"nothing is lost: {databases()}", databases() == {"of_n1", "of_all"})
         cluster.check_equal()
+
+
+@fault("restored-beside-new", "a new first server begins no cluster beside restored tables",
+       options="pc.durable=yes;pc.bootstrap_expect=n1,n2,n3")
+def restored_beside_new(cluster, _):
+    first, *others = cluster.servers
+    with step("n1 is installed anew, and the others have their tables alone"):
+        for one in cluster.servers:
+            one.stop()
+        first.wipe()
+        cluster.install(first)
+        for one in others:
+            for file in (one.folder / "data/grastate.dat", *(one.folder / "data").glob("hauberk.*")):
+                file.unlink()
+    with step("all start without --wsrep-recover, and wait"):
+        for one in cluster.servers:
+            one.start()
+        wait("n1 says why", lambda: "has data of an earlier one" in first.log())

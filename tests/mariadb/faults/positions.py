@@ -54,6 +54,14 @@ def position_file(cluster, given):
         third.start()
         cluster.wait_synced()
         demand("nothing is there twice", count(third) == 5)
+    with step("with other tables, which have no position, it takes a copy"):
+        third.stop()
+        copies = cluster.full_copies()
+        for name in ("ibdata1", "ib_logfile0"):
+            (third.folder / "data" / name).unlink()
+        third.start()
+        cluster.wait_synced(120)
+        demand("it has the rows", count(third) == 5 and cluster.full_copies() == copies + 1)
 
 
 @fault(
@@ -159,7 +167,8 @@ def lazy_flush(cluster, given):
             newest = max(int(one.recover().split(":")[1].split(",")[0]) for one in cluster.servers)
             now.note(f"the newest tables lack {last - newest} positions")
             demand("all tables lack something", newest < last)
-        with step(("all come back by themselves", "n1 begins a new cluster", "it does so without grastate.dat")[turn]):
+        ways = ("all come back by themselves", "n1 begins a new cluster", "it does so without grastate.dat")
+        with step(ways[turn]):
             if turn:
                 path = first.folder / "data/grastate.dat"
                 path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))

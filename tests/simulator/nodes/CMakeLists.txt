@@ -20,12 +20,13 @@ set_source_files_properties(engine_probe.cpp PROPERTIES COMPILE_OPTIONS -fno-acc
 set_source_files_properties(${PROJECT_SOURCE_DIR}/src/net/allow_list.cpp system/thread_calls.cpp system/file_calls.cpp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # they use or define names of the system, such as `socket` and `time`
 
-# NAME, its seeds for every 600 of HAUBERK_SIM_SEEDS, and its flags. Fewer than 600 need not reach every moment.
-foreach(run "mariadb;150" "mariadb_durable;180;--durable" "mariadb_operator;60;--operator"
-    "mariadb_durable_operator;120;--durable;--operator" "service;60;--service" "service_operator;300;--service;--operator")
+# NAME, its seeds for every 600 of HAUBERK_SIM_SEEDS, and its flags. Some moments come once in a hundred seeds, so only
+# the night's runs have to reach all.
+foreach(run "mariadb;100" "mariadb_durable;120;--durable" "mariadb_operator;60;--operator"
+    "mariadb_durable_operator;150;--durable;--operator" "service;60;--service" "service_operator;150;--service;--operator")
   list(POP_FRONT run name seeds)
   list(JOIN run " " flags)
-  add_test(NAME simulator.${name} COMMAND sh -c "n=\${HAUBERK_SIM_SEEDS:-600}; [ $n -lt 600 ] || all=--all-moments
-    exec $<TARGET_FILE:hauberk_node_sim> ${flags} $all --from 1 --seeds $((n * ${seeds} / 600 + 1))")
+  add_test(NAME simulator.${name} COMMAND sh -c "n=\${HAUBERK_SIM_SEEDS:-600}
+    exec $<TARGET_FILE:hauberk_node_sim> ${flags} --from 1 --seeds $((n * ${seeds} / 600 + 1))")
   set_tests_properties(simulator.${name} PROPERTIES LABELS simulator TIMEOUT 1800 ${HAUBERK_COMPUTES_LONG})
 endforeach()

@@ -24,12 +24,13 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
 }
 
-// Galera's users do so after a crash of all. It has chosen the right server, so nothing may be lost.
+// Galera's users do so after a crash of all. It has chosen the right server. So nothing may be
+// lost, or with DDL nothing in silence.
 void administrator::bootstrap_without_positions() {
   group_.time.say("", "-- the operator begins to remove grastate.dat --");
   done_.clear();
   level();
-  group_.spares_schema = true;
+  group_.spares_schema = chance_.percent(60);
   write_for(1500ms);
   node& chosen = newest();
   const bool is_furthest = std::ranges::all_of(
@@ -40,10 +41,11 @@ void administrator::bootstrap_without_positions() {
     one->disk.remove("grastate.dat");
   }
   chosen.reach(moment::positions_removed);
+  if (!group_.spares_schema) group_.book.excuse_loss(false);
   start(chosen, {.bootstraps = true});
   group_.run_until([&] { return chosen.serves(); }, stop_max);
   bring_up();
-  judge(false, false);
+  judge(!group_.spares_schema, true);
 }
 
 void administrator::level() {
@@ -209,12 +211,20 @@ void administrator::stop_in_order(node& one) {
 
 void administrator::meddle(node& one) {
   const backup& older = backups_.at(one.index);
-  const std::uint64_t how = chance_.below(6);
+  const std::uint64_t how = chance_.below(7);
   if (how == 0) return wipe(one);
-  if (how == 2) {
-    one.say("gets its older data, and keeps its other files");
+  if (how == 3) {
+    wipe(one);
+    one.say("gets its older data alone");  // as from mariadb-backup
     one.replace_data(older.data);
-    done_[one.index] = {true, true, true};
+    done_[one.index].is_rolled_back = true;
+    return one.reach(moment::data_restored);
+  }
+  if (how == 2) {
+    const bool is_emptied = chance_.percent(40);
+    one.say(std::string(is_emptied ? "gets empty" : "gets its older") + " data, and keeps its other files");
+    one.replace_data(is_emptied ? tables() : older.data);
+    done_[one.index] = {true, !is_emptied, !is_emptied};
     return one.reach(moment::data_restored);
   }
   if (how == 1) {

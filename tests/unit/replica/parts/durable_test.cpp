@@ -185,6 +185,16 @@ TEST_F(claimed_files, give_no_source_if_all_are_of_an_earlier_group) {
   EXPECT_EQ(those().source_for(own.file), nullptr);
 }
 
+TEST_F(claimed_files, decide_although_damage_has_taken_the_beginning_of_durability) {
+  claim& only = add('a', view_with(1, {}), 0);
+  only.known.pending = view_with(2, {2, keepers_of("a"), {}, false});
+  only.known.pending_at = 3;
+  only.file.marks.clear();
+  EXPECT_FALSE(those().is_durable()) << "that view may never have been committed";
+  only.file.lost = {2, 3};
+  EXPECT_TRUE(those().is_durable());
+}
+
 TEST_F(claimed_files, go_by_the_state_file_if_they_end_before_durability_was_on) {
   add('a', view_with(2, {2, {}, keepers_of("a"), true}), 3).known.decided = three_;
   ASSERT_TRUE(those().is_durable());
@@ -355,6 +365,55 @@ TEST_F(one_keeper, founds_once_a_quorum_has_promised) {
   EXPECT_FALSE(founds());
   hear('b', promised(file_of('b', 10)));
   EXPECT_TRUE(founds());
+}
+
+TEST_F(one_keeper, founds_although_its_options_forbid_re_forming) {
+  my_.settings.recovers = false;
+  restart();
+  claims_.say();
+  EXPECT_TRUE(claims_.mine().is_open);
+}
+
+TEST_F(one_keeper, with_a_copy_from_beyond_all_files_goes_on_from_the_line_of_the_highest) {
+  view later = durable_view();
+  later.fork(process_of('x'), 10);
+  later.number = later.keepers.era = 70000;
+  const auto of_later = [&](char name) {
+    file_state made = file_of(name, 15);
+    made.promised = later.number;
+    made.end.history = later.history;
+    made.marks = {{11, std::make_shared<const view>(later)}};
+    return made;
+  };
+  restart();
+  joining_.begin_again({later.history, 20});
+  my_.now += 1min;
+  for (const char name : {'b', 'c'}) hear(name, of_later(name));
+  EXPECT_FALSE(founds());
+  const label_file promise = asked<label_file>().value_or(label_file{});
+  const auto promised = [&](file_state file) {
+    file.promised = promise.era;
+    file.promised_to = promise.to;
+    return file;
+  };
+  storing_.handle_file(promised(file_of('a', 10)), promise.number);
+  for (const char name : {'b', 'c'}) hear(name, promised(of_later(name)));
+  ASSERT_TRUE(founds());
+  EXPECT_EQ(refounding_.planned()->history.base->history, later.history);
+}
+
+TEST_F(one_keeper, takes_nothing_from_its_own_file_while_that_has_no_id) {
+  record past;
+  past.decided = std::make_shared<const view>(durable_view());
+  recorder known{my_, out_, my_.disk, past};
+  catch_up bringing{my_, out_, log_, commits_, known, joining_};
+  const auto may_use_own = [&] {
+    bringing.begin("it is behind", process_of('b'));
+    return asked<bring_history>().value_or(bring_history{}).may_use_own;
+  };
+  EXPECT_FALSE(may_use_own()) << "its entries may never have been stored";
+  storing_.handle_file(file_of('a', 10), 0);
+  EXPECT_TRUE(may_use_own());
 }
 
 TEST_F(one_keeper, leaves_room_for_the_views_of_an_era_that_was_promised) {
