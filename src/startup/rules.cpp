@@ -116,8 +116,10 @@ bool overrides_files(const facts& of) {
 decision found_group(const facts& of) {
   decision made{.what = decision::step::begin_anew, .from = state_of(of)};
   made.is_forced = of.wants == intent::force || overrides_files(of);
-  if (const auto why = obstacle_to_bootstrap(of); why && !made.is_forced)
+  if (auto why = obstacle_to_bootstrap(of); why && !made.is_forced) {
+    why->has_no_state = has_no_state(of);
     return checked(of, {.what = decision::step::refuse, .why = why});
+  }
 
   // START 13. The first node after another replication system continues that history.
   const past& before = of.before;

@@ -65,6 +65,9 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::past_unknown:
     case cause::former_member_ahead:
     case cause::application_behind:
+      if (why.has_no_state && of.reader == replica::reader::program)
+        return refused + cause_of_refusal(why, of) +
+               ". If no node has a state any more, restore a backup, or " + then(advice::forget_all);
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
              then(advice::force_here) + "; what only the others have is lost then";
     case cause::state_lost:

@@ -9,5 +9,9 @@ elseif(loaded)
   set_tests_properties(${loaded} PROPERTIES PROCESSORS 4)
 endif()
 
+# It keeps two cores busy for seconds, and each message has a deadline.
+set_tests_properties(loopback_group.With/GroupPacking.NeverCostsTheQuorum/2 PROPERTIES RUN_SERIAL TRUE)
+
 # Tests that measure time run while no other test does.
-set_tests_properties(loopback_group.GroupReload.NoCommitWaitsLongWhileAllLinksAreMadeAnew PROPERTIES RUN_SERIAL TRUE)
+set_tests_properties(loopback_group.GroupReload.NoCommitWaitsLongWhileAllLinksAreMadeAnew
+  loopback_hostile.Floods.ClientHellosFromManyAddresses PROPERTIES RUN_SERIAL TRUE)

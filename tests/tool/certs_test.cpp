@@ -14,6 +14,9 @@
 namespace hauberk::test {
 namespace {
 
+/// The search for an RSA key takes seconds of a core, and now and then ten times as long.
+constexpr std::chrono::minutes patience_for_keys{3};
+
 namespace fs = std::filesystem;
 using testing::AllOf;
 using testing::HasSubstr;
@@ -27,7 +30,7 @@ class Certs : public testing::Test {
     arguments.insert(arguments.end(), {"--dir", folder_.path()});
     process tool(std::move(arguments));
     tool.end_input();
-    EXPECT_EQ(tool.wait_exit(), code) << tool.err();
+    EXPECT_EQ(tool.wait_exit(patience_for_keys), code) << tool.err();
     const std::string err = tool.err();
     EXPECT_EQ(err.empty(), code == 0) << err;
     EXPECT_EQ(std::count(err.begin(), err.end(), '\n'), code == 0 ? 0 : 1) << err;

@@ -96,7 +96,9 @@ TEST_F(InForce, ARenewedCertificateWhoseFormerOneIsRevoked) {
   EXPECT_EQ(compared(), "warning:certificate ");
   more_ = "socket.ssl_crl=" + authority.list() + "\n";
   write_config(0);
-  EXPECT_EQ(compared(), "warning:certificate warning:crl warning:socket.ssl_crl ");
+  // A node whose certificate is refused looks at its files, so it may have the new one before it is compared.
+  EXPECT_THAT(compared(),
+              testing::MatchesRegex("(warning:certificate )?warning:crl warning:socket.ssl_crl "));
   expect_in_force_after_hup();
 }
 

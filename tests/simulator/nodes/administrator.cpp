@@ -22,6 +22,28 @@ void administrator::work() {
   for (int round = 0; round < 2; ++round) play_round();
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
+  if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
+}
+
+// It writes safe_to_bootstrap: 1 at a server that was stopped earlier. One that waits has to prevent the
+// loss.
+void administrator::choose_beside_newer_server() {
+  group_.time.say("", "-- the operator begins to choose the wrong server --");
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2) return;
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_in_order(*servers.front());
+  write_for(1s);
+  for (node* one : group_.nodes) one->kill();
+  start(*servers.back());
+  group_.run_for(10s);
+  start(*servers.front(), {.forces = true});
+  group_.run_until([&] { return servers.front()->serves() || !servers.front()->is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
 }
 
 // Galera's users do so after a crash of all. It has chosen the right server. So nothing may be
@@ -119,6 +141,11 @@ void administrator::take_over_from_galera() {
   group_.run_until([&] { return first.serves(); }, stop_max);
   bring_up();
   if (first.data().at.history != left.at.history) fail("take_over", "the cluster has got another UUID");
+  if (chance_.percent(50)) return;
+  write_for(1s);
+  for (node* one : group_.nodes) one->cut_power();
+  bring_up();
+  judge(false, false);
 }
 
 // After an interruption it repeats its command, or only starts the node as a service manager would.
@@ -171,7 +198,7 @@ void administrator::play_round() {
 
   std::vector<node*> down = shuffled();
   if (chance_.percent(30)) down.resize(chance_.between(1, down.size()));
-  stop(down);
+  !is_level&& chance_.percent(40) ? stop_under_load(down) : stop(down);
   const auto percent_meddled = pick<std::uint64_t>(chance_, {0, 30, 30, 70});
   for (node* one : down)
     if (chance_.percent(percent_meddled)) meddle(*one);
@@ -201,6 +228,14 @@ void administrator::stop(const std::vector<node*>& some) {
     if (how == 2) one->terminate();  // all at once
   }
   for (node* one : some) stop_in_order(*one);
+}
+
+// So each one has more than the one before.
+void administrator::stop_under_load(const std::vector<node*>& some) {
+  for (node* one : some) {
+    write_for(300ms);
+    stop_in_order(*one);
+  }
 }
 
 void administrator::stop_in_order(node& one) {
@@ -292,7 +327,8 @@ start_order administrator::draw_start(node& one) {
   how.bootstraps = chance_.percent(15);
   how.forces = chance_.percent(4);
   // After a regular stop nothing else shows a grastate.dat or tables that were restored alone.
-  how.fails_recovery = omits_recovery_ && is_sound(one) && chance_.percent(15);
+  how.fails_recovery = omits_recovery_ && is_sound(one) && chance_.percent(20);
+  how.bootstraps = how.bootstraps || (how.fails_recovery && chance_.percent(50));
   if (how.bootstraps) one.reach(moment::bootstrapped_wrongly);
   if (how.forces) one.reach(moment::forced_wrongly);
   const bool bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);

@@ -43,6 +43,7 @@ class administrator {
   void play_round();
   void take_service_back();
   void bootstrap_without_positions();
+  void choose_beside_newer_server();
   void level();
   void write_for(duration span);
   void back_up_all();
@@ -50,6 +51,7 @@ class administrator {
     backups_[one.index] = {one.disk.back_up(), one.data(), keepers};
   }
   void stop(const std::vector<node*>& some);
+  void stop_under_load(const std::vector<node*>& some);
   void stop_in_order(node& one);
   void meddle(node& one);
   void meddle_with(node& one, const std::string& file);

@@ -67,6 +67,7 @@ bool administrator::follow_advice() {
       {"To begin without them, ", &administrator::bootstrap_here},
       {"pc.bootstrap=force", &administrator::force_newest},
       {"safe_to_bootstrap: 1", &administrator::force_newest},
+      {"If that is a restored backup, ", &administrator::force_newest},
       {"start its first ", &administrator::bootstrap_first},
   });
   for (const advice& one : known) {
@@ -111,6 +112,11 @@ node& administrator::newest() {
 
 // docs/outage.md, "Force the cluster".
 void administrator::force_newest(node& /*at*/) {
+  // It can see the history files only of nodes that run, where a person asks `hauberk position`.
+  if (!std::ranges::all_of(group_.nodes, &node::is_up)) {
+    for (node* one : group_.nodes) start(*one);
+    group_.run_for(5s);
+  }
   node& chosen = newest();
   for (node* one : shuffled()) {
     if (one->is_up() && !one->serves()) one->reach(moment::waiter_ended);

@@ -40,7 +40,7 @@ std::string cluster::addresses() const {
 
 bool cluster::is_whole() const {
   return std::ranges::all_of(nodes, [this](node* one) {
-    if (!one->serves()) return false;
+    if (!one->serves() || one->is_told_to_stop()) return false;
     const auto& members = replica_of(*one)->current_view()->members;
     return members.size() == nodes.size() && std::ranges::none_of(members, &replica::member::catching_up) &&
            (!is_durable || is_keeper(*one));

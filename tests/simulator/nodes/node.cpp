@@ -22,7 +22,7 @@ void node::start(const start_order& how) {
       (how.lacks_position ? " without its position" : "") +
       (how.fails_recovery ? ", and cannot recover it" : ""));
   complaints.clear();
-  has_failed_ = false;
+  has_failed_ = is_told_to_stop_ = false;
   stop_ = std::stop_source();
   process& made = start_process(group.threads);
   if (is_arbitrator)
@@ -34,6 +34,7 @@ void node::start(const start_order& how) {
 void node::terminate() {
   if (!is_up()) return;
   say("gets TERM");
+  is_told_to_stop_ = true;
   running_process().start_thread([stop = stop_]() mutable { stop.request_stop(); });
   if (!is_arbitrator) terminate_program();
 }

@@ -43,6 +43,7 @@ class node : public machine {
 
   /// It is primary, and takes clients.
   [[nodiscard]] bool serves();
+  [[nodiscard]] bool is_told_to_stop() const { return is_told_to_stop_; }
   [[nodiscard]] bool has_failed() const { return has_failed_; }
   /// What its program keeps outside of the library's files.
   [[nodiscard]] virtual tables& data() = 0;
@@ -68,7 +69,7 @@ class node : public machine {
   void arbitrate();
 
   std::stop_source stop_;
-  bool has_failed_ = false;
+  bool has_failed_ = false, is_told_to_stop_ = false;
 };
 
 }  // namespace hauberk::simulator::nodes

@@ -91,6 +91,7 @@ constexpr auto never_logged = std::to_array<std::string_view>({
     "node.state_dir is not set",                           // the provider sets it
     "pc.durable=yes needs a history file",                 // likewise
     "option pc.arbitrator=yes is not allowed with",        // a server is no arbitrator
+    ". A service that began with an empty state",          // not said to a server
     "host::card has more than",                            // the provider's is shorter
     " was copied, but host::take_state returned another",  // the provider returns an error instead
     ": wait_writable, then try again",                     // the provider waits
