@@ -96,9 +96,12 @@ TEST_F(InForce, ARenewedCertificateWhoseFormerOneIsRevoked) {
   EXPECT_EQ(compared(), "warning:certificate ");
   more_ = "socket.ssl_crl=" + authority.list() + "\n";
   write_config(0);
-  // A node whose certificate is refused looks at its files, so it may have the new one before it is compared.
-  EXPECT_THAT(compared(),
-              testing::MatchesRegex("(warning:certificate )?warning:crl warning:socket.ssl_crl "));
+  // A node whose certificate is refused loads its files again, perhaps before it is compared.
+  const std::string found = compared();
+  const bool has_reloaded = nodes_[0]->err().find("they are loaded again") != std::string::npos;
+  const bool has_new_one = has_reloaded && !found.starts_with("warning:certificate ");
+  EXPECT_EQ(found,
+            std::string(has_new_one ? "" : "warning:certificate ") + "warning:crl warning:socket.ssl_crl ");
   expect_in_force_after_hup();
 }
 
