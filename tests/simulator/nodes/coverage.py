@@ -4,8 +4,8 @@ import json
 import re
 import sys
 
-MEASURED = re.compile(r"(startup/|history/|engine/(history_file/|state_file/|start\.|founding\.)|api/entering\."
-                      r"|machine/(runner|snapshot)|wsrep/(folder/|core/stays\.)).*")
+MEASURED = re.compile(r"(startup/|history/|engine/(history_file/|state_file/|start\.|founding\.)"
+                      r"|api/entering\.|machine/(runner|snapshot)|wsrep/(folder/|core/stays\.)).*")
 LEAST_PERCENT = 90
 
 runs = collections.defaultdict(collections.Counter)  # by file and line
