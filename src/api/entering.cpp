@@ -105,7 +105,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   for (int tries = 1;; ++tries) {
     auto source = (*guest)->ask_for_state(wishes, timeout, patience);
     if (!source && source.error().code == errc::timed_out && who.is_refused && tries == 1 &&
-        (*guest)->was_keeper()) {
+        (who.was_keeper || (*guest)->was_keeper())) {
       words(base::level::info,
             "its durable group gives no copy without a quorum of keepers: this node joins as an arbitrator "
             "until it has one, so that its history file counts");

@@ -95,6 +95,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     values.tell(words);
     uuid own_id = engine::draw_uuid();  // of the next try to enter
     std::optional<replica::view_ptr> copied_in;
+    bool was_keeper = false;
     const auto enter = [&](const std::optional<recovered_position>& from) -> result<group> {
       engine::settings how = settings_of(values, from, words, hooks);
       how.meshing.self = std::exchange(own_id, engine::draw_uuid());
@@ -104,6 +105,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
                                         from.value_or(recovered_position{}), program));
+      was_keeper = made.impl_->inside().was_keeper();
       if (!values.wait_prim) return made;
       const auto timeout = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
       const waiting_node waits(hooks, made.impl_->inside());
@@ -143,8 +145,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
             "gcache.spool_size or gcache.size larger at all members, or try again at a quieter time; " +
                 made.error().text);
       std::optional<replica::view_ptr> told;
-      taken =
-          take_state(values, words, hooks, {own_id, recovered, true}, std::min(alive_within, patience), told);
+      taken = take_state(values, words, hooks, {own_id, recovered, true, was_keeper},
+                         std::min(alive_within, patience), told);
       const auto waited =
           std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - since);
       if (!taken && (told || taken.error().code != errc::timed_out || waited >= patience))

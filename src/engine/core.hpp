@@ -74,7 +74,8 @@ class core final : private net::handler {
   [[nodiscard]] bool has_crashed() const { return kept_.has_crashed(); }
   [[nodiscard]] bool was_keeper() const {
     const replica::record& past = kept_.begun_with();
-    return !past.is_empty() && !past.given_up && past.newest()->keepers.is_on() && settings_.weight > 0;
+    const bool is_named = past.is_empty() ? has_keepers_file_ : past.newest()->keepers.is_on();
+    return is_named && !past.given_up && settings_.weight > 0;
   }
   /// Why this node must not take a copy from a member in that view; mostly empty.
   [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
@@ -254,6 +255,7 @@ class core final : private net::handler {
   bool is_ended_ = false;    // the farewell was delivered
   bool lacks_room_ = false;  // there may be more events, and no room for them when last looked
   bool has_new_troubles_ = true;
+  bool has_keepers_file_ = false;  // at the start, and constant since
 
   std::unique_ptr<net::transport> transport_;  // last: its threads end before anything else does
 };

@@ -81,7 +81,8 @@ class engine {
   result<std::shared_ptr<byte_stream>> ask_for_state(const donor_wishes& wishes,
                                                      std::chrono::milliseconds timeout,
                                                      std::chrono::milliseconds patience);
-  /// By its state file at the start, a durable group counts on this node's history file.
+  /// By its state file at the start, or else by the history file of one that is no guest, a durable group
+  /// counts on this node's history file.
   [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
   /// By its state file it was a member, and has not left.
   [[nodiscard]] bool has_crashed() const { return core_.has_crashed(); }

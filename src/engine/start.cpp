@@ -130,6 +130,7 @@ result<void> core::start() {
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
+  has_keepers_file_ = identity.file.can_claim() && identity.file.newest().keepers.is_on();
   identity.can_replay =
       !settings_.arbitrator &&
       (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <ios>
 #include <random>
 #include <span>
 #include <stdexcept>
@@ -27,6 +28,17 @@ std::string snapshot_path(const config& options) {
 
 /// An empty file of this name says `has_never_saved`.
 std::string mark_beside(const std::string& snapshot) { return snapshot + ".none"; }
+
+/// Of the exception that is being handled: a call of the system has failed, as on a full disk.
+bool is_failure_of_system() {
+  try {
+    throw;
+  } catch (const std::system_error& why) {
+    return why.code().category() != std::iostream_category();
+  } catch (...) {
+    return false;
+  }
+}
 
 /// False: the donor has never saved.
 result<bool> receive_file(stream& from, snapshot_file& into) {
@@ -112,11 +124,15 @@ result<void> snapshots::note_never_saved() const {
 }
 
 // Not frozen: after a crash a state that the program keeps in a file would have commands, and no snapshot to
-// replace it.
+// replace it. A program may be unable to write an empty state. A disk rather fails with a large one, which
+// the other members would then never get.
 result<void> snapshots::save_first(const recovered_position& at) {
   if (has_saved_ || path_.empty() || has_never_saved()) return {};
   begin(at, {}, false);
-  return has_saved_ ? result<void>() : note_never_saved();
+  if (has_saved_) return {};
+  if (!has_system_failed_) return note_never_saved();
+  return error(errc::bad_file, "the group begins with a snapshot of this node's state, and " + told_failure_ +
+                                   ". Remove that cause, and start this node again");
 }
 
 // The copy goes to the disk first, so the donor does not wait for the program's `restore`.
@@ -219,6 +235,7 @@ snapshots::written_file snapshots::write(const recovered_position& at, const std
     return std::shared_ptr<const snapshot_file>(file);
   } catch (...) {
     is_owed_ = true;
+    has_system_failed_ = is_failure_of_system();
     const std::string why = exception_text();
     const std::string line =
         "no snapshot was written at position " + std::to_string(at.position) + ": " + why;

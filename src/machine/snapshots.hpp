@@ -75,7 +75,8 @@ class snapshots {
   std::atomic<position_t> saved_{0};
   std::atomic<std::uint64_t> saved_bytes_{0};
   std::atomic<bool> is_owed_{true}, is_writing_{false}, has_saved_{false};
-  std::string told_failure_;  ///< an idle service that keeps trying says so once
+  std::string told_failure_;        ///< an idle service that keeps trying says so once
+  bool has_system_failed_ = false;  ///< that time, and not the program
   std::jthread writing_, giving_;
 };
 

@@ -96,7 +96,10 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   // START 10. The application has lost messages that those who left earlier had. A keeper's file brings them
   // to an application that begins with nothing.
   const bool begins_empty = of.recovered && !of.has_position() && !of.is_keeper() && has_had_messages(of);
-  const bool is_behind = state.history == before.left_at.history && state.position < before.last_message;
+  const bool is_of_this_history = state.history == before.left_at.history;
+  const bool is_from_before_fork = !is_of_this_history && last.shares(state) != 0;
+  const bool is_behind = (is_of_this_history && state.position < before.last_message) ||
+                         (is_from_before_fork && last.shares(state) < before.last_message);
   if (before.has_left_last && (is_behind || begins_empty))
     return reason{
         cause::application_behind, {}, 0, {before.left_at.history, state.position}, before.last_message};

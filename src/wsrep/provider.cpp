@@ -37,6 +37,10 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       !node_.folder.file.save(*saved))
     throw std::runtime_error("grastate.dat in " + node_.host.folder +
                              " cannot be written: " + os::last_cause());
+  if (saved && saved->is_outvoted)
+    node_.host.log(
+        log_level::info,
+        "this server had other data than most servers, so it takes a copy whatever grastate.dat says");
   // A server erases the position in its tables only while this file names one.
   if (found_.has_none && saved && saved->is_own && !saved->position) {
     node_.folder.with(&folder_state::disown);

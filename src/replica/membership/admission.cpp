@@ -180,7 +180,10 @@ bool admission::has_state(candidate& c, const view& next) {
           "its state is position " + std::to_string(from) +
               ", and only arbitrators of the group run, which keep no history: it waits for a member with "
               "data, or needs a state (the position that its application recovered) of at least position " +
-              std::to_string(my_.log.start() - 1));
+              std::to_string(my_.log.start() - 1) +
+              ". If no node has that any more, restart the arbitrators: the group is then re-formed from "
+              "what "
+              "is left");
     }
     return false;
   }

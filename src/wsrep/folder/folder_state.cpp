@@ -67,6 +67,7 @@ bool folder_state::save() {
   if (!next.is_in_doubt || next.members.empty()) next.change.reset();
   if (!next.change) next.is_change_of_source = false;
   if (is_copy_ || is_spoiled_) next = {};
+  next.is_outvoted = is_spoiled_;
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
   if (!disk_.write(next)) return false;

@@ -46,6 +46,7 @@ struct saved_position {
   std::optional<position_t> change{};
   bool is_change_of_source = false;       ///< a replica has brought it from a server outside the cluster
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
+  bool is_outvoted = false;               ///< why `history` is nil: most servers have other data
 
   bool operator==(const saved_position&) const = default;
 };

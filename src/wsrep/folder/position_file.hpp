@@ -12,7 +12,10 @@ namespace hauberk::wsrep {
 
 class position_file {
  public:
-  explicit position_file(const std::string& folder) : path_(folder + "/grastate.dat") {}
+  explicit position_file(const std::string& folder)
+      : folder_(folder),
+        path_(folder + "/grastate.dat"),
+        outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat") {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
@@ -23,7 +26,9 @@ class position_file {
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
  private:
-  std::string path_;
+  std::string folder_, path_;
+  /// Operators write the tables' position into grastate.dat to save a copy, which is wrong for these data.
+  std::string outvoted_mark_;
 };
 
 }  // namespace hauberk::wsrep

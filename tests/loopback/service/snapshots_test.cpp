@@ -34,6 +34,20 @@ TEST_F(Services, LoseNothingWhileNoSnapshotCanBeWritten) {
   EXPECT_EQ(read("a").size(), 400U);
 }
 
+TEST_F(Services, BeginOnlyOnceTheDiskHasTheFoundersState) {
+  const auto with_data = [](word_list& made) { made.words = {"older"}; };
+  const std::string draft = snapshot_of("a") + ".new";
+  std::filesystem::create_directories(draft);
+  static_cast<void>(try_start("a", {}, with_data));
+  ASSERT_TRUE(eventually([&] { return words_.said().find("the service ends") != std::string::npos; }));
+  EXPECT_THAT(words_.said(), HasSubstr("cannot create " + draft));
+  EXPECT_FALSE(std::filesystem::exists(snapshot_of("a") + ".none"));
+  std::filesystem::remove(draft);
+  begin("a", "pc.bootstrap=yes", with_data);
+  begin("b");
+  EXPECT_THAT(read("b"), testing::ElementsAre("older"));
+}
+
 TEST_F(Services, GoOnWhileAFrozenStateIsWritten) {
   std::latch may_write(1);
   begin("a", {}, [&](word_list& made) { made.while_frozen = [&] { may_write.wait(); }; });

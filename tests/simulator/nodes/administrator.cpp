@@ -5,15 +5,6 @@
 #include "simulator/nodes/engine_probe.hpp"
 
 namespace hauberk::simulator::nodes {
-namespace {
-
-constexpr duration stop_max = 40s;
-
-bool tells_past(const std::string& file) {
-  return file == "hauberk.state" || file == "hauberk.gvwstate.dat" || file == "grastate.dat";
-}
-
-}  // namespace
 
 void administrator::work() {
   group_.has_mishap = true;
@@ -23,82 +14,12 @@ void administrator::work() {
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
-}
-
-// It writes safe_to_bootstrap: 1 at a server that was stopped earlier. One that waits has to prevent the
-// loss.
-void administrator::choose_beside_newer_server() {
-  group_.time.say("", "-- the operator begins to choose the wrong server --");
-  std::vector<node*> servers = shuffled();
-  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
-  if (servers.size() < 2) return;
-  done_.clear();
-  group_.spares_schema = true;
-  level();
-  stop_in_order(*servers.front());
-  write_for(1s);
-  for (node* one : group_.nodes) one->kill();
-  start(*servers.back());
-  group_.run_for(10s);
-  start(*servers.front(), {.forces = true});
-  group_.run_until([&] { return servers.front()->serves() || !servers.front()->is_up(); }, stop_max);
-  bring_up();
-  judge(false, false);
-}
-
-// Galera's users do so after a crash of all. It has chosen the right server. So nothing may be
-// lost, or with DDL nothing in silence.
-void administrator::bootstrap_without_positions() {
-  group_.time.say("", "-- the operator begins to remove grastate.dat --");
-  done_.clear();
-  level();
-  group_.spares_schema = chance_.percent(60);
-  write_for(1500ms);
-  node& chosen = newest();
-  const bool is_furthest = std::ranges::all_of(
-      group_.nodes, [&](node* one) { return history_of(*one).rank() <= history_of(chosen).rank(); });
-  if (!is_furthest) return;  // an arbitrator is
-  for (node* one : group_.nodes) {
-    one->cut_power();
-    one->disk.remove("grastate.dat");
-  }
-  chosen.reach(moment::positions_removed);
-  if (!group_.spares_schema) group_.book.excuse_loss(false);
-  start(chosen, {.bootstraps = true});
-  group_.run_until([&] { return chosen.serves(); }, stop_max);
-  bring_up();
-  judge(!group_.spares_schema, true);
+  if (chance_.percent(50)) stop_all_and_bootstrap();
 }
 
 void administrator::level() {
   if (!await_level(60s)) fail("no_person", "they do not settle:" + group_.describe());
   group_.run_for(3s);  // no server is in doubt any more, and all files have all
-}
-
-// docs/durability.md, "Restore a backup".
-void administrator::take_service_back() {
-  group_.time.say("", "-- the operator begins to take the group back --");
-  node& first = *group_.nodes.front();
-  stop_in_order(first);
-  back_up(first, group_.nodes.size());
-  bring_up();
-  write_for(1s);
-  for (node* one : shuffled()) stop_in_order(*one);
-  const backup& kept = backups_.at(first.index);
-  first.disk.write("hauberk.snapshot", kept.files.at("hauberk.snapshot"));
-  // A history file in another folder shows by the state file that it has missed the restore.
-  const bool needs_option = !group_.has_history_apart || chance_.percent(30);
-  if (!needs_option) {
-    first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
-    first.reach(moment::restored_beside_history);
-  }
-  group_.book.excuse_loss(true);
-  start(first, {.forces = true, .is_restored = needs_option});
-  group_.run_until([&] { return first.serves(); }, stop_max);
-  bring_up();
-  group_.await_backlogs();
-  if (first.data().content != kept.data.content)
-    fail("restore_works", "the group has other data than its backup");
 }
 
 void administrator::start(node& one, start_order how) {
@@ -153,6 +74,8 @@ void administrator::start_first() {
   expects_ = chance_.percent(50);
   expect_members();
   keeps_bootstrap_ = !expects_ && !group_.is_mariadb && chance_.percent(50);
+  if (!expects_ && chance_.percent(40)) return repeat_first_start();
+  if (!expects_ && !group_.is_mariadb && chance_.percent(25)) return found_without_snapshot();
   for (node* one : shuffled()) {
     start(*one, {.bootstraps = !expects_ && one->index == 0});
     group_.run_for(chance_.below(duration(300ms)));
@@ -165,7 +88,7 @@ void administrator::start_first() {
     stop(some);
     for (node* one : some) start(*one, {.bootstraps = !expects_ && one->index == 0 && chance_.percent(50)});
   }
-  bring_up();
+  bring_up(force::needless);
 }
 
 void administrator::write_for(duration span) {
@@ -189,7 +112,7 @@ void administrator::back_up_all() {
 void administrator::play_round() {
   group_.time.say("", "-- the operator begins a round --");
   done_.clear();
-  has_forced_blindly_ = false;
+  has_forced_blindly_ = has_crashed_ = false;
   write_for(500ms);
   if (backups_.empty()) back_up_all();
   write_for(1500ms);
@@ -202,6 +125,8 @@ void administrator::play_round() {
   const auto percent_meddled = pick<std::uint64_t>(chance_, {0, 30, 30, 70});
   for (node* one : down)
     if (chance_.percent(percent_meddled)) meddle(*one);
+  for (node* one : down)
+    if (chance_.percent(25)) edit_options(*one);
   if (down.size() == group_.nodes.size()) move(down);
 
   std::map<node*, start_order> orders;
@@ -212,16 +137,18 @@ void administrator::play_round() {
   if (is_loss_excused) group_.book.excuse_loss(has_lines);
   for (node* one : shuffled()) {
     if (!orders.contains(one)) continue;
+    if (chance_.percent(20)) start_in_vain(*one);
     start(*one, orders[one]);
     const auto gap = chance_.below(pick<duration>(chance_, {10ms, 1s, 5s}));
     is_loss_excused ? group_.run_for(gap) : write_for(gap);
   }
-  bring_up();
+  bring_up(is_loss_excused ? force::allowed : need_of_force());
   judge(is_loss_excused, is_level);
 }
 
 void administrator::stop(const std::vector<node*>& some) {
   const std::uint64_t how = chance_.below(5);
+  has_crashed_ = has_crashed_ || how < 2;
   for (node* one : some) {
     if (how == 0) one->kill();
     if (how == 1) one->cut_power();
@@ -239,85 +166,10 @@ void administrator::stop_under_load(const std::vector<node*>& some) {
 }
 
 void administrator::stop_in_order(node& one) {
+  const duration patience = one.serves() ? stop_max : waiter_stop_max;
   one.terminate();
-  if (!group_.run_until([&] { return !one.is_up(); }, stop_max))
+  if (!group_.run_until([&] { return !one.is_up(); }, patience))
     fail("ends_at_term", one.name + " does not end");
-}
-
-void administrator::meddle(node& one) {
-  const backup& older = backups_.at(one.index);
-  const std::uint64_t how = chance_.below(7);
-  if (how == 0) return wipe(one);
-  if (how == 3) {
-    wipe(one);
-    one.say("gets its older data alone");  // as from mariadb-backup
-    one.replace_data(older.data);
-    done_[one.index].is_rolled_back = true;
-    return one.reach(moment::data_restored);
-  }
-  if (how == 2) {
-    const bool is_emptied = chance_.percent(40);
-    one.say(std::string(is_emptied ? "gets empty" : "gets its older") + " data, and keeps its other files");
-    one.replace_data(is_emptied ? tables() : older.data);
-    done_[one.index] = {true, !is_emptied, !is_emptied};
-    return one.reach(moment::data_restored);
-  }
-  if (how == 1) {
-    one.say("is restored");
-    one.disk.restore(older.files);
-    one.replace_data(older.data);
-    done_[one.index] = {true, true, true};
-    return one.reach(moment::file_restored);
-  }
-  for (const std::string& file : one.disk.names())
-    if (chance_.percent(35)) meddle_with(one, file);
-}
-
-void administrator::meddle_with(node& one, const std::string& file) {
-  const volume::image& older = backups_.at(one.index).files;
-  meddling& done = done_[one.index];
-  done.has_lost_files = true;
-  done.has_lost_past = done.has_lost_past || tells_past(file);
-  // A text without a checksum is only cut: another digit in it would be an edit that nothing can show.
-  const bool is_text = file == "grastate.dat";
-  const std::uint64_t how = chance_.below(4);
-  one.say("the operator touches " + file);
-  if (how == 0 && older.contains(file)) {
-    done.is_rolled_back = true;
-    one.disk.write(file, older.at(file));
-    one.reach(moment::file_restored);
-  } else if (how == 1) {
-    const std::string bytes = one.disk.read(file).value_or("");
-    const std::size_t left = is_text ? 0 : chance_.below(bytes.size());
-    done.is_rolled_back = done.is_rolled_back || left != 0;  // as if its last writes had not been
-    one.disk.write(file, bytes.substr(0, left));
-    one.reach(moment::file_damaged);
-  } else if (how == 2 && !is_text) {
-    one.disk.damage(file, chance_);
-    one.reach(moment::file_damaged);
-  } else {
-    one.disk.remove(file);
-    one.reach(moment::file_deleted);
-  }
-}
-
-// All are down, so each gets the new addresses of the others.
-void administrator::move(const std::vector<node*>& some) {
-  const bool renames = chance_.percent(15), readdresses = chance_.percent(15),
-             is_of_all = chance_.percent(60);
-  const std::string suffix = std::to_string(++moves_);
-  for (node* one : some) {
-    if (!is_of_all && one != some.front()) break;
-    if (renames) {
-      one->reach(moment::renamed);
-      one->name += "r" + suffix;
-    }
-    if (readdresses) {
-      one->reach(moment::readdressed);
-      one->address = "10.0." + suffix + "." + std::to_string(one->index + 1);
-    }
-  }
-  expect_members();
 }
 
 // A node that has lost the files about its past cannot know better than its operator.
@@ -350,6 +202,7 @@ bool administrator::may_lose(bool was_level) const {
                     rolled_back = count(&meddling::is_rolled_back);
   if (has_forced_blindly_ || std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); }))
     return true;
+  if (has_crashed_ && !group_.outlives_crash()) return true;
   // Older files that are a quorum go on by themselves, and nothing can show them the rollback.
   const auto is_in_older_quorum = [&](const auto& one) {
     return one.second.is_rolled_back && 2 * rolled_back >= backups_.at(one.first).keepers;
@@ -357,6 +210,15 @@ bool administrator::may_lose(bool was_level) const {
   if (was_level) return std::ranges::any_of(done_, is_in_older_quorum);
   // The newest commits may have been on the disks of those nodes alone.
   return spoiled != 0;
+}
+
+// Of a round in which nothing may be lost. A durable group needs only its history files, and one state.
+administrator::force administrator::need_of_force() const {
+  const auto is_hindrance = [this](const auto& one) {
+    const meddling& done = one.second;
+    return group_.is_durable ? done.has_lost_history || done.is_rolled_back : done.has_lost_files;
+  };
+  return std::ranges::any_of(done_, is_hindrance) ? force::allowed : force::needless;
 }
 
 void administrator::judge(bool is_loss_excused, bool was_level) {

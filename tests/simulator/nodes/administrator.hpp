@@ -28,7 +28,8 @@ class administrator {
   struct meddling {
     bool has_lost_files = false;  ///< or has damaged or older ones
     bool is_rolled_back = false;
-    bool has_lost_past = false;  ///< a file that tells whether it may bootstrap
+    bool has_lost_past = false;     ///< a file that tells whether it may bootstrap
+    bool has_lost_history = false;  ///< its history file is not what it was
   };
   /// Of the nodes' logs.
   struct advice {
@@ -36,14 +37,19 @@ class administrator {
     void (administrator::*follow)(node& at);
   };
 
+  /// Whether nodes may have to be forced.
+  enum class force : std::uint8_t { allowed, needless };
+
+  static constexpr duration stop_max = 40s;
+  /// Shorter than `pc.wait_prim_timeout`, which would end a node that ignores TERM.
+  static constexpr duration waiter_stop_max = 15s;
+  static constexpr const char* snapshot_file = "hauberk.snapshot";
+
   // administrator.cpp
   void start_first();
   void take_over_from_galera();
   void expect_members();
   void play_round();
-  void take_service_back();
-  void bootstrap_without_positions();
-  void choose_beside_newer_server();
   void level();
   void write_for(duration span);
   void back_up_all();
@@ -53,23 +59,44 @@ class administrator {
   void stop(const std::vector<node*>& some);
   void stop_under_load(const std::vector<node*>& some);
   void stop_in_order(node& one);
-  void meddle(node& one);
-  void meddle_with(node& one, const std::string& file);
-  void move(const std::vector<node*>& some);
   [[nodiscard]] start_order draw_start(node& one);
   [[nodiscard]] bool may_lose(bool was_level) const;
+  [[nodiscard]] force need_of_force() const;
   void judge(bool is_loss_excused, bool was_level);
   [[nodiscard]] std::vector<node*> shuffled();
   [[nodiscard]] bool is_sound(const node& one) const;
   void start(node& one, start_order how = {});
 
+  // meddling.cpp
+  void meddle(node& one);
+  void meddle_with(node& one, const std::string& file);
+  void clone_to(node& one);
+  void edit_options(node& one);
+  void start_in_vain(node& one);
+  void move(const std::vector<node*>& all);
+  void rename(const std::vector<node*>& some);
+
+  // episodes.cpp
+  void repeat_first_start();
+  void found_without_snapshot();
+  void stop_all_and_bootstrap();
+  void bootstrap_alone(node& one);
+  void crash_behind_others(node& last, const std::vector<node*>& others);
+  void bootstrap_with_older_data(node& last, const backup& older);
+  void take_service_back();
+  void bootstrap_without_positions();
+  void choose_beside_newer_server();
+
   // advice.cpp
   /// Until all serve the same.
-  void bring_up();
+  void bring_up(force may_need = force::allowed);
   [[nodiscard]] bool await_level(duration patience);
-  [[nodiscard]] bool follow_advice();
+  [[nodiscard]] bool follow_advice(force may_need);
   [[nodiscard]] node& newest();
   void start_as_usual(node& at);
+  void restart_all(node& at);
+  void name_all_keys(node& at);
+  void give_names_back(node& at);
   void bootstrap_here(node& at);
   void bootstrap_first(node& at);
   void force_newest(node& at);
@@ -85,10 +112,12 @@ class administrator {
   base::random& chance_;
   std::map<std::size_t, backup> backups_;  // by index, as the next one; of a running or a stopped node
   std::map<std::size_t, meddling> done_;
-  bool expects_ = false;             // pc.bootstrap_expect
-  bool keeps_bootstrap_ = false;     // in the options of the first node
-  bool omits_recovery_ = false;      // the units of all
-  bool has_forced_blindly_ = false;  // in this round
+  std::map<std::size_t, std::string> old_names_;  // before it last renamed any
+  bool expects_ = false;                          // pc.bootstrap_expect
+  bool keeps_bootstrap_ = false;                  // in the options of the first node
+  bool omits_recovery_ = false;                   // the units of all
+  bool has_forced_blindly_ = false;               // in this round
+  bool has_crashed_ = false;                      // likewise
   unsigned moves_ = 0;
 };
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstddef>
 #include <iterator>
+#include <utility>
 
 #include "simulator/nodes/administrator.hpp"
 #include "simulator/nodes/engine_probe.hpp"
@@ -17,8 +18,9 @@ constexpr int steps_max = 8;
 
 bool has_said(const node& one, std::string_view words) {
   const auto has_them = [&](const std::string& line) { return line.find(words) != std::string::npos; };
-  const auto newest = std::min<std::ptrdiff_t>(std::ssize(one.complaints), 3);
-  return std::any_of(one.complaints.end() - newest, one.complaints.end(), has_them);
+  std::vector<std::string> lines = one.complaints;
+  std::erase_if(lines, [](const std::string& line) { return line.starts_with("has waited "); });
+  return std::any_of(lines.end() - std::min<std::ptrdiff_t>(std::ssize(lines), 3), lines.end(), has_them);
 }
 
 /// A service's: it never forces then.
@@ -42,16 +44,16 @@ bool administrator::await_level(duration patience) {
   return group_.run_until(is_level, patience);
 }
 
-void administrator::bring_up() {
+void administrator::bring_up(force may_need) {
   for (int step = 0; !await_level(reads_logs_after); ++step) {
-    if (step < steps_max && follow_advice()) continue;
+    if (step < steps_max && follow_advice(may_need)) continue;
     if (await_level(3 * reads_logs_after)) return;
     fail("advice_works",
          (step < steps_max ? "no node says what to do:" : "it does not help:") + group_.describe());
   }
 }
 
-bool administrator::follow_advice() {
+bool administrator::follow_advice(force may_need) {
   const auto is_split = [](node* one) { return one->serves() && has_said(*one, "split brain: "); };
   if (const auto side = std::ranges::find_if(group_.nodes, is_split); side != group_.nodes.end()) {
     give_up_other_side(**side);
@@ -59,12 +61,16 @@ bool administrator::follow_advice() {
   }
   // The most harmless comes first. A node that has lost its files thinks that the group may be new.
   static constexpr auto known = std::to_array<advice>({
+      {"and is left as it is", &administrator::name_all_keys},
+      {"start it with the position that its data have", &administrator::restart_all},
+      {"restart the arbitrators", &administrator::restart_all},
       {"Remove that cause", &administrator::start_as_usual},
       {"is refused: ", &administrator::start_as_usual},
       {"or bootstrap at another node", &administrator::start_as_usual},
       {"To keep the data, stop the running group", &administrator::keep_newer_group},
       {"Stop the nodes of the wrong", &administrator::stop_wrong_line},
       {"To begin without them, ", &administrator::bootstrap_here},
+      {"once more under its old name", &administrator::give_names_back},
       {"pc.bootstrap=force", &administrator::force_newest},
       {"safe_to_bootstrap: 1", &administrator::force_newest},
       {"If that is a restored backup, ", &administrator::force_newest},
@@ -73,6 +79,8 @@ bool administrator::follow_advice() {
   for (const advice& one : known) {
     for (node* at : shuffled()) {
       if (at->serves() || !has_said(*at, one.words)) continue;
+      if (may_need == force::needless && one.follow == &administrator::force_newest)
+        fail("no_force", "they have all that they need, and ask for force:" + group_.describe());
       at->say("the operator reads \"" + std::string(one.words) + "\"");
       at->reach(at->is_up() ? moment::advice_followed : moment::start_refused);
       (this->*one.follow)(*at);
@@ -87,6 +95,25 @@ void administrator::start_as_usual(node& at) {
   keeps_bootstrap_ = keeps_bootstrap_ && at.index != 0;
   stop_in_order(at);
   start(at);
+}
+
+void administrator::restart_all(node& /*at*/) {
+  for (node* one : shuffled()) stop_in_order(*one);
+}
+
+void administrator::name_all_keys(node& at) {
+  at.history_options.names_all_keys = true;
+  stop_in_order(at);
+}
+
+// Or it goes by the rest of that line.
+void administrator::give_names_back(node& at) {
+  if (chance_.percent(50)) return force_newest(at);
+  for (const auto& [index, name] : std::exchange(old_names_, {})) {
+    stop_in_order(*group_.nodes[index]);
+    group_.nodes[index]->name = name;
+  }
+  expect_members();
 }
 
 void administrator::bootstrap_here(node& at) {
@@ -172,7 +199,7 @@ void administrator::wipe(node& at) {
   at.say("is wiped");
   at.disk.restore({});
   at.replace_data({});
-  done_[at.index] = {.has_lost_files = true, .has_lost_past = true};
+  done_[at.index] = {.has_lost_files = true, .has_lost_past = true, .has_lost_history = true};
   at.reach(moment::file_deleted);
 }
 

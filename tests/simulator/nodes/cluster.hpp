@@ -31,7 +31,7 @@ namespace hauberk::simulator::nodes {
   /* of the operator */ \
   M(first_start_cut) M(file_deleted) M(file_damaged) M(file_restored) M(renamed) M(readdressed) \
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
-  M(newer_data_given_up) M(data_restored) \
+  M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) \
   /* rare, or only with one kind of program */ \
   M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history)
 // clang-format on
@@ -65,6 +65,9 @@ struct cluster {
   bool has_history_apart = false;  ///< a service whose `gcache.dir` is another folder
   bool spares_schema = false;      ///< clients send no DDL for now
   scheduling threads;
+
+  /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.
+  [[nodiscard]] bool outlives_crash() const { return is_durable || is_mariadb; }
 
   /// Draws the weather, the scheduler and the options that all kinds of runs vary.
   void draw(base::random& chance);

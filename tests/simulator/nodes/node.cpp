@@ -1,9 +1,37 @@
 #include "simulator/nodes/node.hpp"
 
+#include <filesystem>
+#include <fstream>
+
 #include "hauberk/group.hpp"
 #include "simulator/nodes/engine_probe.hpp"
 
 namespace hauberk::simulator::nodes {
+namespace {
+
+/// On no node's disk, so the operator never loses it.
+std::string key_file(std::uint64_t number) {
+  const process::outside real_calls;
+  const std::filesystem::path path = std::filesystem::absolute("key" + std::to_string(number));
+  if (!exists(path)) {
+    std::ofstream(path) << std::string(64, static_cast<char>('0' + number));
+    permissions(path, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
+    // Only a new key turns encryption on, and the simulated clocks are ahead.
+    last_write_time(path, last_write_time(path) + std::chrono::years(20));
+  }
+  return path;
+}
+
+}  // namespace
+
+std::string file_options::text() const {
+  std::string all = size == nullptr ? "" : std::string(";gcache.size=") + size;
+  const std::uint64_t first = key == 0 ? 1 : key;
+  if (key != 0) all += ";gcache.encryption=yes";
+  if (key != 0 || names_all_keys) all += ";gcache.encryption_key_file=" + key_file(first);
+  if (names_all_keys) all += ";gcache.encryption_old_key_file=" + key_file(first % keys + 1);
+  return all;
+}
 
 node::node(cluster& its_cluster, bool is_only_arbitrator)
     : machine(its_cluster.time, its_cluster.wires, its_cluster.nodes.size()),
@@ -68,8 +96,8 @@ bool node::serves() {
 }
 
 std::string node::options_of_program(const start_order& how) const {
-  std::string all = group.options + ";group.name=" + group.name + ";node.name=" + name +
-                    ";node.address=" + address + ";gmcast.peers=" + group.addresses() +
+  std::string all = group.options + history_options.text() + ";group.name=" + group.name +
+                    ";node.name=" + name + ";node.address=" + address + ";gmcast.peers=" + group.addresses() +
                     ";node.state_dir=" + disk.folder();
   if (group.has_history_apart) all += ";gcache.dir=" + disk.path_of(volume::other_folder);
   if (how.is_restored) all += ";pc.restored=yes";
@@ -77,7 +105,7 @@ std::string node::options_of_program(const start_order& how) const {
   return how.bootstraps ? all + ";pc.bootstrap=yes" : all;
 }
 
-// As `hauberk arbitrator` does. Its unit starts it again however it ends.
+// As `hauberk arbitrator` does. Its unit starts it again however it ends, which does not help a bad file.
 void node::arbitrate() {
   host hooks;
   hooks.log = [this](log_level level, std::string_view text) { log(level, std::string(text)); };
@@ -88,7 +116,7 @@ void node::arbitrate() {
   if (!seat) log(log_level::error, seat.error().text);
   while (seat && !seat->closed() && !hooks.stop.stop_requested()) seat->receive(100ms);
   if (seat) static_cast<void>(seat->leave(10s));
-  exit(false);
+  exit(!seat && seat.error().code == errc::bad_file);
 }
 
 }  // namespace hauberk::simulator::nodes

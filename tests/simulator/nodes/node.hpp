@@ -21,6 +21,18 @@ struct start_order {
   bool fails_recovery = false;  ///< and the server cannot do that itself either
 };
 
+/// Of the history file. They may differ from node to node, and from start to start.
+struct file_options {
+  static constexpr std::uint64_t keys = 2;
+
+  const char* size = nullptr;   ///< null: that of the cluster
+  std::uint64_t key = 0;        ///< from 1; 0: no encryption
+  bool names_all_keys = false;  ///< so the file opens whichever it has
+
+  /// Begins with a semicolon. The files that it names exist then.
+  [[nodiscard]] std::string text() const;
+};
+
 class node : public machine {
  public:
   node(cluster& its_cluster, bool is_only_arbitrator);
@@ -28,6 +40,7 @@ class node : public machine {
   cluster& group;
   std::string name;
   const bool is_arbitrator;
+  file_options history_options;
   /// The warnings and errors of its last process.
   std::vector<std::string> complaints;
 
@@ -54,6 +67,8 @@ class node : public machine {
   [[nodiscard]] virtual bool has_client() = 0;
   /// A program may serve while it still applies what it has missed. Then a client waits for that.
   virtual void await_backlog() {}
+  /// MariaDB applies nothing for so long.
+  virtual void stall(duration /*span*/) {}
 
  protected:
   /// For a program that calls the library itself.

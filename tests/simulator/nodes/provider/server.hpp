@@ -45,6 +45,7 @@ class server final : public node {
   site& around;
   tablespace innodb;
   bool fails_recovery = false;  ///< see `start_order`
+  bool was_outvoted = false;    ///< by the log of its last process
   copy_line* taking = nullptr;  ///< of the script that its process has started to take a copy
 
   void cut_power() override;
@@ -53,6 +54,7 @@ class server final : public node {
   [[nodiscard]] tables& data() override { return innodb.now; }
   void replace_data(const tables& by) override;
   void run_client() override;
+  void stall(duration span) override { database()->store().stalled_until = time.now() + span; }
   [[nodiscard]] bool has_client() override { return database() != nullptr && !database()->is_idle(); }
 
   /// Null unless it is up, and no arbitrator.

@@ -70,6 +70,17 @@ bool has_saved_lost(const server& one) {
                              [](const std::string& name) { return name.starts_with("lost-"); });
 }
 
+std::string written_by_hand(const recovered_position& at) {
+  return "uuid: " + to_string(at.history) + "\nseqno: " + std::to_string(at.position);
+}
+
+/// As operators of Galera try.
+void spare_copy(server& one) {
+  const bool names_no_position =
+      one.disk.read(position_file).value_or("").find(to_string(uuid())) != std::string::npos;
+  if (!one.is_up() && names_no_position) one.disk.write(position_file, written_by_hand(one.data().at));
+}
+
 struct backup {
   volume::image files;
   tables data;
@@ -227,6 +238,7 @@ class trial {
       const bool is_long = site_.is_durable && site_.is_stormy && chance_.percent(15);
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
+        if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
         servers_[i].start();
       });
     }
@@ -384,9 +396,7 @@ class trial {
     if (chance_.percent(30) && older.files[position_file].find("# in doubt") == std::string::npos) {
       tables data = older.data;
       data.ends_with_commit = false;
-      const std::string says =
-          "uuid: " + to_string(data.at.history) + "\nseqno: " + std::to_string(data.at.position);
-      older = {{{position_file, says}}, data};
+      older = {{{position_file, written_by_hand(data.at)}}, data};
     }
     calm_until_ = time().now();
     one.kill();

@@ -21,7 +21,7 @@ class service_trial {
                        pick<std::uint64_t>(chance_, {10, 4000, 30000})};
     for (std::size_t i = 0; i < count; ++i)
       members_.emplace_back(group_, has_arbitrator && i + 1 == count, runs);
-    group_.is_durable = true;
+    group_.is_durable = !order.has_operator || chance_.percent(75);
     group_.has_history_apart = chance_.percent(30);
     group_.draw(chance_);
     time.say("", group_.options + (runs.keeps_state_in_file ? ", the state is in a file" : ""));

@@ -65,9 +65,13 @@ int open(const char* path, int flags, ...) {
       (flags & O_CREAT) != 0 ? va_arg(arguments, mode_t) : 0;  // NOLINT(clang-analyzer-valist.*)
   va_end(arguments);
   if (process::running() == nullptr) return HAUBERK_REAL(open)(path, flags, mode);
+  machine& home = process::current().home;
+  if (home.disk.foreign_file == path) {
+    errno = EACCES;
+    return -1;
+  }
   const int descriptor = HAUBERK_REAL(open)(path, flags & ~O_TRUNC, mode);
   if (descriptor < 0) return descriptor;
-  machine& home = process::current().home;
   home.open_files[descriptor] = home.disk.file_at(path);
   if ((flags & O_TRUNC) == 0 || ftruncate(descriptor, 0) == 0) return descriptor;
   close(descriptor);

@@ -1,10 +1,12 @@
 // Threads, locks, clocks and randomness of a simulated process: see real_call.hpp. The simulator has one real
 // thread, so a lock is a number in the memory of its `pthread_…_t`.
 #include <linux/futex.h>
+#include <openssl/rand.h>
 #include <pthread.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -194,6 +196,14 @@ std::time_t time(std::time_t* also) noexcept {
 }
 
 }  // namespace hauberk::simulator::nodes
+
+// The keys and nonces of an encrypted history file. Where the operator damages it depends on its bytes.
+extern "C" int RAND_bytes(unsigned char* bytes, int count) {
+  std::random_device source;
+  std::generate_n(bytes, count, [&source] { return static_cast<unsigned char>(source()); });
+  return 1;
+}
+extern "C" int RAND_priv_bytes(unsigned char* bytes, int count) { return RAND_bytes(bytes, count); }
 
 // The members through which `std::random_device` calls libstdc++.
 void std::random_device::_M_init(const std::string& /*source*/) {}

@@ -59,7 +59,8 @@ class volume {
   /// Makes that folder.
   explicit volume(const std::string& folder);
 
-  bool is_full = false;  ///< it refuses all writes
+  bool is_full = false;      ///< it refuses all writes
+  std::string foreign_file;  ///< the path of one that belongs to another user
 
   [[nodiscard]] const std::string& folder() const { return folder_; }
   [[nodiscard]] std::string path_of(std::string_view name) const { return folder_ + "/" + std::string(name); }

@@ -70,7 +70,8 @@ void mariadb::load(bool is_asked) {
   from.name = home_.name.c_str();
   from.address = home_.address.c_str();
   from.folder = tables_folder_.c_str();
-  from.options = around_.options.c_str();
+  const std::string options = around_.options + home_.history_options.text();
+  from.options = options.c_str();
   from.protocol = 4;
   from.recovered = &recovered;
   from.log = [](abi::log_level level, const char* text) { self().log(level, text); };
@@ -107,7 +108,12 @@ void mariadb::load(bool is_asked) {
     return 0;
   };
   wsrep_loader(&provider_);
-  provider_.ours = std::make_unique<wsrep::provider>(from, around_.sizes).release();
+  try {  // as `init`, which has no sizes
+    provider_.ours = std::make_unique<wsrep::provider>(from, around_.sizes).release();
+  } catch (const std::runtime_error& why) {
+    log(abi::log_error, why.what());
+  }
+  if (provider_.ours == nullptr) home_.exit(true);
 }
 
 void* mariadb::find_symbol(const std::string& name) {
@@ -194,7 +200,8 @@ void mariadb::start_applier() {
     if (has_failed && !is_told_to_stop_ && !is_reconnecting_) {
       if (!around_.has_mishap) fail("no_person", home_.name + " has failed: " + last_error_);
       home_.reach(moment::failed);
-      if (!is_open_) home_.exit(true);
+      // The last view interrupts a main thread that still waits for the first one.
+      if (!is_open_ || id_.is_nil()) home_.exit(true);
       shut_down();
     }
     --appliers_;
@@ -259,6 +266,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
             : level == abi::log_warning ? log_level::warning
                                         : log_level::info,
             text);
+  if (text.find("Inconsistency detected") != std::string::npos) home_.was_outvoted = true;
   if (text.starts_with("Shifting SYNCED")) around_.has_lost_synced = true;
   if (text.starts_with("a call of the server failed")) fail("calls", text);
   if (level <= abi::log_error) last_error_ = text;

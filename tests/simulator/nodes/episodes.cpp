@@ -1,0 +1,178 @@
+// What the operator does besides its rounds. Each episode aims at a rule of src/startup/README.md that random
+// meddling seldom needs, and knows what has to come of it.
+#include <algorithm>
+
+#include "simulator/nodes/administrator.hpp"
+#include "simulator/nodes/engine_probe.hpp"
+
+namespace hauberk::simulator::nodes {
+
+// The first node is alone with the arbitrator when it crashes. The same command is typed again.
+void administrator::repeat_first_start() {
+  node& first = *group_.nodes.front();
+  for (node* one : shuffled())
+    if (one == &first || one->is_arbitrator) start(*one, {.bootstraps = one == &first});
+  group_.run_until([&] { return replica_of(first) != nullptr && replica_of(first)->current().primary; }, 10s);
+  group_.run_for(chance_.below(pick<duration>(chance_, {10ms, 1s})));
+  group_.spares_schema = true;
+  if (group_.outlives_crash() && chance_.percent(40)) write_for(500ms);
+  group_.spares_schema = false;
+  first.reach(moment::first_start_cut);
+  chance_.percent(50) ? first.kill() : first.cut_power();
+  start(first, {.bootstraps = true});
+  group_.run_for(chance_.below(duration(5s)));
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// The others must not begin without the data that the founder cannot write.
+void administrator::found_without_snapshot() {
+  node& first = *group_.nodes.front();
+  first.disk.foreign_file = first.disk.path_of(std::string(snapshot_file) + ".new");
+  first.reach(moment::start_hindered);
+  for (node* one : shuffled()) start(*one, {.bootstraps = one == &first});
+  group_.run_for(chance_.below(duration(8s)));
+  first.disk.foreign_file.clear();
+  bring_up();
+}
+
+// The nodes are stopped one by one under load, and one of them is bootstrapped while the others are down.
+void administrator::stop_all_and_bootstrap() {
+  group_.time.say("", "-- the operator begins to stop all, and to bootstrap one --");
+  done_.clear();
+  has_crashed_ = false;
+  group_.spares_schema = true;
+  level();
+  std::vector<node*> order = shuffled();
+  std::ranges::stable_partition(order, &node::is_arbitrator);
+  node& last = *order.back();
+  order.pop_back();
+  const std::uint64_t how = chance_.below(4);
+  const bool has_other_data = !order.empty() && !order.back()->is_arbitrator;
+  if (how == 0 && has_other_data && group_.is_mariadb) return crash_behind_others(last, order);
+  const backup older{last.disk.back_up(), last.data()};
+  stop_under_load(order);
+  stop_under_load({&last});
+  if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
+  if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
+
+  if (chance_.percent(50)) rename(group_.nodes);
+  start(last, {.bootstraps = true});
+  if (!group_.run_until([&] { return last.serves(); }, stop_max))
+    fail("last_goes_on", "the node that was stopped last does not go on alone:" + group_.describe());
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// It may serve only if it has all, and its readers show that.
+void administrator::bootstrap_alone(node& one) {
+  one.reach(moment::bootstrapped_wrongly);
+  start(one, {.bootstraps = true});
+  if (group_.run_until([&] { return one.serves() || !one.is_up(); }, 20s) && one.serves()) write_for(1s);
+  bring_up();
+  judge(false, false);
+}
+
+// The others leave in order with commits that this server has not applied yet.
+void administrator::crash_behind_others(node& last, const std::vector<node*>& others) {
+  last.stall(stop_max);
+  for (node* one : others) {
+    one->run_client();
+    group_.run_for(300ms);
+  }
+  for (node* one : others) stop_in_order(*one);
+  last.cut_power();
+  bootstrap_alone(last);
+}
+
+// Its other files say that it left last. For MariaDB that is the operator's choice, so commits may be lost.
+// But no position gets a second meaning.
+void administrator::bootstrap_with_older_data(node& last, const backup& older) {
+  last.say("gets its older data, and keeps its other files");
+  last.replace_data(older.data);
+  if (!group_.is_mariadb) {
+    const auto snapshot = older.files.find(snapshot_file);
+    if (snapshot != older.files.end()) last.disk.write(snapshot_file, snapshot->second);
+    return bootstrap_alone(last);
+  }
+  done_[last.index].has_lost_files = true;
+  group_.book.excuse_loss(false);
+  start(last, {.bootstraps = true});
+  group_.run_until([&] { return last.serves() || !last.is_up(); }, stop_max);
+  bring_up();
+  judge(true, false);
+}
+
+// It writes safe_to_bootstrap: 1 at a server that was stopped earlier. One that waits has to prevent the
+// loss.
+void administrator::choose_beside_newer_server() {
+  group_.time.say("", "-- the operator begins to choose the wrong server --");
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2) return;
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_in_order(*servers.front());
+  write_for(1s);
+  for (node* one : group_.nodes) one->kill();
+  start(*servers.back());
+  group_.run_for(10s);
+  start(*servers.front(), {.forces = true});
+  group_.run_until([&] { return servers.front()->serves() || !servers.front()->is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
+// Galera's users do so after a crash of all. It has chosen the right server. So nothing may be
+// lost, or with DDL nothing in silence.
+void administrator::bootstrap_without_positions() {
+  group_.time.say("", "-- the operator begins to remove grastate.dat --");
+  done_.clear();
+  level();
+  group_.spares_schema = chance_.percent(60);
+  write_for(1500ms);
+  node& chosen = newest();
+  const bool is_furthest = std::ranges::all_of(
+      group_.nodes, [&](node* one) { return history_of(*one).rank() <= history_of(chosen).rank(); });
+  if (!is_furthest) return;  // an arbitrator is
+  for (node* one : group_.nodes) {
+    one->cut_power();
+    one->disk.remove("grastate.dat");
+  }
+  chosen.reach(moment::positions_removed);
+  if (!group_.spares_schema) group_.book.excuse_loss(false);
+  start(chosen, {.bootstraps = true, .fails_recovery = omits_recovery_ && chance_.percent(50)});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  bring_up();
+  judge(!group_.spares_schema, true);
+}
+
+// docs/durability.md, "Restore a backup".
+void administrator::take_service_back() {
+  group_.time.say("", "-- the operator begins to take the group back --");
+  node& first = *group_.nodes.front();
+  stop_in_order(first);
+  back_up(first, group_.nodes.size());
+  bring_up();
+  write_for(1s);
+  for (node* one : shuffled()) stop_in_order(*one);
+  const backup& kept = backups_.at(first.index);
+  first.disk.write(snapshot_file, kept.files.at(snapshot_file));
+  // A history file in another folder shows by the state file that it has missed the restore.
+  const bool needs_option = !group_.has_history_apart || chance_.percent(30);
+  if (!needs_option) {
+    first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
+    first.reach(moment::restored_beside_history);
+  }
+  group_.book.excuse_loss(true);
+  start(first, {.forces = true, .is_restored = needs_option});
+  group_.run_until([&] { return first.serves(); }, stop_max);
+  bring_up();
+  group_.await_backlogs();
+  if (first.data().content != kept.data.content)
+    fail("restore_works", "the group has other data than its backup");
+  group_.book.go_on_from(first.data());
+}
+
+}  // namespace hauberk::simulator::nodes
