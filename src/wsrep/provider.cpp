@@ -247,7 +247,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   static_cast<void>(in->watch_progress([this] { return node_.progress(); }));  // it may have left
   node_.counted.waited.begin({});
   stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
-  events.start(here, std::move(index));
+  events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
   const bool needs_copy = events.run();
   for_signals_ = nullptr;

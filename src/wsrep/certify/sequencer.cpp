@@ -48,6 +48,11 @@ void sequencer::take(const ordered& one, const received_set& got, std::span<cons
   go_on();
 }
 
+void sequencer::give_up(const std::string& why) {
+  is_over_ = true;
+  to_.need_copy(why);
+}
+
 void sequencer::take(const view& now) {
   if (is_over_) return;
   const bool is_back = view_ == 0;  // what it said last may be lost
@@ -177,10 +182,8 @@ void sequencer::find_way_out() {
                                      : "no member remembers whether the transaction at position " +
                                            std::to_string(next) + " was refused";
   if (way.what == way_out::kind::copy) {
-    is_over_ = true;
-    to_.need_copy(
-        lack + ", and " +
-        (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
+    give_up(lack + ", and " +
+            (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way.whom) == way.whom) return;
     to_.tell_wait(

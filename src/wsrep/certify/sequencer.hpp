@@ -94,6 +94,8 @@ class sequencer {
   void take(const ordered& one, const received_set& got, std::span<const std::byte> payload);
   void take(const view& now);
   void take(const filler& none);
+  /// The group's events do not lead on from these data: it takes no more of them.
+  void give_up(const std::string& why);
   /// That server asks for a copy. False: this one has none to give. `has_given_up`: see `folder_state`.
   [[nodiscard]] bool take_request(const std::string& name, const std::optional<recovered_position>& has,
                                   bool has_given_up = false);

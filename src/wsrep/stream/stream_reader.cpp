@@ -29,7 +29,8 @@ void stream_reader::tell_wait(const std::string& why) {
 
 void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_, "pc.durable")); }
 
-void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index) {
+void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index,
+                          bool takes_over) {
   note_durability();
   const recovered_position at = here.value_or(recovered_position());
   const bool is_apart = of_.folder.with(&folder_state::is_apart);
@@ -37,6 +38,7 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
   const bool is_copy =
       of_.decide(&stays::enter, here, !of_.folder.with(&folder_state::servers_with_parts).empty(),
                  of_.folder.with(&folder_state::members));
+  awaits_take_over_ = takes_over && here && !is_copy;
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   std::optional<cut_change> cause = of_.folder.with(&folder_state::cut_in);
   if (index && !is_copy) {
@@ -114,7 +116,25 @@ void stream_reader::pay() {
   if (of_.life().counts_on_quorum()) of_.voided.pay();
 }
 
+// The cluster keeps Galera's UUID, so a position behind the take-over has two meanings. Data from Galera are
+// the cluster's only if its very first view follows them.
+void stream_reader::check_take_over(const event& next) {
+  const auto* const none = std::get_if<filler>(&next);
+  const view* const first = none != nullptr ? none->past.get() : std::get_if<view>(&next);
+  const bool has_content =
+      first != nullptr || std::holds_alternative<message>(next) || std::holds_alternative<policy>(next);
+  if (!has_content) return;
+  awaits_take_over_ = false;
+  const bool is_founder = none == nullptr && first != nullptr && first->members.size() == 1;
+  if (is_founder || (first != nullptr && first->number == 1)) return;
+  const std::string why =
+      "this server has run with Galera beyond the position at which the cluster took over";
+  warn(why + ". It gives up the transactions that only it has");
+  order_.give_up(why);
+}
+
 void stream_reader::take(event& one) {
+  if (awaits_take_over_) check_take_over(one);
   if (const auto* got = std::get_if<message>(&one)) take(*got);
   if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
   if (const auto* now = std::get_if<view>(&one)) order_.take(*now);

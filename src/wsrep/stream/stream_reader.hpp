@@ -28,8 +28,9 @@ class stream_reader final : private sequence_taker {
         order_(*this, of.out.refusals, sizes.index, sizes.checkpoints) {}
 
   /// Where the server's data are; nothing: the group begins with this server. `index` is the certifier's at
-  /// that position.
-  void start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index);
+  /// that position. `takes_over`: it ran with Galera until now.
+  void start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index,
+             bool takes_over);
   /// Until the group has nothing more to tell. True: the server is to take a copy, in this process.
   [[nodiscard]] bool run();
 
@@ -38,6 +39,7 @@ class stream_reader final : private sequence_taker {
   /// An exception in the middle would leave nobody to read: it ends the process, and that is started again.
   reading_duty::found read_next() noexcept;
   void take(event& one);
+  void check_take_over(const event& next);
   void take(const message& one);
   void end(const farewell& last);
   /// What this server has to tell the others.
@@ -78,7 +80,8 @@ class stream_reader final : private sequence_taker {
   position_t last_message_ = 0;
   std::optional<bool> takes_copy_;  // once the stay is over
   std::atomic<bool> owes_note_{false};
-  bool may_wait_ = true;  // who reads now, while the queue is full
+  bool awaits_take_over_ = false;  // its data are Galera's, and no event has confirmed them yet
+  bool may_wait_ = true;           // who reads now, while the queue is full
 };
 
 }  // namespace hauberk::wsrep

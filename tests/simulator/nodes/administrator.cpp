@@ -5,6 +5,18 @@
 #include "simulator/nodes/engine_probe.hpp"
 
 namespace hauberk::simulator::nodes {
+namespace {
+
+void leave_by_galera(node& one, const tables& with, bool is_last) {
+  one.replace_data(with);
+  one.disk.write("galera.cache", "");
+  one.disk.write("grastate.dat",
+                 "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(with.at.history) +
+                     "\nseqno:   " + std::to_string(with.at.position) +
+                     "\nsafe_to_bootstrap: " + (is_last ? "1\n" : "0\n"));
+}
+
+}  // namespace
 
 void administrator::work() {
   group_.has_mishap = true;
@@ -47,21 +59,30 @@ void administrator::take_over_from_galera() {
   tables left;
   left.at = {chance_.id(), chance_.between(1, 100)};
   left.view_history = left.at.history;
-  for (node* one : group_.nodes) {
-    if (one->is_arbitrator) continue;
-    one->replace_data(left);
-    one->disk.write("galera.cache", "");
-    one->disk.write("grastate.dat",
-                    "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(left.at.history) +
-                        "\nseqno:   " + std::to_string(left.at.position) +
-                        "\nsafe_to_bootstrap: " + (one->index == 0 ? "1\n" : "0\n"));
-  }
+  for (node* one : group_.nodes)
+    if (!one->is_arbitrator) leave_by_galera(*one, left, one->index == 0);
   node& first = *group_.nodes.front();
   first.reach(moment::taken_over);
+  // The operator may have taken the wrong one for the newest, and the other one comes late.
+  node& ahead = *shuffled().front();
+  const bool has_guessed_wrong = &ahead != &first && !ahead.is_arbitrator && chance_.percent(40);
+  if (has_guessed_wrong) {
+    tables more = left;
+    more.at.position += chance_.between(1, 5);
+    group_.book.commit("", more, group_.book.begin(statement::rows));
+    leave_by_galera(ahead, more, false);
+  }
   start(first, {.bootstraps = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
+  if (has_guessed_wrong) write_for(1s);
   bring_up();
   if (first.data().at.history != left.at.history) fail("take_over", "the cluster has got another UUID");
+  const auto is_warning = [](const std::string& line) {
+    return line.find("with Galera beyond") != std::string::npos;
+  };
+  for (node* one : group_.nodes)
+    if (!(has_guessed_wrong && one == &ahead) && std::ranges::any_of(one->complaints, is_warning))
+      fail("take_over", one->name + " has all transactions, and takes a copy");
   if (chance_.percent(50)) return;
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();
