@@ -27,11 +27,13 @@ view view_at(const engine::byte_stream& source) {
 
 // The history file saves such commits later, but it may be damaged or gone.
 void tell_loss(const replica::view& by, const recovered_position& has, const base::logger& words) {
-  const position_t shared = by.shares(has);
-  if (!by.keepers.is_on() || shared == 0 || shared >= has.position) return;
+  if (!by.keepers.is_on() || by.forks.empty() || has.history.is_nil()) return;
+  // The group may have been forced at a node that never knew this history.
+  const position_t shared = by.goes_on_from(has.history) ? by.shares(has) : by.forks.back().position;
+  if (shared == 0 || shared >= has.position) return;
   words(base::level::error, "the state of this node goes up to position " + std::to_string(has.position) +
                                 " of history " + to_string(has.history) +
-                                ", and its group has that only up to " + std::to_string(shared) +
+                                ", and its group has that at most up to " + std::to_string(shared) +
                                 ". The rest may have been acknowledged, and a copy now replaces it");
 }
 

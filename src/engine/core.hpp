@@ -255,7 +255,7 @@ class core final : private net::handler {
   bool is_ended_ = false;    // the farewell was delivered
   bool lacks_room_ = false;  // there may be more events, and no room for them when last looked
   bool has_new_troubles_ = true;
-  bool has_keepers_file_ = false;  // at the start, and constant since
+  bool has_keepers_file_ = false, has_unread_file_ = false;  // at the start, and constant since
 
   std::unique_ptr<net::transport> transport_;  // last: its threads end before anything else does
 };

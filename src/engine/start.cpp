@@ -167,6 +167,9 @@ result<void> core::start() {
 result<bool> core::open_history_file() {
   const replica::record& known = kept_.saved().known;
   const bool is_open = past_.own.open(known.decided, kept_.history_end());
+  std::error_code unknown;
+  has_unread_file_ = !is_open && std::filesystem::is_regular_file(settings_.history_file, unknown) &&
+                     !std::filesystem::is_empty(settings_.history_file, unknown);
   if (known.given_up) past_.own.forget(known.shared_upto);
   if (!settings_.recovered || known.given_up) return is_open;
   const startup::file_verdict verdict = startup::judge_history_file(facts_of_file());
@@ -204,8 +207,10 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .suspect_timeout = replication().suspect_timeout,
           .is_durable = settings_.common.is_durable,
           .is_guest = settings_.is_guest,
+          .is_restored = settings_.is_restored,
           .before = kept_.past(),
           .file = past_.own.kept(),
+          .has_unread_file = has_unread_file_,
           .has_only_views = past_.own.had_only_views(),
           .on_file = on_file,
           .recovered = settings_.recovered,

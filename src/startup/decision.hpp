@@ -20,6 +20,8 @@ enum class cause : std::uint8_t {
   state_lost,             ///< the application has nothing, and the group had messages
   state_only_in_history,  ///< the same, and the history file has all of them
   restored_option_left,   ///< `pc.restored=yes` would discard all after `at` a second time
+  restored_beside_group,  ///< to join would undo the restore
+  history_unread,         ///< the history file cannot be opened
   // Of joining instead.
   peer_in_group,
   peer_has_history,  ///< `names`

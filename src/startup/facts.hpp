@@ -42,11 +42,14 @@ struct facts {
   bool is_durable = false;  ///< by its options
   bool is_guest = false;    ///< it only stands in for a keeper that needs a copy
 
+  bool is_restored = false;  ///< `pc.restored=yes`
+
   past before;
 
   // The history file.
   replica::file_state file;
-  bool has_only_views = false;  ///< it has its history from the beginning, and that had no message yet
+  bool has_unread_file = false;  ///< it exists, and could not be opened
+  bool has_only_views = false;   ///< it has its history from the beginning, and that had no message yet
   /// Its end, if the application can go through it before a new history begins.
   std::optional<recovered_position> on_file;
 

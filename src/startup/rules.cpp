@@ -117,6 +117,10 @@ bool overrides_files(const facts& of) {
 }
 
 decision found_group(const facts& of) {
+  // START 6. That file may have commits beyond the state, and the operator has counted them.
+  if (of.is_durable && of.has_unread_file)
+    return checked(of, {.what = decision::step::refuse, .why = reason{cause::history_unread}});
+
   decision made{.what = decision::step::begin_anew, .from = state_of(of)};
   made.is_forced = of.wants == intent::force || overrides_files(of);
   if (auto why = obstacle_to_bootstrap(of); why && !made.is_forced) {
@@ -149,6 +153,9 @@ decision join_instead(const facts& of, const uuid& history) {
   const recovered_position state = state_of(of);
   const bool is_own_group = of.was_always_alone() && history == of.before.known.newest()->history;
   if (is_own_group && state.history.is_nil() && overrides_files(of)) return found_group(of);
+
+  if (of.is_restored)
+    return checked(of, {.what = decision::step::refuse, .why = reason{cause::restored_beside_group}});
 
   // START 4. Arbitrators and observers that it left behind keep no more than it had. So it goes on where it
   // left, as it would without them.

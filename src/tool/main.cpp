@@ -328,8 +328,8 @@ void describe(CLI::App& command, history_request& log) {
 void describe(CLI::App& command, position_request& position) {
   command.footer(
       "Prints how far the data of a stopped node go, its history file included. If you have to force a\n"
-      "group, do so at the newest node: with the same UUID that has the higher position, and otherwise\n"
-      "the higher era. Leave out nodes that have missed an earlier force or a restore.\n"
+      "group, do so at the node with the highest era, and among those the highest position. Of a node\n"
+      "with era 0 compare only the position. Leave out nodes that have missed a force or a restore.\n"
       "Example: hauberk position --config /etc/mysql/my.cnf\n");
   command.add_option("--options", position.options, "the node's options, as 'key=value; key=value'")
       ->type_name("TEXT")

@@ -25,6 +25,7 @@ struct reach {
   std::uint64_t era = 0;  ///< 0: the group is not durable
   position_t lost_upto = 0;
   bool is_damaged = false;
+  bool is_short_of_file = false;  ///< its state cannot get to the file's end, whose era would overrate it
 };
 
 /// `mariadbd --wsrep-recover` adds a GTID behind a comma.
@@ -98,7 +99,9 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
   recovered_position at = has_more || has_gap ? state : recovered_position{all.history(), all.last()};
   if (stops_at_change && has_state && !has_more && !has_gap && state.position < all.last())
     at.position = last_before_change(all, state.position);
-  return reach{at, kept.era(), kept.lost.second, all.is_end_damaged() || kept.is_damaged()};
+  const bool is_short_of_file = !has_more && at.position < all.last();
+  return reach{at, is_short_of_file ? 0 : kept.era(), kept.lost.second,
+               all.is_end_damaged() || kept.is_damaged(), is_short_of_file};
 }
 
 void print(const reach& found, bool knows_state, bool knows_era) {
@@ -136,7 +139,8 @@ int run_position(const position_request& what) {
   const auto found = read_reach(folder / *options->get("gcache.name"),
                                 *options->get("gcache.encryption_key_file"), *state, stops_at_change);
   if (!found) return words.said(bad_material, found.error().text);
-  const bool knows_era = found->era != 0 || (!found->is_damaged && *options->get("pc.durable") != "yes");
+  const bool knows_era = found->era != 0 || found->is_short_of_file ||
+                         (!found->is_damaged && *options->get("pc.durable") != "yes");
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},
                                         {"history", to_string(found->at.history)},
@@ -150,7 +154,7 @@ int run_position(const position_request& what) {
       bad_material,
       "the history file does not know its era: it is damaged, new, or not yet durable. This node "
       "may have the newest data all the same: it has if its position is higher than that of the "
-      "best other node, with the same UUID");
+      "best other node");
 }
 
 }  // namespace hauberk::tool

@@ -138,7 +138,8 @@ node& administrator::newest() {
 }
 
 // docs/outage.md, "Force the cluster".
-void administrator::force_newest(node& /*at*/) {
+void administrator::force_newest(node& at) {
+  const bool stops_arbitrators = has_said(at, "stop all nodes") || has_said(at, "and arbitrators");
   // It can see the history files only of nodes that run, where a person asks `hauberk position`.
   if (!std::ranges::all_of(group_.nodes, &node::is_up)) {
     for (node* one : group_.nodes) start(*one);
@@ -146,6 +147,7 @@ void administrator::force_newest(node& /*at*/) {
   }
   node& chosen = newest();
   for (node* one : shuffled()) {
+    if (one->is_arbitrator && !stops_arbitrators) continue;
     if (one->is_up() && !one->serves()) one->reach(moment::waiter_ended);
     stop_in_order(*one);
   }

@@ -142,8 +142,10 @@ void administrator::bootstrap_without_positions() {
   }
   chosen.reach(moment::positions_removed);
   if (!group_.spares_schema) group_.book.excuse_loss(false);
+  if (chance_.percent(25)) chosen.disk.foreign_file = chosen.disk.path_of("hauberk.galera.cache");
   start(chosen, {.bootstraps = true, .fails_recovery = omits_recovery_ && chance_.percent(50)});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  chosen.disk.foreign_file.clear();
   bring_up();
   judge(!group_.spares_schema, true);
 }
@@ -156,18 +158,27 @@ void administrator::take_service_back() {
   back_up(first, group_.nodes.size());
   bring_up();
   write_for(1s);
-  for (node* one : shuffled()) stop_in_order(*one);
+  node* const overlooked = group_.nodes.size() > 1 && chance_.percent(25) ? group_.nodes.back() : nullptr;
+  for (node* one : shuffled())
+    if (one != overlooked) stop_in_order(*one);
   const backup& kept = backups_.at(first.index);
   first.disk.write(snapshot_file, kept.files.at(snapshot_file));
   // A history file in another folder shows by the state file that it has missed the restore.
-  const bool needs_option = !group_.has_history_apart || chance_.percent(30);
+  const bool needs_option = !group_.has_history_apart || overlooked != nullptr || chance_.percent(30);
   if (!needs_option) {
     first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
     first.reach(moment::restored_beside_history);
   }
   group_.book.excuse_loss(true);
-  start(first, {.forces = true, .is_restored = needs_option});
-  group_.run_until([&] { return first.serves(); }, stop_max);
+  const auto restore = [&] {
+    start(first, {.forces = true, .is_restored = needs_option});
+    group_.run_until([&] { return first.serves() || !first.is_up(); }, stop_max);
+  };
+  restore();
+  if (overlooked != nullptr && first.has_failed()) {
+    stop_in_order(*overlooked);
+    restore();
+  }
   bring_up();
   group_.await_backlogs();
   if (first.data().content != kept.data.content)
