@@ -57,6 +57,9 @@ std::string words_for(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   const std::string refused = replica::bootstrap_is_refused(of.reader);
   const bool may_replay = why.is == cause::state_only_in_history && of.reader == replica::reader::program;
+  // START 8 refuses a program's mere bootstrap.
+  const advice with_backup =
+      of.reader == replica::reader::program ? advice::force_here : advice::bootstrap_here;
   const std::string begins_there =
       "no running member was found. A new group begins at " + why.names + " (pc.bootstrap_expect)";
   switch (why.is) {
@@ -112,7 +115,7 @@ std::string words_for(const reason& why, const setting& of) {
       return "no running member was found, and pc.bootstrap_expect begins no new group, since " +
              (why.names.empty() ? "this node" : why.names) +
              " has data of an earlier one. If that is a restored backup, " +
-             then(why.names.empty() ? advice::bootstrap_here : advice::bootstrap_there);
+             then(why.names.empty() ? with_backup : advice::bootstrap_there);
     case cause::expected_missing:
       return "pc.bootstrap_expect: a new group begins here once all its members are there. This node waits "
              "for " +

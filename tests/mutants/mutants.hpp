@@ -220,6 +220,7 @@
   M(provider_fork_ignored, "keeps verdicts on positions that a new history uses again")                     \
   M(provider_arbitrator_stays, "an arbitrator keeps its seat when all databases have ended")                \
   M(provider_start_unsynced, "names its recovered position before the disk has the tables")                 \
+  M(provider_forgets_vote, "believes a position that was written after a lost vote")                        \
   M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
   M(provider_ddl_error_ignored, "lets its appliers ignore errors of DDL")                                   \
@@ -279,6 +280,9 @@
   M(start_leaves_file_out, "a bootstrap without grastate.dat leaves out its history file")                  \
   M(start_with_empty_tables, "believes grastate.dat beside tables without a position")                      \
   M(start_taken_over_in_memory, "a durable group with Galera's history re-forms as in memory")              \
+  M(start_beyond_take_over, "joins with what Galera wrote after the take-over")                             \
+  M(start_restored_joins, "joins a running member with a restored backup")                                  \
+  M(start_unread_file, "bootstraps although its history file cannot be opened")                             \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
   M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \

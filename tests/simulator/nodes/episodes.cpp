@@ -12,7 +12,10 @@ void administrator::repeat_first_start() {
   node& first = *group_.nodes.front();
   for (node* one : shuffled())
     if (one == &first || one->is_arbitrator) start(*one, {.bootstraps = one == &first});
-  group_.run_until([&] { return replica_of(first) != nullptr && replica_of(first)->current().primary; }, 10s);
+  const auto is_in_group = [](node* one) {
+    return !one->is_up() || (replica_of(*one) != nullptr && replica_of(*one)->current().primary);
+  };
+  group_.run_until([&] { return std::ranges::all_of(group_.nodes, is_in_group); }, 10s);
   group_.run_for(chance_.below(pick<duration>(chance_, {10ms, 1s})));
   group_.spares_schema = true;
   if (group_.outlives_crash() && chance_.percent(40)) write_for(500ms);
@@ -56,12 +59,22 @@ void administrator::stop_all_and_bootstrap() {
   if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
   if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
 
+  const volume::image as_it_left = last.disk.back_up();
   if (chance_.percent(50)) rename(group_.nodes);
   start(last, {.bootstraps = true});
   if (!group_.run_until([&] { return last.serves(); }, stop_max))
     fail("last_goes_on", "the node that was stopped last does not go on alone:" + group_.describe());
   bring_up(force::needless);
   judge(false, false);
+  if (group_.is_durable || chance_.percent(50)) return;
+
+  // The same once more, with the state file of the first time. It names a position before the node's data.
+  stop_under_load(order);
+  stop_under_load({&last});
+  const std::string state_file = group_.is_mariadb ? "hauberk.gvwstate.dat" : "hauberk.state";
+  last.disk.write(state_file, as_it_left.at(state_file));
+  last.reach(moment::file_restored);
+  bootstrap_alone(last);
 }
 
 // It may serve only if it has all, and its readers show that.

@@ -33,7 +33,8 @@ struct site : cluster {
   std::uint64_t percent_ddl = 0, percent_streamed = 0;  ///< of what clients do
   wsrep::certify_sizes sizes{};
   std::size_t padding_max = 1;  ///< bytes of a write set: large ones fill the history files
-  duration step_max{};          ///< of the work on a row
+  duration opening_max = std::chrono::milliseconds(100);  ///< of the tables
+  duration step_max{};                                    ///< of the work on a row
 
   [[nodiscard]] bool loses_nothing() const { return syncs_commits || is_durable; }
 };

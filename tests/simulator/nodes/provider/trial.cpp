@@ -200,6 +200,7 @@ class trial {
   // The binary log and a source have no backups here.
   void draw_for_operator() {
     site_.aim = nullptr;
+    site_.opening_max = pick<duration>(chance_, {100ms, 1500ms});
     site_.syncs_commits = site_.syncs_commits || !site_.is_durable;
     site_.has_source = site_.has_gtids = false;
     site_.binary_log_sync_period = 0;

@@ -210,7 +210,7 @@ void mariadb::start_applier() {
 }
 
 void mariadb::open_tables() {
-  process_.sleep_below(100ms);
+  process_.sleep_below(around_.opening_max);
   is_open_ = true;
   read_gtid();
   if (is_new_cluster_) choose_gtid();
