@@ -94,7 +94,7 @@ void votes::say_who_is_awaited(position_t at) {
                                       names + ". A backup's lock delays that: end it, or stop that server");
 }
 
-votes::tally votes::conclude(position_t at) {
+votes::tally votes::conclude(position_t at, change kind) {
   HAUBERK_ASSERT(waiting_ != 0 && is_decided(at), "a vote ends that is open, or that nobody waits for");
   if (--waiting_ == 0) common_.add(effect::order::read_as_usual);
   const poll& one = polls_[at];
@@ -106,6 +106,21 @@ votes::tally votes::conclude(position_t at) {
   if (end == tally::succeeded && !one.is_against(own)) end = tally::failed;
   // It may have succeeded at a server that has gone since.
   if (end == tally::failed && own.is_unlike_all() && one.lacks_a_voter && !one.is_final) end = tally::unknown;
+  // A transaction has succeeded where it was made, and its client may have been told so. Only the servers of
+  // that time could have given it up.
+  const bool is_unjudged = !one.is_by_voters && one.first_ballots == 0;
+  if (end == tally::failed && is_unjudged && kind != change::of_schema) end = tally::unknown;
+  // Later a client's thread could write a position into the tables at any moment.
+  const bool is_before_clients = admitted_at_ == 0 || at < admitted_at_;
+  if (end == tally::unknown && kind == change::of_rows && is_before_clients && !common_.life().has_failed()) {
+    failures_.fail_and_restart(
+        "the transaction at position " + std::to_string(at) + " was committed, and fails here with error " +
+        std::to_string(ballot::error_of(own.code)) +
+        ". This server ends. Remove that cause, such as files of another user, and start it again. If no "
+        "server "
+        "can apply it, a bootstrap with pc.restored=yes gives up that transaction and all later ones");
+    return tally::unapplied;
+  }
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
   if (end == tally::failed && has_failed_otherwise && own.accepts_any_error)
     common_.say(log_level::warning,
@@ -136,8 +151,8 @@ void votes::fail_alone(position_t at, std::uint32_t code) {
 void votes::start(const recovered_position& here) {
   history_ = here.history;
   started_at_ = here.position;
-  voter_gone_at_ = seen_by_any_ = 0;
-  is_member_ = is_stopping_ = false;
+  voter_gone_at_ = seen_by_any_ = admitted_at_ = 0;
+  is_stopping_ = false;
   polls_.clear();
   voters_.clear();
   seen_.clear();
@@ -149,7 +164,7 @@ void votes::start(const recovered_position& here) {
 
 void votes::begin(const view& now, bool is_own) {
   history_ = now.history;
-  is_member_ = is_member_ || is_own;
+  if (is_own && admitted_at_ == 0) admitted_at_ = now.start;
   std::map<std::string, position_t, std::less<>> voters;
   for (const member& one : now.members) {
     if (one.arbitrator) continue;
@@ -252,8 +267,8 @@ void votes::decide_without_voters(position_t at, poll& one) {
         ++successes;
     }
     has_failed = failures != 0 && failures == voters_.size();
-    if (!has_failed && (successes == 0 || !is_member_)) return;
-  } else if (!is_member_) {
+    if (!has_failed && (successes == 0 || admitted_at_ == 0)) return;
+  } else if (admitted_at_ == 0) {
     return;
   }
   one.end = has_failed ? tally::failed : tally::unknown;

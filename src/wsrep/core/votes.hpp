@@ -27,6 +27,7 @@ class votes {
     failed_otherwise,  ///< at most servers in one way, which is not this server's
     succeeded,         ///< at enough servers
     unknown,           ///< those who applied it first are gone, or this server stops
+    unapplied,         ///< the same for a transaction that it catches up on, so its tables can be set back
   };
   /// This server has failed there, and one of its threads waits until that `is_decided`.
   void cast(position_t at, const ballot& own);
@@ -34,8 +35,13 @@ class votes {
   void pass_over(position_t at, std::uint32_t error);
   [[nodiscard]] bool is_decided(position_t at) const;
   void say_who_is_awaited(position_t at);
+  enum class change {
+    of_schema,
+    of_rows,        ///< its failure has left nothing in the tables
+    among_streams,  ///< of rows, and its failure may have ended a transaction that is sent in parts
+  };
   /// Ends that wait. The server fails, unless the answer is `failed`.
-  tally conclude(position_t at);
+  tally conclude(position_t at, change kind = change::of_schema);
   [[nodiscard]] bool is_waited_for() const { return waiting_ != 0; }
   /// `pay` may have something to do.
   [[nodiscard]] bool is_open() const { return !is_quiet_; }
@@ -101,8 +107,8 @@ class votes {
   position_t started_at_ = 0;
   position_t voter_gone_at_ = 0;  // the last view that has ended a voter's membership
   position_t seen_by_any_ = 0;
+  position_t admitted_at_ = 0;  // its own first view in this stay
   int waiting_ = 0;
-  bool is_member_ = false;
   bool is_stopping_ = false;
 };
 

@@ -166,6 +166,7 @@ bool folder_state::begin_change(position_t at, bool is_of_source) {
 }
 
 bool folder_state::begin_vote(position_t at) {
+  change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (now_.change != at) now_.change.reset();
   is_changing_ = true;
   return save();
@@ -175,6 +176,14 @@ bool folder_state::end_change() {
   if (!is_changing_) return true;
   if (!disk_.sync()) return false;
   is_changing_ = false;
+  return save();
+}
+
+bool folder_state::take_back_vote() {
+  if (!disk_.sync()) return false;
+  is_changing_ = false;
+  is_apart_ = true;
+  now_.change = change_before_vote_;
   return save();
 }
 

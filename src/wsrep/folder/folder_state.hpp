@@ -126,6 +126,8 @@ class folder_state {
   [[nodiscard]] bool begin_change(position_t at, bool is_of_source = false);
   [[nodiscard]] bool begin_vote(position_t at);
   [[nodiscard]] bool end_change();
+  /// Instead, once the tables have the position before it again. They are whole, but may differ from others.
+  [[nodiscard]] bool take_back_vote();
   /// It is the turn of a source's transaction, whose GTID lies behind that of any change from there.
   [[nodiscard]] bool pass_change_of_source();
   /// Keeps the doubt of a change beyond its end, while others begin and end.
@@ -174,6 +176,7 @@ class folder_state {
   std::vector<uuid> part_senders_;
   std::vector<aborted_stream> dropped_;
   bool may_have_earlier_parts_ = false;
+  std::optional<position_t> change_before_vote_;
   unsigned aftermaths_ = 0;
   bool is_apart_ = false;
   bool is_changing_ = false;

@@ -187,9 +187,14 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
     decide(&votes::say_who_is_awaited, at);
     await_vote(at, os::never);
   }
+  const bool may_have_parts = !folder.with(&folder_state::servers_with_parts).empty();
+  const votes::change kind = schema.is_changing() ? votes::change::of_schema
+                             : may_have_parts     ? votes::change::among_streams
+                                                  : votes::change::of_rows;
+  const votes::tally end = decide(&votes::conclude, at, kind);
+  if (end == votes::tally::unapplied) unapplied_ = at;
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.
-  return decide(&votes::conclude, at) == votes::tally::failed &&
-         (schema.is_changing() || keep(&folder_state::end_change));
+  return end == votes::tally::failed && (schema.is_changing() || keep(&folder_state::end_change));
 }
 
 bool node::await_vote(position_t at, os::instant until) {

@@ -159,6 +159,7 @@ class node {
   mutable core core_{host.card, folder.file.path()};
   std::atomic<server_life> life_{};
   std::atomic<bool> has_votes_{false};
+  std::atomic<position_t> unapplied_{0};  // see `votes::tally`
   os::mutex holders_mutex_;
   static_assert(sizeof(server_life) == 8, "else it is read under a lock");
   static_assert(alignof(server_life) == 8, "else clang needs libatomic");

@@ -77,6 +77,11 @@ void node::show_last(const effect::show_last& what, void* applier, bool& is_last
   decide(&server_life::show_last_view);
   folder.await_threads();
   const recovered_position at{folder.with(&folder_state::history), what.at};
+  // The tables have the position of each transaction that has failed. Now that no other applier runs, they
+  // are set back, so the next start can apply it again.
+  if (const position_t failed = unapplied_.exchange(0);
+      failed != 0 && write_position({at.history, failed - 1}, applier, is_last))
+    keep(&folder_state::take_back_vote);
   const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
   folder.with([&](folder_state& data) {
     if (!is_known) return data.lose_track();

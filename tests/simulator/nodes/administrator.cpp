@@ -25,6 +25,7 @@ void administrator::work() {
   for (int round = 0; round < 2; ++round) play_round();
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
+  if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
   if (chance_.percent(50)) stop_all_and_bootstrap();
 }

@@ -79,11 +79,12 @@ bool administrator::follow_advice(force may_need) {
   for (const advice& one : known) {
     for (node* at : shuffled()) {
       if (at->serves() || !has_said(*at, one.words)) continue;
-      if (may_need == force::needless && one.follow == &administrator::force_newest)
+      const bool is_needless = may_need == force::needless && one.follow == &administrator::force_newest;
+      if (is_needless && std::ranges::all_of(group_.nodes, &node::is_up))
         fail("no_force", "they have all that they need, and ask for force:" + group_.describe());
       at->say("the operator reads \"" + std::string(one.words) + "\"");
       at->reach(at->is_up() ? moment::advice_followed : moment::start_refused);
-      (this->*one.follow)(*at);
+      if (!is_needless) (this->*one.follow)(*at);  // else what is missing has only ended
       for (node* other : group_.nodes) start(*other);
       return true;
     }

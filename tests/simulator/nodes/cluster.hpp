@@ -64,6 +64,7 @@ struct cluster {
   bool has_first_data = false;     ///< a service that does not begin empty
   bool has_history_apart = false;  ///< a service whose `gcache.dir` is another folder
   bool spares_schema = false;      ///< clients send no DDL for now
+  bool spares_streams = false;     ///< nor transactions in parts
   scheduling threads;
 
   /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.

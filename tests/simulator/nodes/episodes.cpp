@@ -163,6 +163,25 @@ void administrator::bootstrap_without_positions() {
   judge(!group_.spares_schema, true);
 }
 
+// After a power cut the history files have what the tables lack, and at first some servers cannot apply it.
+void administrator::recover_with_wrong_owner() {
+  group_.time.say("", "-- the operator begins to start with files of another user --");
+  done_.clear();
+  group_.spares_schema = group_.spares_streams = true;
+  for (node* one : shuffled()) stop_in_order(*one);  // then no tables have parts of transactions
+  bring_up();
+  level();
+  write_for(1s);
+  for (node* one : group_.nodes) one->cut_power();
+  const auto percent_wrong = pick<std::uint64_t>(chance_, {50, 100});
+  for (node* one : shuffled()) start(*one, {.cannot_apply = chance_.percent(percent_wrong)});
+  group_.run_for(chance_.below(duration(10s)));
+  for (node* one : shuffled()) stop_in_order(*one);
+  for (node* one : shuffled()) start(*one);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // docs/durability.md, "Restore a backup".
 void administrator::take_service_back() {
   group_.time.say("", "-- the operator begins to take the group back --");

@@ -19,6 +19,7 @@ struct start_order {
   bool is_restored = false;     ///< `pc.restored=yes`, for a service
   bool lacks_position = false;  ///< MariaDB's unit does not run `--wsrep-recover`
   bool fails_recovery = false;  ///< and the server cannot do that itself either
+  bool cannot_apply = false;    ///< it may not read the folder of a database
 };
 
 /// Of the history file. They may differ from node to node, and from start to start.
