@@ -157,7 +157,7 @@ result<void> core::start() {
   if (const auto at = mesh::split_address(identity.address); at && mesh::is_wildcard(at->host))
     identity.address = base::options::join_address(net::own_host(settings_.meshing.seeds, port), at->port);
   strand_.mesh.emplace(settings_.meshing, draw_seed(), settings_.log);
-  const bool may_take_file = settings_.replay && !identity.on_file.history.is_nil();
+  const bool may_take_file = !identity.on_file.history.is_nil();
   const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this, on_file] { begin(on_file); });

@@ -27,6 +27,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
+  if (!group_.is_durable && chance_.percent(30)) force_after_crash();
   if (chance_.percent(50)) stop_all_and_bootstrap();
 }
 

@@ -84,6 +84,7 @@ class administrator {
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
   void take_service_back();
+  void force_after_crash();
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void choose_beside_newer_server();

@@ -137,6 +137,20 @@ void administrator::choose_beside_newer_server() {
   judge(false, false);
 }
 
+// Each history file has all, even in a group that is not durable. So it does not matter which node begins.
+void administrator::force_after_crash() {
+  group_.time.say("", "-- the operator begins to force after a crash --");
+  done_.clear();
+  write_for(1s);
+  level();
+  node& chosen = newest();
+  for (node* one : group_.nodes) one->kill();
+  start(chosen, {.bootstraps = true, .forces = chance_.percent(70)});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
 // Galera's users do so after a crash of all. It has chosen the right server. So nothing may be
 // lost, or with DDL nothing in silence.
 void administrator::bootstrap_without_positions() {
