@@ -85,6 +85,7 @@ class administrator {
   void bootstrap_with_older_data(node& last, const backup& older);
   void take_service_back();
   void force_after_crash();
+  void ask_for_copy_without_peers();
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void choose_beside_newer_server();

@@ -137,6 +137,21 @@ void administrator::choose_beside_newer_server() {
   judge(false, false);
 }
 
+// It removes grastate.dat to get a copy, at a server whose address list is still empty, as on the first day.
+void administrator::ask_for_copy_without_peers() {
+  group_.time.say("", "-- the operator begins to start a server with gcomm:// --");
+  node& first = *group_.nodes.front();
+  if (group_.nodes.size() < 3) return;
+  done_.clear();
+  level();
+  stop_in_order(first);
+  write_for(1s);
+  first.disk.remove("grastate.dat");
+  start(first, {.bootstraps = true, .lists_no_peers = true});
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // Each history file has all, even in a group that is not durable. So it does not matter which node begins.
 void administrator::force_after_crash() {
   group_.time.say("", "-- the operator begins to force after a crash --");

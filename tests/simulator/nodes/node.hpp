@@ -20,6 +20,7 @@ struct start_order {
   bool lacks_position = false;  ///< MariaDB's unit does not run `--wsrep-recover`
   bool fails_recovery = false;  ///< and the server cannot do that itself either
   bool cannot_apply = false;    ///< it may not read the folder of a database
+  bool lists_no_peers = false;  ///< `wsrep_cluster_address=gcomm://`
 };
 
 /// Of the history file. They may differ from node to node, and from start to start.

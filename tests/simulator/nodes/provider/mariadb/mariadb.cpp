@@ -44,6 +44,7 @@ mariadb::mariadb(process& in, const start_order& how)
       tables_folder_(home_.disk.folder()),
       server_id_(home_.index + 1),
       gtid_domain_(static_cast<std::uint32_t>(100 + home_.index)) {
+  if (how.lists_no_peers) address_ = "gcomm://";
   const std::string says = home_.disk.read(position_file).value_or("");
   std::string line = says;
   std::ranges::replace(line, '\n', ' ');
