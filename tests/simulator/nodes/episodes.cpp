@@ -47,7 +47,7 @@ void administrator::stop_all_and_bootstrap() {
   group_.spares_schema = true;
   level();
   std::vector<node*> order = shuffled();
-  std::ranges::stable_partition(order, &node::is_arbitrator);
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
   node& last = *order.back();
   order.pop_back();
   const std::uint64_t how = chance_.below(4);
