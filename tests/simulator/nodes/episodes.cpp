@@ -159,6 +159,8 @@ void administrator::force_after_crash() {
   write_for(1s);
   level();
   node& chosen = newest();
+  const auto lacks_file = [](const std::string& line) { return line.ends_with("kept only in memory"); };
+  if (std::ranges::any_of(chosen.complaints, lacks_file)) return;  // `hauberk position` would name another
   for (node* one : group_.nodes) one->kill();
   start(chosen, {.bootstraps = true, .forces = chance_.percent(70)});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);

@@ -198,11 +198,12 @@ void mariadb::start_applier() {
     const bool has_failed = provider_.recv(&provider_, nullptr) != abi::ok;
     if (has_failed)
       store_.wait([this] { return link_ == link::disconnected; });  // it may end at its last view
+    // The last view interrupts a main thread that still waits for the first one.
+    if (has_failed && id_.is_nil()) home_.exit(!is_told_to_stop_);
     if (has_failed && !is_told_to_stop_ && !is_reconnecting_) {
       if (!around_.has_mishap) fail("no_person", home_.name + " has failed: " + last_error_);
       home_.reach(moment::failed);
-      // The last view interrupts a main thread that still waits for the first one.
-      if (!is_open_ || id_.is_nil()) home_.exit(true);
+      if (!is_open_) home_.exit(true);
       shut_down();
     }
     --appliers_;
