@@ -89,10 +89,8 @@ std::string words_for(const reason& why, const setting& of) {
           why.at.position, of.history_file);
     case cause::restored_beside_group:
       return "pc.restored=yes is set, and a configured peer is still in a group, which would undo the "
-             "restore. "
-             "To take the group back, stop all nodes, arbitrators too, and bootstrap here again. To join "
-             "that "
-             "group, remove the option";
+             "restore. To take the group back, stop all nodes, arbitrators too, and bootstrap here again. To "
+             "join that group, remove the option";
     case cause::history_unread:
       return "this node does not bootstrap without its history file " + of.history_file +
              ", which may have the newest commits. An earlier line says why it cannot be opened. Remove that "

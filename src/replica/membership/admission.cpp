@@ -182,8 +182,7 @@ bool admission::has_state(candidate& c, const view& next) {
               "data, or needs a state (the position that its application recovered) of at least position " +
               std::to_string(my_.log.start() - 1) +
               ". If no node has that any more, restart the arbitrators: the group is then re-formed from "
-              "what "
-              "is left");
+              "what is left");
     }
     return false;
   }

@@ -27,8 +27,8 @@ std::string words_for(advice step, reader of) {
     case advice::force_newest:  // else it would join a member that still runs: START 4
       return either("stop all nodes, and start the one with the newest data once with pc.bootstrap=force",
                     "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat at the "
-                    "server with the "
-                    "newest data, and start that with galera_new_cluster (--wsrep-new-cluster)");
+                    "server with the newest data, and start that with galera_new_cluster "
+                    "(--wsrep-new-cluster)");
     case advice::force_here:
       return either("start this node with pc.bootstrap=force",
                     "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");

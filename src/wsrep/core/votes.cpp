@@ -117,8 +117,7 @@ votes::tally votes::conclude(position_t at, change kind) {
         "the transaction at position " + std::to_string(at) + " was committed, and fails here with error " +
         std::to_string(ballot::error_of(own.code)) +
         ". This server ends. Remove that cause, such as files of another user, and start it again. If no "
-        "server "
-        "can apply it, a bootstrap with pc.restored=yes gives up that transaction and all later ones");
+        "server can apply it, a bootstrap with pc.restored=yes gives up that transaction and all later ones");
     return tally::unapplied;
   }
   if (end == tally::succeeded || end == tally::failed_otherwise) fail_alone(at, own.code);
