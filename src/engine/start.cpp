@@ -127,6 +127,7 @@ result<void> core::start() {
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
   identity.catches_up = *has_file;
+  identity.has_unread_file = has_unread_file_;
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
@@ -135,6 +136,9 @@ result<void> core::start() {
       !settings_.arbitrator &&
       (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
+  // MariaDB's provider sends messages of its own, also in a first start that is interrupted.
+  identity.has_lost_state = identity.needs_copy && settings_.reader == replica::reader::program &&
+                            startup::has_lost_state(facts_of_start(std::nullopt));
   identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
   if (const std::string why = obstacle_to_durability();
@@ -169,7 +173,8 @@ result<bool> core::open_history_file() {
   const bool is_open = past_.own.open(known.decided, kept_.history_end());
   std::error_code unknown;
   has_unread_file_ = !is_open && std::filesystem::is_regular_file(settings_.history_file, unknown) &&
-                     !std::filesystem::is_empty(settings_.history_file, unknown);
+                     !std::filesystem::is_empty(settings_.history_file, unknown) &&
+                     startup::may_have_more(facts_of_file());
   if (known.given_up) past_.own.forget(known.shared_upto);
   if (!settings_.recovered || known.given_up) return is_open;
   const startup::file_verdict verdict = startup::judge_history_file(facts_of_file());
@@ -188,6 +193,7 @@ startup::file_facts core::facts_of_file() const {
   const bool is_apart =
       !settings_.state_dir.empty() && !std::filesystem::equivalent(folder, settings_.state_dir, unknown);
   return {.wants = settings_.intent,
+          .is_durable = settings_.common.is_durable,
           .is_restored = settings_.is_restored,
           .was_restored = kept_.saved().had_restored_option,
           .is_apart = is_apart,
@@ -205,6 +211,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .peers = settings_.meshing.seeds,
           .expected = settings_.expected_members,
           .suspect_timeout = replication().suspect_timeout,
+          .time_wait = settings_.meshing.retry_max,
           .is_durable = settings_.common.is_durable,
           .is_guest = settings_.is_guest,
           .is_restored = settings_.is_restored,
@@ -212,6 +219,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .file = past_.own.kept(),
           .has_unread_file = has_unread_file_,
           .has_only_views = past_.own.had_only_views(),
+          .has_filed_message = past_.own.had_message(),
           .on_file = on_file,
           .recovered = settings_.recovered,
           .needs_copy = settings_.needs_copy,

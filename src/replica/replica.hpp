@@ -100,9 +100,11 @@ struct identity {
   /// The end of the owner's history file, if that continues what its application recovered; nil = it has no
   /// more.
   recovered_position on_file;
+  bool has_unread_file = false;  ///< the owner cannot open that file, which may have more
   /// With nothing recovered the log is no use to it, wherever that begins. Its application is a database, so
   /// a group is not re-formed while a former member may have newer data (recovery.md).
   bool needs_copy = false;
+  bool has_lost_state = false;      ///< with `needs_copy` and nothing recovered: its group has had messages
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
   /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
   bool has_left_last = false;

@@ -142,6 +142,7 @@ struct view {
   [[nodiscard]] bool continues(const recovered_position& point) const;
   /// The group's identity for life. One that has taken over another system's history has no `root` at first.
   [[nodiscard]] const uuid& origin() const { return root.is_nil() ? history : root; }
+  [[nodiscard]] bool was_ever_forced() const { return number >= forced_step; }
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group; empty if it may. See `record::acceptable`.

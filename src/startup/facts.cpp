@@ -34,10 +34,10 @@ bool facts::was_always_alone() const {
          has_only_data_member(known.pending, name);
 }
 
-bool facts::has_all_it_left_with(const recovered_position& state) const {
-  if (before.last_message == 0) return state == before.left_at;
-  const bool is_between = state.position >= before.last_message && state.position <= before.left_at.position;
-  return state.history == before.left_at.history && is_between;
+bool past::is_all_in(const recovered_position& state) const {
+  if (last_message == 0) return state == left_at;
+  const bool is_between = state.position >= last_message && state.position <= left_at.position;
+  return state.history == left_at.history && is_between;
 }
 
 }  // namespace hauberk::startup

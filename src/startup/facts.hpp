@@ -27,6 +27,10 @@ struct past {
   bool has_left_last = false;   ///< of the members with data
   recovered_position left_at;   ///< nil unless it left in order
   position_t last_message = 0;  ///< before that; 0 in older files
+
+  /// Whether that state has all messages that there were when this node left, and nothing that came later.
+  /// Else the history went on without the state file, which may be an old copy.
+  [[nodiscard]] bool is_all_in(const recovered_position& state) const;
 };
 
 /// The other members of the last views of the node with this record and name.
@@ -38,7 +42,7 @@ struct facts {
   uuid process;
   std::vector<std::string> peers;     ///< their addresses
   std::vector<std::string> expected;  ///< `pc.bootstrap_expect`
-  base::duration suspect_timeout{};
+  base::duration suspect_timeout{}, time_wait{};
   bool is_durable = false;  ///< by its options
   bool is_guest = false;    ///< it only stands in for a keeper that needs a copy
 
@@ -48,8 +52,9 @@ struct facts {
 
   // The history file.
   replica::file_state file;
-  bool has_unread_file = false;  ///< it exists, and could not be opened
-  bool has_only_views = false;   ///< it has its history from the beginning, and that had no message yet
+  bool has_unread_file = false;    ///< it could not be opened, and may have more than the application
+  bool has_only_views = false;     ///< it has its history from the beginning, and that had no message yet
+  bool has_filed_message = false;  ///< of the group that the state file names
   /// Its end, if the application can go through it before a new history begins.
   std::optional<recovered_position> on_file;
 
@@ -65,9 +70,6 @@ struct facts {
   [[nodiscard]] bool is_keeper() const { return file.can_claim() && file.newest().keepers.is_binding(); }
   /// It has been in a group, and no other member with data ever was.
   [[nodiscard]] bool was_always_alone() const;
-  /// Whether that state has all messages that there were when this node left, and nothing that came later.
-  /// Else the history went on without the state file, which may be an old copy.
-  [[nodiscard]] bool has_all_it_left_with(const recovered_position& state) const;
 };
 
 }  // namespace hauberk::startup

@@ -25,13 +25,19 @@ probe probe_for(const facts& of, base::time_point now) {
   // others have longer to be reached.
   const bool overrides = overrides_files(of);
   const base::duration patience = std::max<base::duration>(overrides ? 15s : 2s, 2 * of.suspect_timeout);
-  const bool is_as_it_left = !of.recovered || of.has_all_it_left_with(*of.recovered);
+  const bool is_as_it_left = !of.recovered || of.before.is_all_in(*of.recovered);
   const recovered_position has = is_as_it_left ? of.before.left_at : of.on_file.value_or(of.position());
   // With no address to ask, as with gcomm://, it would overrule a group that runs. Its former members dial it
-  // within `gmcast.time_wait`, which is 5 s with Galera's options.
+  // within their `gmcast.time_wait`, which is 5 s with Galera's options, or else most likely that of this
+  // node.
   const std::set<std::string> former = former_peers(of.before.known, of.name);
   if (overrides && of.peers.empty() && !former.empty())
-    return {now + 6s, {former.begin(), former.end()}, of.process, of.before.known, has, of.needs_copy};
+    return {now + std::max<base::duration>(5s, of.time_wait) + 1s,
+            {former.begin(), former.end()},
+            of.process,
+            of.before.known,
+            has,
+            of.needs_copy};
   return {now + patience, of.peers, of.process, of.before.known, has, of.needs_copy && overrides};
 }
 

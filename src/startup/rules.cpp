@@ -19,7 +19,7 @@ bool is_at_beginning(const facts& of) {
 
 bool has_had_messages(const facts& of) {
   constexpr position_t first_view = 1;
-  const bool has_filed_one = of.file.can_claim() && !of.has_only_views;
+  const bool has_filed_one = of.file.can_claim() ? !of.has_only_views : of.has_filed_message;
   return has_filed_one || of.before.known.messages_upto != 0 || of.before.last_message > first_view;
 }
 
@@ -68,14 +68,23 @@ file_verdict judge_history_file(const file_facts& of) {
   return can_tell && is_file_newer ? file_verdict::set_aside : file_verdict::keep;
 }
 
+// In memory the file counts only as the continuation of a state, and not if that is meant to be older.
+bool may_have_more(const file_facts& of) {
+  if (of.is_durable) return true;
+  const bool is_backup = of.is_restored && of.wants != intent::join;
+  return !of.state.history.is_nil() && !is_backup && !of.before.is_all_in(of.state);
+}
+
 recovered_position state_of(const facts& of) { return is_at_beginning(of) ? of.file.end : of.position(); }
+
+bool has_lost_state(const facts& of) { return has_no_state(of) && has_had_messages(of); }
 
 // To have left last is not enough: only now it shows what the application has kept.
 std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   const past& before = of.before;
   const recovered_position state = of.position();
   // START 7. It would serve an empty state as that of the group.
-  if (has_no_state(of) && has_had_messages(of))
+  if (has_lost_state(of))
     return reason{has_whole_history(of) ? cause::state_only_in_history : cause::state_lost};
   // START 8. The others may have gone on without it. Those of a durable group would give that up for its
   // data, which an option that is left from the first day must not bring about.
@@ -118,7 +127,7 @@ bool overrides_files(const facts& of) {
 
 decision found_group(const facts& of) {
   // START 6. That file may have commits beyond the state, and the operator has counted them.
-  if (of.is_durable && of.has_unread_file)
+  if (of.has_unread_file)
     return checked(of, {.what = decision::step::refuse, .why = reason{cause::history_unread}});
 
   decision made{.what = decision::step::begin_anew, .from = state_of(of)};
@@ -136,7 +145,7 @@ decision found_group(const facts& of) {
     return checked(of, made);
   }
   // START 14. The last to leave continues its history, so the others join without a copy.
-  const bool has_all = !of.recovered || of.has_all_it_left_with(made.from);
+  const bool has_all = !of.recovered || before.is_all_in(made.from);
   if (!before.known.is_empty() && before.has_left_last && has_all && !made.is_forced) {
     made.what = decision::step::go_on;
     made.from = before.left_at;
@@ -160,8 +169,7 @@ decision join_instead(const facts& of, const uuid& history) {
   // START 4. Arbitrators and observers that it left behind keep no more than it had. So it goes on where it
   // left, as it would without them.
   decision made{.from = of.position(), .why = reason{cause::peer_in_group}};
-  const bool has_all =
-      of.recovered ? of.has_all_it_left_with(*of.recovered) : !has_no_state(of) || !has_had_messages(of);
+  const bool has_all = of.recovered ? of.before.is_all_in(*of.recovered) : !has_lost_state(of);
   if (has_all && of.before.has_left_last && of.before.left_at.history == history)
     made.from = of.before.left_at;
   else if (!of.recovered && state.history == history)

@@ -11,6 +11,7 @@ namespace hauberk::startup {
 /// Before the history file is used, and so before there are `facts`.
 struct file_facts {
   intent wants = intent::join;
+  bool is_durable = false;
   bool is_restored = false, was_restored = false;  ///< `pc.restored=yes`: now, and in the last run
   bool is_apart = false;  ///< the history file lies in another folder than the state file
   past before;
@@ -24,9 +25,13 @@ enum class file_verdict : std::uint8_t {
   refuse,     ///< see `cause::restored_option_left`
 };
 [[nodiscard]] file_verdict judge_history_file(const file_facts& of);
+/// Whether a history file that cannot be opened may have commits that count, and that the state lacks.
+[[nodiscard]] bool may_have_more(const file_facts& of);
 
 /// The position of the application, as far as this node can tell.
 [[nodiscard]] recovered_position state_of(const facts& of);
+/// The group has had messages, and an application that cannot do without a state has none.
+[[nodiscard]] bool has_lost_state(const facts& of);
 /// Why other nodes may have more than this one; nothing if none can.
 [[nodiscard]] std::optional<reason> obstacle_to_bootstrap(const facts& of);
 /// It is not told to force, and begins as if it were.

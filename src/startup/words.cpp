@@ -93,8 +93,7 @@ std::string words_for(const reason& why, const setting& of) {
              "join that group, remove the option";
     case cause::history_unread:
       return "this node does not bootstrap without its history file " + of.history_file +
-             ", which may have the newest commits. An earlier line says why it cannot be opened. Remove that "
-             "cause, or move the file away to give up what only it has";
+             ", which may have the newest commits" + replica::how_to_read_file;
     case cause::peer_in_group:
       return "the bootstrap begins no new group: a configured peer is in one already, and this node joins it";
     case cause::peer_has_history:

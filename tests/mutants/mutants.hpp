@@ -283,6 +283,12 @@
   M(start_beyond_take_over, "joins with what Galera wrote after the take-over")                             \
   M(start_restored_joins, "joins a running member with a restored backup")                                  \
   M(start_unread_file, "bootstraps although its history file cannot be opened")                             \
+  M(start_reforms_unread, "re-forms its group although its history file cannot be opened")                  \
+  M(start_reforms_empty, "re-forms its group alone although its application has lost its state")            \
+  M(start_drops_in_silence, "a node in memory drops messages that its group lacks, and says nothing")       \
+  M(start_forces_from_snapshot, "a service in memory that is forced leaves out its history file")           \
+  M(start_without_peers_at_once, "a server with gcomm:// does not wait for its former members")             \
+  M(start_passes_failed_recovery, "goes on after a transaction has failed in its recovery")                 \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
   M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \

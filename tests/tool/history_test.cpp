@@ -109,6 +109,7 @@ TEST_F(HistoryLog, AFileInClearIsTakenOnlyWithANewKey) {
 }
 
 TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
+  more_ += "pc.durable=yes\n";
   write_config(0);
   start(0, true);
   const std::string file = dir_ / "n1/hauberk.history", line = std::string(50000, 'x') + "\n";
@@ -124,13 +125,16 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
     machine::snapshot_file made(dir_ / "n1/hauberk.snapshot", machine::snapshot_file::use::draft);
     made.write({history, at}, "", [](std::ostream& to) { to << "state"; });
     made.replace();
-    return ask()["position"];
+    return ask();
   };
   const auto kept = nlohmann::json::parse(log_of(file).out);
   const position_t first = kept["first"];
   ASSERT_GT(first, 2U);
-  EXPECT_EQ(with_snapshot_at(first - 1), kept["last"]);
-  EXPECT_EQ(with_snapshot_at(first - 2), first - 2);
+  const nlohmann::json whole = with_snapshot_at(first - 1), short_of_file = with_snapshot_at(first - 2);
+  EXPECT_EQ(whole["position"], kept["last"]);
+  EXPECT_GT(whole["era"], 0);
+  EXPECT_EQ(short_of_file["position"], first - 2);
+  EXPECT_EQ(short_of_file["era"], 0) << "the era of the file's end would rank it above a node that has more";
 }
 
 TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {

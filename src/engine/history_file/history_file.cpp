@@ -193,9 +193,10 @@ bool history_file::take(replica::view_ptr by) {
   batch made{.by = std::move(by)};
   fed_at_ = strand_.now;
   fed_bytes_ = delivered_bytes();
+  const bool is_cut = last_of(*made.by) != fed_.position;
   follow(*made.by);
   gather(made);
-  if (made.records.empty()) return false;
+  if (made.records.empty() && !is_cut) return false;
   if (made.bytes >= batch_bytes_max) fed_at_ = {};  // there is more
   hand_over(std::move(made));
   return true;
@@ -217,6 +218,10 @@ void history_file::gather(batch& to) {
 void history_file::take_brought(const replica::past& what, const replica::view_ptr& of,
                                 std::optional<uuid> before) {
   if (!writer_.is_open()) return;
+  // Only a view of the group shows whether the end of this file is lost. The rest is brought again after
+  // that.
+  const bool would_cut = brought_by_ != of && last_of(*of) != fed_.position;
+  if (would_cut && !is_keeper() && !settings_.common.is_durable) return;
   // Only once: it knows nothing of the histories that the entries pass through.
   if (!is_keeper() && std::exchange(brought_by_, of) != of) follow(*of);
   if (before) writer_.note_delivered(strand_.replica->current().delivered);

@@ -132,6 +132,8 @@ class history_file {
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
   /// When it was opened: it had its history from the beginning, and that had no message yet.
   [[nodiscard]] bool had_only_views() const { return opened_.first == 1 && opened_.last_message == 0; }
+  /// When it was opened, beside a state file that knows a group.
+  [[nodiscard]] bool had_message() const { return opened_.decided && opened_.last_message != 0; }
   /// When it was opened: the last of its messages that an application had had.
   [[nodiscard]] position_t last_delivered() const {
     return std::min(opened_.delivered, opened_.last_message);

@@ -14,6 +14,11 @@ constexpr std::uint64_t scrubbed_bytes = 1U << 20U;
 constexpr const char* until_mended =
     ", and this node is no keeper. It counts again by itself once that is mended";
 
+/// Else its group begins again at position 0 after each crash of all.
+bool keeps_data(const settings& node) {
+  return !node.arbitrator && node.recovered && !node.recovered->history.is_nil();
+}
+
 bool is_volume_full(const std::string& file) {
   std::error_code unknown;
   return std::filesystem::space(std::filesystem::path(file).parent_path(), unknown).available <
@@ -106,8 +111,8 @@ void history_writer::forget(position_t shared, const std::string& why) {
   hide();
   to_forget_ = {shared, why};
   if (!ring_) return;
-  if (auto done = keeper_->has_id() ? save_lost(*ring_, shared, why, settings_, keys_) : result<void>();
-      !done)
+  const bool saves = keeper_->has_id() || keeps_data(settings_);
+  if (auto done = saves ? save_lost(*ring_, shared, why, settings_, keys_) : result<void>(); !done)
     return fail(done.error());
   if (const auto done = keeper_->forget(); !done) return fail(done.error());
   to_forget_.reset();
@@ -176,10 +181,21 @@ void history_writer::tell_gap(position_t next) {
                                          ": no node in reach has the events before that");
 }
 
+// Such a group goes on from its newest file, unless somebody has interfered. A database is the exception: it
+// acknowledges only what its tables have, and after any crash the file may be ahead of them. A service counts
+// as one only until it has its copy.
+bool history_writer::counts_in_memory(const replica::view& by) const {
+  const bool is_server = settings_.reader == replica::reader::mariadb;
+  const bool is_database = settings_.needs_copy && (is_server || !settings_.copied_in);
+  return keeps_data(settings_) && (!is_database || by.was_ever_forced());
+}
+
 result<void> history_writer::save_what_is_cut(const replica::view& by, position_t shared) {
-  if (shared >= ring_->last() ||
-      !history::may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared))
-    return {};
+  const bool is_durable = settings_.common.is_durable || keeper_->has_id() || by.keepers.is_on();
+  const bool may_be_acknowledged =
+      is_durable ? history::may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared)
+                 : counts_in_memory(by);
+  if (shared >= ring_->last() || !may_be_acknowledged) return {};
   return save_lost(*ring_, shared,
                    "this node has messages that its group lacks, since that was forced, or a "
                    "folder was restored:",
@@ -198,10 +214,10 @@ result<void> history_writer::keep(history_batch what) {
   const bool retains = what.is_brought ? settings_.common.is_durable : what.by->keepers.is_on();
   if (auto done = retains ? ring_->allow_retaining() : result<void>(); !done) return done;
   ring_->retain_from(retains ? first_unsaved() : 0);
-  if (std::exchange(settled_by_, what.by) != what.by) {
-    if (settings_.common.is_durable || what.by->keepers.is_on()) {  // damage may have taken its label
-      if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
-    }
+  const bool is_settled =
+      what.is_brought && !settings_.common.is_durable;  // see `history_file::take_brought`
+  if (!is_settled && std::exchange(settled_by_, what.by) != what.by) {
+    if (auto done = save_what_is_cut(*what.by, history::kept_by(*what.by, end())); !done) return done;
     if (auto done = history::settle(*ring_, *what.by); !done) {
       if (done.error().code != errc::refused) return done;
       settings_.log(base::level::warning, done.error().text + ": the file begins anew");

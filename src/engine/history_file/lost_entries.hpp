@@ -1,4 +1,4 @@
-// Messages that a member of a durable group has, and that the group goes on without. They are saved in a file
+// Messages that a member has, and that its group goes on without. They are saved in a file
 // of their own before the history file drops them (docs/durability.md).
 #pragma once
 

@@ -32,5 +32,10 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string bootstrap_is_refused(reader of);
 /// The sentence that ends the line of a node that waits for others.
 [[nodiscard]] std::string last_resort(reader of);
+/// The same for a node that cannot open its history file.
+inline constexpr const char* how_to_read_file =
+    ". An earlier line says why it cannot be opened. Remove that cause, or move the file away to give up "
+    "what "
+    "only it has, and start this node again";
 
 }  // namespace hauberk::replica

@@ -143,6 +143,15 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   const bool is_alone = std::ranges::all_of(
       base_->members, [&](const member& m) { return m.arbitrator || m.name == first.name; });
   const bool has_position = is_placed(*first.said);
+  // Only a service is a database while it has no state, and none while it has one. It gives no copy while it
+  // waits.
+  const one& best = *std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); });
+  if (!has_position && first.said->needs_copy && has(best) != 0 && !best.said->needs_copy)
+    return fmt::format(
+        "{0} has lost its state, and its history file may have the newest commands. To keep them, stop {0}, "
+        "put "
+        "a copy of the hauberk.snapshot of {1} into its node.state_dir, and start it again",
+        first.name, best.name);
   if (is_alone && !has_position && (first.said->has_unplaced_state || first.said->known.departures.empty()))
     return {};
 
@@ -176,8 +185,7 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
       }
     }
   }
-  if (text.empty() && !has_position) say("no node that is here has data with a known position");
-  return text;
+  return text.empty() && !has_position ? nobody_has_position : text;
 }
 
 std::string assembly::absent(const record& of) const {

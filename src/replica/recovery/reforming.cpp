@@ -130,6 +130,10 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;
   }
+  if (const std::string why = obstacle_to_founding(); !why.empty() && those.founder() == my_.self.process) {
+    out_.say_often(waits + why);
+    return std::nullopt;
+  }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
@@ -168,6 +172,17 @@ std::optional<reform_plan> reforming::make_plan() {
   }
   if (my_.is_joiner()) std::tie(plan.donor, plan.donor_has) = those.beyond(recovered_of(*plan.base));
   return plan;
+}
+
+// What only this node knows, and so no claim says.
+std::string reforming::obstacle_to_founding() const {
+  if (!my_.is_joiner()) return {};
+  // No file that can be read has more than this node's state, so its own may be the only one that has.
+  if (my_.identity.has_unread_file)
+    return std::string("the history file of this node may have the newest commits") + how_to_read_file;
+  // The group would begin again with nothing. A service notes no departures while it has its state.
+  const bool has_nothing = my_.identity.has_lost_state && joining_.recovered().history.is_nil();
+  return has_nothing ? nobody_has_position + last_resort(my_.identity.log_reader) : "";
 }
 
 // How far the history of this group reached, by what this node knows. A founder may have died before the

@@ -54,6 +54,8 @@ class reforming {
   };
 
   [[nodiscard]] bool is_agreed(const reform_plan& plan);
+  /// For people; empty if there is none.
+  [[nodiscard]] std::string obstacle_to_founding() const;
   [[nodiscard]] position_t state_of_group(const reform_plan& plan) const;
   /// Of what the application has, as far as it is of that view's history.
   [[nodiscard]] position_t recovered_of(const view& base) const;

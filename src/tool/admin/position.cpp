@@ -104,15 +104,18 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
                all.is_end_damaged() || kept.is_damaged(), is_short_of_file};
 }
 
-void print(const reach& found, bool knows_state, bool knows_era) {
+void print(const reach& found, bool knows_state, bool knows_era, bool is_server) {
   std::cout << "era       " << (knows_era ? std::to_string(found.era) : "not known") << "\n"
             << "position  " << to_string(found.at.history) << ":" << found.at.position << "\n";
   if (found.lost_upto != 0)
     std::cout << "damage    the history file had positions up to " << found.lost_upto
               << ", and has lost some\n";
-  if (!knows_state && (found.era == 0 || found.lost_upto != 0))
-    std::cout
-        << "note      the tables may have more: add --recovered with what mariadbd --wsrep-recover prints\n";
+  if (knows_state || (found.era != 0 && found.lost_upto == 0)) return;
+  std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
+                            "--wsrep-recover prints\n"
+                          : "note      there is no sound hauberk.snapshot, without which a service cannot be "
+                            "forced. For another "
+                            "program, add --recovered with the position of its data\n");
 }
 
 }  // namespace
@@ -148,7 +151,7 @@ int run_position(const position_request& what) {
                                         {"lost_upto", found->lost_upto}}
               << "\n";
   else
-    print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era);
+    print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
   if (knows_era) return done;
   return words.said(
       bad_material,

@@ -28,6 +28,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
   if (!group_.is_durable && chance_.percent(30)) force_after_crash();
+  if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
   if (chance_.percent(50)) stop_all_and_bootstrap();
 }
@@ -39,7 +40,7 @@ void administrator::level() {
 
 void administrator::start(node& one, start_order how) {
   how.bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);
-  how.lacks_position = omits_recovery_;
+  how.lacks_position = omits_recovery_ || how.fails_recovery;
   one.start(how);
 }
 
@@ -253,7 +254,8 @@ void administrator::judge(bool is_loss_excused, bool was_level) {
     group_.nodes.front()->reach(moment::newer_data_given_up);
     const bool had_witness =
         was_level && std::ranges::any_of(group_.nodes, [this](node* one) { return is_sound(*one); });
-    if (group_.is_durable && had_witness && !group_.book.is_loss_told())
+    const bool had_all = group_.is_durable || !has_crashed_;
+    if (had_witness && had_all && !group_.book.is_loss_told())
       fail("silent_loss", "acknowledged transactions are gone, and no node that had them has said so");
   }
   group_.book.go_on_from(left);

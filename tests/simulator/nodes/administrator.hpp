@@ -83,6 +83,8 @@ class administrator {
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
+  void start_without_last_snapshot(node& last);
+  void start_without_history_files();
   void take_service_back();
   void force_after_crash();
   void ask_for_copy_without_peers();
@@ -97,9 +99,11 @@ class administrator {
   [[nodiscard]] bool follow_advice(force may_need);
   [[nodiscard]] node& newest();
   void start_as_usual(node& at);
+  void remove_cause(node& at);
   void restart_all(node& at);
   void name_all_keys(node& at);
   void give_names_back(node& at);
+  void lend_snapshot(node& at);
   void bootstrap_here(node& at);
   void bootstrap_first(node& at);
   void force_newest(node& at);

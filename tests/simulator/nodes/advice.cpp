@@ -64,13 +64,14 @@ bool administrator::follow_advice(force may_need) {
       {"and is left as it is", &administrator::name_all_keys},
       {"start it with the position that its data have", &administrator::restart_all},
       {"restart the arbitrators", &administrator::restart_all},
-      {"Remove that cause", &administrator::start_as_usual},
+      {"Remove that cause", &administrator::remove_cause},
       {"is refused: ", &administrator::start_as_usual},
       {"or bootstrap at another node", &administrator::start_as_usual},
       {"To keep the data, stop the running group", &administrator::keep_newer_group},
       {"Stop the nodes of the wrong", &administrator::stop_wrong_line},
       {"To begin without them, ", &administrator::bootstrap_here},
       {"once more under its old name", &administrator::give_names_back},
+      {"put a copy of the hauberk.snapshot of ", &administrator::lend_snapshot},
       {"pc.bootstrap=force", &administrator::force_newest},
       {"safe_to_bootstrap: 1", &administrator::force_newest},
       {"If that is a restored backup, ", &administrator::force_newest},
@@ -98,6 +99,16 @@ void administrator::start_as_usual(node& at) {
   start(at);
 }
 
+// It has given all files back to their owner already.
+void administrator::remove_cause(node& at) {
+  const auto is_ruin = [](const std::string& line) {
+    return line.find("is no history file") != std::string::npos;
+  };
+  stop_in_order(at);
+  if (std::ranges::any_of(at.complaints, is_ruin)) at.disk.remove(at.history_file());
+  start_as_usual(at);
+}
+
 void administrator::restart_all(node& /*at*/) {
   for (node* one : shuffled()) stop_in_order(*one);
 }
@@ -115,6 +126,18 @@ void administrator::give_names_back(node& at) {
     group_.nodes[index]->name = name;
   }
   expect_members();
+}
+
+void administrator::lend_snapshot(node& at) {
+  const auto named = [&](const char* before, const char* after) {
+    return std::ranges::find_if(group_.nodes,
+                                [&](node* one) { return has_said(at, before + one->name + after); });
+  };
+  node &to = **named("To keep them, stop ", ", "), &from = **named("hauberk.snapshot of ", " into");
+  const std::optional<std::string> snapshot = from.disk.read(snapshot_file);
+  if (!snapshot) return force_newest(at);
+  stop_in_order(to);
+  to.disk.write(snapshot_file, *snapshot);
 }
 
 void administrator::bootstrap_here(node& at) {

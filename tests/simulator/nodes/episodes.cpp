@@ -18,7 +18,7 @@ void administrator::repeat_first_start() {
   group_.run_until([&] { return std::ranges::all_of(group_.nodes, is_in_group); }, 10s);
   group_.run_for(chance_.below(pick<duration>(chance_, {10ms, 1s})));
   group_.spares_schema = true;
-  if (group_.outlives_crash() && chance_.percent(40)) write_for(500ms);
+  if (group_.outlives_crash() && chance_.percent(60)) write_for(1s);
   group_.spares_schema = false;
   first.reach(moment::first_start_cut);
   chance_.percent(50) ? first.kill() : first.cut_power();
@@ -56,6 +56,7 @@ void administrator::stop_all_and_bootstrap() {
   const backup older{last.disk.back_up(), last.data()};
   stop_under_load(order);
   stop_under_load({&last});
+  if (how == 0 && has_other_data) return start_without_last_snapshot(last);
   if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
   if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
 
@@ -70,11 +71,31 @@ void administrator::stop_all_and_bootstrap() {
 
   // The same once more, with the state file of the first time. It names a position before the node's data.
   stop_under_load(order);
+  write_for(1s);
+  const replica::status before = replica_of(last)->current();
   stop_under_load({&last});
   const std::string state_file = group_.is_mariadb ? "hauberk.gvwstate.dat" : "hauberk.state";
   last.disk.write(state_file, as_it_left.at(state_file));
   last.reach(moment::file_restored);
+  start(last, {.bootstraps = true});
+  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves()) {
+    const replica::status now = replica_of(last)->current();
+    if (now.history == before.history && now.committed < before.committed)
+      fail("one_meaning", "the history goes on from a position that it has passed");
+  }
   bootstrap_alone(last);
+}
+
+// Only its history file has the last commands, and only the others have a state that they apply to.
+void administrator::start_without_last_snapshot(node& last) {
+  chance_.percent(50) ? last.disk.remove(snapshot_file) : last.disk.damage(snapshot_file, chance_);
+  last.reach(moment::file_damaged);
+  if (chance_.percent(50)) {
+    start(last);
+    write_for(10s);
+  }
+  bring_up(force::needless);
+  judge(false, false);
 }
 
 // It may serve only if it has all, and its readers show that.
@@ -159,12 +180,35 @@ void administrator::force_after_crash() {
   write_for(1s);
   level();
   node& chosen = newest();
-  const auto lacks_file = [](const std::string& line) { return line.ends_with("kept only in memory"); };
-  if (std::ranges::any_of(chosen.complaints, lacks_file)) return;  // `hauberk position` would name another
   for (node* one : group_.nodes) one->kill();
+  if (chance_.percent(30)) chosen.disk.foreign_file = chosen.disk.path_of(chosen.history_file());
   start(chosen, {.bootstraps = true, .forces = chance_.percent(70)});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  chosen.disk.foreign_file.clear();
   bring_up();
+  judge(false, false);
+}
+
+// As after a `chown` that went wrong. The states have less than the history files.
+void administrator::start_without_history_files() {
+  group_.time.say("", "-- the operator begins to start with history files of another user --");
+  done_.clear();
+  for (node* one : shuffled()) one->history_options.names_all_keys = true;
+  restart_all(*group_.nodes.front());
+  bring_up();
+  write_for(1s);
+  level();
+  for (node* one : group_.nodes) one->kill();
+  for (node* one : shuffled()) {
+    one->disk.foreign_file = one->disk.path_of(one->history_file());
+    start(*one);
+  }
+  write_for(chance_.below(duration(10s)));
+  for (node* one : shuffled()) {
+    stop_in_order(*one);
+    one->disk.foreign_file.clear();
+  }
+  bring_up(force::needless);
   judge(false, false);
 }
 
@@ -186,8 +230,8 @@ void administrator::bootstrap_without_positions() {
   }
   chosen.reach(moment::positions_removed);
   if (!group_.spares_schema) group_.book.excuse_loss(false);
-  if (chance_.percent(25)) chosen.disk.foreign_file = chosen.disk.path_of("hauberk.galera.cache");
-  start(chosen, {.bootstraps = true, .fails_recovery = omits_recovery_ && chance_.percent(50)});
+  if (chance_.percent(25)) chosen.disk.foreign_file = chosen.disk.path_of(chosen.history_file());
+  start(chosen, {.bootstraps = true, .fails_recovery = chance_.percent(40)});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
   chosen.disk.foreign_file.clear();
   bring_up();

@@ -90,6 +90,11 @@ void node::reach(moment what) const {
   if (group.aim) group.aim(what, index);
 }
 
+std::string node::history_file() const {
+  if (group.is_mariadb) return "hauberk.galera.cache";
+  return (group.has_history_apart ? std::string(volume::other_folder) + "/" : "") + "hauberk.history";
+}
+
 bool node::serves() {
   const replica::replica* const inside = replica_of(*this);
   return inside != nullptr && !is_paused() && inside->current().primary && (is_arbitrator || takes_clients());

@@ -56,6 +56,8 @@ class node : public machine {
   void say(const std::string& text) const { time.say(name, text); }
   void reach(moment what) const;
 
+  /// Its name on the disk.
+  [[nodiscard]] std::string history_file() const;
   /// It is primary, and takes clients.
   [[nodiscard]] bool serves();
   [[nodiscard]] bool is_told_to_stop() const { return is_told_to_stop_; }
