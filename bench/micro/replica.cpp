@@ -30,7 +30,7 @@ class trio {
       who.address = who.name + ":4567";
       members_.emplace_back(replica::settings(), who, chance.next(), base::logger());
     }
-    members_[0].bootstrap(now_, chance.id(), {});
+    members_[0].bootstrap(now_, {chance.id()});
     for (const std::size_t i : {1U, 2U}) members_[i].join_group(now_, {});
     for (std::size_t i = 0; i < 3; ++i)
       for (std::size_t j = 0; j < 3; ++j)

@@ -17,6 +17,8 @@ enum class log_level { error, warning, info, debug };
 ///   position  a position in the ordered stream
 ///   policy    number of the group's policy in force
 ///   farewell  this node's stay has ended: `left` as it was told, or `out` for another reason
+///   dial      why there is no link to `address`: `unreachable`, or `rejected` by either side
+///   cause     the same in words
 struct log_field {
   std::string_view key;    ///< one of the keys above
   std::string_view value;  ///< as text

@@ -141,8 +141,7 @@ result<void> engine::force_primary(std::chrono::milliseconds timeout, bool only_
   auto answer = asked->get_future();
   strand_.post([this, asked, only_half] {
     if (strand_.is_out) return asked->set_value(error(errc::closed, "this node has left the group"));
-    asked->set_value(only_half ? strand_.replica->force_half(strand_.now)
-                               : strand_.replica->force_primary(strand_.now));
+    asked->set_value(strand_.replica->force(strand_.now, {.needs_half = only_half}));
   });
   if (answer.wait_for(bounded(timeout)) != std::future_status::ready)
     return error(errc::timed_out, "this node did not begin with it within " +

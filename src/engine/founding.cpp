@@ -110,7 +110,10 @@ void founding::carry_out(const startup::decision& what) {
           (what.is_forced ? ", by force: nodes that have more must discard it and copy the state from "
                             "here, and members that still run are no longer the group"
                           : ""));
-  strand_.replica->bootstrap(strand_.now, history, from, what.is_forced, what.last_message);
+  const replica::beginning how{history, from, what.last_message};
+  if (!what.is_forced) return strand_.replica->bootstrap(strand_.now, how);
+  if (const auto forced = strand_.replica->force(strand_.now, {.at_start = how}); !forced)
+    give_up_(errc::closed, forced.error().text);
 }
 
 }  // namespace hauberk::engine

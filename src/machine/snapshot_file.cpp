@@ -87,6 +87,39 @@ class appending_buffer : public std::streambuf {
   bool has_failed_ = false;
 };
 
+/// A stream that has failed drops the rest, in which states may differ. With `unitbuf` libstdc++ calls `sync`
+/// after each output, and that lets the stream go on.
+class summing_buffer : public std::streambuf {
+ public:
+  summing_buffer() { stream.setf(std::ios::unitbuf); }
+
+  std::string finish(bool has_thrown) {
+    sputc(has_thrown || has_failed_ || !stream.good() ? 1 : 0);
+    const checksum::value made = sum_.finish();
+    return {made.begin(), made.end()};
+  }
+
+  std::ostream stream{this};
+
+ private:
+  int_type overflow(int_type next) override {
+    if (next != traits_type::eof()) sum_.add(std::array{traits_type::to_char_type(next)});
+    return 0;
+  }
+  std::streamsize xsputn(const char* bytes, std::streamsize count) override {
+    sum_.add({bytes, static_cast<std::size_t>(count)});
+    return count;
+  }
+  int sync() override {
+    has_failed_ = has_failed_ || !stream.good();
+    stream.clear();
+    return 0;
+  }
+
+  checksum sum_;
+  bool has_failed_ = false;
+};
+
 class reading_buffer : public std::streambuf {
  public:
   reading_buffer(const snapshot_file& from, std::uint64_t begin) : from_(from), next_(begin) {}
@@ -133,11 +166,16 @@ void sync_folder_of(const std::string& path) {
 
 }  // namespace
 
-void make_mark(const std::string& path) {
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-  check_call(file >= 0, "cannot create", path);
-  ::close(file);
-  sync_folder_of(path);
+std::string fingerprint_of(const std::function<void(std::ostream&)>& write_state) {
+  summing_buffer buffer;
+  prepare_stream(buffer.stream);
+  bool has_thrown = false;
+  try {
+    write_state(buffer.stream);
+  } catch (...) {
+    has_thrown = true;
+  }
+  return buffer.finish(has_thrown);
 }
 
 void remove_mark(const std::string& path) {

@@ -55,8 +55,12 @@ class snapshot_file {
   std::uint64_t size_ = 0;
 };
 
-/// An empty file, on the disk or gone when these return. They throw as the class does.
-void make_mark(const std::string& path);
+/// The SHA-256 of all that `write_state` writes, and of whether it fails. It tells states apart of which
+/// there can be no snapshot.
+[[nodiscard]] std::string fingerprint_of(const std::function<void(std::ostream&)>& write_state);
+inline constexpr std::size_t fingerprint_bytes = 32;
+
+/// The file is gone from the disk when this returns. Throws as the class does.
 void remove_mark(const std::string& path);
 
 }  // namespace hauberk::machine

@@ -26,7 +26,7 @@ std::string snapshot_path(const config& options) {
   return folder.empty() ? folder : std::filesystem::absolute(folder).append("hauberk.snapshot").string();
 }
 
-/// An empty file of this name says `has_never_saved`.
+/// A file of this name says `has_never_saved`.
 std::string mark_beside(const std::string& snapshot) { return snapshot + ".none"; }
 
 /// Of the exception that is being handled: a call of the system has failed, as on a full disk.
@@ -53,6 +53,18 @@ result<bool> receive_file(stream& from, snapshot_file& into) {
   }
 }
 
+/// Empty from a donor of an earlier version.
+result<std::string> receive_fingerprint(stream& from) {
+  std::string all(fingerprint_bytes, 0);
+  for (std::size_t filled = 0; filled < all.size();) {
+    const auto got = from.read(std::as_writable_bytes(std::span(all).subspan(filled)));
+    if (!got) return got.error();
+    if (*got == 0) return all.substr(0, filled);
+    filled += *got;
+  }
+  return all;
+}
+
 }  // namespace
 
 snapshots::snapshots(const config& options, state_machine& state, sessions& known, const surroundings& around)
@@ -68,7 +80,8 @@ result<std::optional<recovered_position>> snapshots::load() {
   std::optional<snapshot_file> file;
   std::optional<snapshot_file::head> head;
   try {
-    if (path_.empty() || !std::filesystem::exists(path_)) return std::optional<recovered_position>();
+    if (path_.empty()) return std::optional<recovered_position>();
+    if (!std::filesystem::exists(path_)) return load_mark();
     if (file.emplace(path_, snapshot_file::use::read).is_sound()) head = file->read_head();
   } catch (const std::runtime_error& why) {
     return error(errc::bad_file, "the snapshot " + path_ + " cannot be used: " + why.what());
@@ -87,7 +100,37 @@ result<std::optional<recovered_position>> snapshots::load() {
   std::filesystem::create_hard_link(path_, path_ + ".damaged", failure);
   around_.log(log_level::error, damage + ". This node gets its state from the group" +
                                     (failure ? "" : ", and keeps that file as " + path_ + ".damaged"));
+  return load_mark();
+}
+
+// A state that the program keeps in a file would get its commands twice. A mark without a fingerprint is an
+// operator's word that the state is the first one, and counts once.
+result<std::optional<recovered_position>> snapshots::load_mark() {
+  const std::string path = mark_beside(path_);
+  std::string noted(fingerprint_bytes, 0);
+  try {
+    if (!std::filesystem::exists(path)) return std::optional<recovered_position>();
+    noted.resize(snapshot_file(path, snapshot_file::use::read).read(0, noted).size());
+  } catch (const std::runtime_error& why) {
+    return error(errc::bad_file, why.what());
+  }
+  if (noted.size() != fingerprint_bytes) {
+    if (auto done = note_never_saved(); !done) return done.error();
+  } else if (noted == fingerprint()) {
+    first_state_ = noted;
+  } else {
+    around_.log(
+        log_level::error,
+        "this node has never been able to write a snapshot, and its program begins with another state "
+        "than the first time, or writes it in another way. So it gets its state from the group. If it "
+        "does have the group's first state, make " +
+            path + " an empty file, and start it again");
+  }
   return std::optional<recovered_position>();
+}
+
+std::string snapshots::fingerprint() const {
+  return fingerprint_of([this](std::ostream& to) { state_.snapshot(to); });
 }
 
 void snapshots::restore(const snapshot_file& from, const snapshot_file::head& head) {
@@ -109,14 +152,15 @@ void snapshots::note_saved(position_t at, std::uint64_t bytes) {
   if (!has_saved_.exchange(true) && !path_.empty()) remove_mark(mark_beside(path_));
 }
 
-bool snapshots::has_never_saved() const {
-  std::error_code unknown;
-  return !has_saved_ && !path_.empty() && std::filesystem::exists(mark_beside(path_), unknown);
-}
-
-result<void> snapshots::note_never_saved() const {
+result<void> snapshots::note_never_saved() {
   try {
-    if (!path_.empty()) make_mark(mark_beside(path_));
+    const std::string first = fingerprint();
+    if (!path_.empty()) {
+      snapshot_file mark(mark_beside(path_), snapshot_file::use::draft);
+      mark.append(first);
+      mark.replace();
+    }
+    first_state_ = first;
     return {};
   } catch (const std::runtime_error& why) {
     return error(errc::bad_file, why.what());
@@ -127,7 +171,8 @@ result<void> snapshots::note_never_saved() const {
 // replace it. A program may be unable to write an empty state. A disk rather fails with a large one, which
 // the other members would then never get.
 result<void> snapshots::save_first(const recovered_position& at) {
-  if (has_saved_ || path_.empty() || has_never_saved()) return {};
+  if (has_saved_ || has_never_saved()) return {};
+  if (path_.empty()) return note_never_saved();
   begin(at, {}, false);
   if (has_saved_) return {};
   if (!has_system_failed_) return note_never_saved();
@@ -142,7 +187,7 @@ result<std::optional<recovered_position>> snapshots::take_copy(stream& from, con
   try {
     const result<bool> got = receive_file(from, file.emplace(path_, snapshot_file::use::draft));
     if (!got) return got.error();
-    if (!*got) return std::optional<recovered_position>();
+    if (!*got) return compare_first_states(from);
     if (!file->is_sound()) throw std::runtime_error("it is damaged, or no snapshot of a service");
     head = file->read_head();
     if (head.at != at) throw std::runtime_error("it has another position than was announced");
@@ -152,6 +197,18 @@ result<std::optional<recovered_position>> snapshots::take_copy(stream& from, con
   }
   restore(*file, head);
   return std::optional(at);
+}
+
+// The history leads to the group's state only from the founder's, which may have had data.
+result<std::optional<recovered_position>> snapshots::compare_first_states(stream& donor) const {
+  const result<std::string> its = receive_fingerprint(donor);
+  if (!its) return its.error();
+  const bool is_new = !has_saved_ && !has_never_saved();
+  if (!is_new || its->empty() || *its == fingerprint()) return std::optional<recovered_position>();
+  return error(errc::state_transfer_needed,
+               donor.peer() +
+                   " has never been able to write a snapshot, and the group began with another state "
+                   "than this node has. Its log says why: remove that cause, and start this node again");
 }
 
 void snapshots::give_copy(state_request asked) {
@@ -175,7 +232,7 @@ result<void> snapshots::send(stream& to, const std::shared_future<written_file>&
     } while (written.wait_for(1s) != std::future_status::ready);
     const written_file& made = written.get();
     if (!made && !has_saved_) {
-      const result<void> told = put({&never_saved, 1});
+      const result<void> told = put(never_saved + first_state_);
       return told ? to.finish() : told;
     }
     if (!made) return error(errc::internal, "the donor cannot write a snapshot: " + made.error().text);

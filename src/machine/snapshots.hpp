@@ -32,9 +32,9 @@ class snapshots {
   result<std::optional<recovered_position>> load();
   /// Without a snapshot: the state is the program's new object and the whole history, since this member has
   /// never been able to write one. Otherwise it is lost, or this member is new.
-  [[nodiscard]] bool has_never_saved() const;
+  [[nodiscard]] bool has_never_saved() const { return !has_saved_ && !first_state_.empty(); }
   /// Before the first command of a member without a snapshot. Errors: bad_file.
-  result<void> note_never_saved() const;
+  result<void> note_never_saved();
   /// The same for one that has begun its group with what the program had.
   result<void> save_first(const recovered_position& at);
   /// See `host::take_state`. Nothing: the donor has never saved, so the history has all.
@@ -56,6 +56,9 @@ class snapshots {
  private:
   using clock = std::chrono::steady_clock;
 
+  result<std::optional<recovered_position>> load_mark();
+  result<std::optional<recovered_position>> compare_first_states(stream& donor) const;
+  [[nodiscard]] std::string fingerprint() const;
   void note_saved(position_t at, std::uint64_t bytes);
   written_file write(const recovered_position& at, const std::string& known,
                      const state_machine::frozen_state& write_state);
@@ -71,6 +74,7 @@ class snapshots {
   std::uint64_t log_bytes_ = 0;        ///< since the last one began
   const double stretch_;               ///< of that, so that the members do not all pause at the same command
   clock::time_point retry_at_{};
+  std::string first_state_;  ///< its fingerprint, if this member has begun without a snapshot
   // The thread that writes sets these.
   std::atomic<position_t> saved_{0};
   std::atomic<std::uint64_t> saved_bytes_{0};

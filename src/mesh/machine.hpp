@@ -102,7 +102,7 @@ struct mesh::machine {
   [[nodiscard]] unsigned preference(const std::string& address, const book_entry& entry) const;
   void drop_addresses(time_point now, const uuid& process);
   void tidy_process(const uuid& process);
-  void note(const std::string& address, book_entry& entry, const std::string& text);
+  void note(const std::string& address, book_entry& entry, failure why, const std::string& text);
   [[nodiscard]] peers known() const;
   void tell_all();
   [[nodiscard]] bool may_dial(const book_entry& entry) const;

@@ -41,7 +41,8 @@ void mesh::machine::tidy_process(const uuid& process) {
 }
 
 // Each new reason is said once, not at every attempt.
-void mesh::machine::note(const std::string& address, book_entry& entry, const std::string& text) {
+void mesh::machine::note(const std::string& address, book_entry& entry, failure why,
+                         const std::string& text) {
   std::string& last = entry.is_prepared ? entry.trouble_prepared : entry.trouble;
   if (last == text) return;
   last = text;
@@ -52,7 +53,10 @@ void mesh::machine::note(const std::string& address, book_entry& entry, const st
     words(level, "mesh: the link to " + owner.name +
                      " cannot be replaced by a new one yet, the old one stays: " + text);
   } else {
-    words(base::level::info, "mesh: no link to " + address + ": " + text);
+    words(base::level::info, "mesh: no link to " + address + ": " + text,
+          {{"address", address},
+           {"dial", why == failure::rejected ? "rejected" : "unreachable"},
+           {"cause", text}});
   }
 }
 
@@ -116,7 +120,7 @@ void mesh::handle_up(time_point now, connection_id id, bool dialled, const std::
   if (const std::string why = m.stolen_from(peer.process, peer.name); !why.empty()) {
     m.close(id, errc::bad_certificate, why);
     if (entry != nullptr) {
-      m.note(*address, *entry, why);
+      m.note(*address, *entry, failure::rejected, why);
       entry->due = now + m.addresses.pause(*entry);
     }
     return m.schedule(now);
@@ -190,7 +194,7 @@ void mesh::handle_dial_failed(time_point now, std::uint64_t token, failure why, 
     if (is_self)
       m.words(base::level::debug, "mesh: " + *address + " is this node itself");
     else
-      m.note(*address, entry, text);
+      m.note(*address, entry, why, text);
     entry.falls_back = why == failure::rejected && entry.is_prepared;
     entry.due = now + (entry.falls_back ? m.addresses.courtesy() : m.addresses.pause(entry));
     if (is_self) {

@@ -6,13 +6,10 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
-#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 
 namespace {
-
-constexpr position_t empty_entries_max = 65536;  ///< that a founder makes up for
 
 durability durability_of(const view& now, bool is_wanted) {
   if (!is_wanted && !now.keepers.is_on()) return durability::off;
@@ -72,26 +69,6 @@ core::core(const settings& how, identity who, std::uint64_t seed, base::logger l
       keeper_changes_(my_, storing_, leaving_, requests_),
       membership_(my_, heartbeats_, roll_call_, flow_, admission_, changes_, rollout_, requests_, leaving_,
                   placement_, primacy_, trimming_, keeper_changes_) {}
-
-result<void> core::force_half() {
-  if (const std::string why = obstacle_to_half(my_); !why.empty()) return hauberk::error(errc::refused, why);
-  return force(base::level::info);  // no operator is behind it: the program says what it does
-}
-
-void core::bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message) {
-  HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
-  HAUBERK_ASSERT(!my_.identity.arbitrator, "an arbitrator cannot begin a history: it would not keep it");
-  if (my_.file.can_claim() &&
-      my_.file.newest().keepers.is_binding()) {  // the keepers decide, or the operator
-    if (is_forced) refounding_.insist();
-    return begin_joining(from);
-  }
-  const epoch_t epoch = recorder_.known().epoch + 1;
-  // Members that left earlier lack only views: no-ops in their place let them join without a copy.
-  const position_t since = from.position - std::min(last_message, from.position);
-  log_.restart_with_noops(from.position, std::min(since, empty_entries_max), epoch);
-  found(founding_.by_bootstrap(history, from, is_forced), epoch);
-}
 
 void core::join_group(recovered_position from) {
   HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");

@@ -68,14 +68,13 @@ class core {
  public:
   core(const settings& how, identity who, std::uint64_t seed, base::logger log);
 
-  void bootstrap(uuid history, recovered_position from, bool is_forced, position_t last_message);
+  void bootstrap(const beginning& how);
   void join_group(recovered_position from);
   result<std::uint64_t> broadcast(std::vector<base::buffer> payloads);
   void tune(const settings& how);
   void leave_group();
   void farewell(errc reason, std::string text);
-  result<void> force_primary() { return force(base::level::warning); }
-  result<void> force_half();
+  result<void> force(const force_order& order);
   void fence(std::uint64_t id) {
     batching_.note_active();
     read_lease_.note_fences(1);
@@ -189,7 +188,7 @@ class core {
   void reform(const reform_plan& plan);
   void fill_from_file();
   void refound();
-  result<void> force(base::level told);
+  void begin_history(const beginning& how, std::uint64_t numbers_skipped);
   void found(view first, epoch_t epoch);
 
   member_state my_;

@@ -38,6 +38,8 @@ struct file_state {
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
   /// It can say how new it is, and whose quorum is needed to go on from it.
   [[nodiscard]] bool can_claim() const { return !id.is_nil() && first != 0 && era() != 0; }
+  /// It counts in a durable group, so the keepers decide when that goes on.
+  [[nodiscard]] bool is_of_keeper() const { return can_claim() && newest().keepers.is_binding(); }
   /// It can say what it has had at most. Damage may have taken all its marks, but not its rank.
   [[nodiscard]] bool knows_its_past() const { return can_claim() || lost.first != 0; }
   /// Of a file that has marks.

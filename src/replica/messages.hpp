@@ -367,6 +367,10 @@ struct change_answer {
   std::uint32_t reason = 0;  ///< an `errc`
   std::string text;
 
+  /// Part of the protocol: in `text` it follows the name of a member that cannot work with a proposed policy.
+  /// Leaders of all versions tell that refusal from a passing one by nothing else.
+  static constexpr const char* veto_mark = " cannot: ";
+
   bool operator==(const change_answer&) const = default;
 };
 

@@ -13,10 +13,9 @@ replica::replica(replica&&) noexcept = default;
 replica& replica::operator=(replica&&) noexcept = default;
 replica::~replica() = default;
 
-void replica::bootstrap(time_point now, uuid history, recovered_position from, bool is_forced,
-                        std::optional<position_t> last_message) {
+void replica::bootstrap(time_point now, const beginning& how) {
   core_->advance(now);
-  core_->bootstrap(history, from, is_forced, last_message.value_or(from.position));
+  core_->bootstrap(how);
 }
 void replica::join_group(time_point now, recovered_position from) {
   core_->advance(now);
@@ -34,13 +33,9 @@ void replica::part(time_point now, errc reason, std::string why) {
   core_->advance(now);
   core_->farewell(reason, std::move(why));
 }
-result<void> replica::force_primary(time_point now) {
+result<void> replica::force(time_point now, const force_order& order) {
   core_->advance(now);
-  return core_->force_primary();
-}
-result<void> replica::force_half(time_point now) {
-  core_->advance(now);
-  return core_->force_half();
+  return core_->force(order);
 }
 void replica::fence(time_point now, std::uint64_t id) {
   core_->advance(now);

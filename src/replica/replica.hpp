@@ -44,6 +44,22 @@ inline constexpr std::array<std::string_view, 3> flow_policy_names{"throttle", "
 /// Whether a member asks for a read lease (leases.md). With `never` it relies on no lease of a leader either.
 enum class lease_policy : std::uint8_t { off, automatic, on, never };
 
+/// How a node that starts begins its group.
+struct beginning {
+  /// Fresh and random, and then it goes on from `from.history`; or, after a clean stop of all, the one in
+  /// `identity::past`.
+  uuid history;
+  recovered_position from{};  ///< the first view has the next position
+  /// Only views stand between it and `from`, so a member that has it lacks no message.
+  std::optional<position_t> last_message{};
+};
+
+struct force_order {
+  std::optional<beginning> at_start{};  ///< of a node that has neither joined nor bootstrapped yet
+  bool needs_half =
+      false;  ///< only if it reaches exactly half of the weight, and no other member of that half does it
+};
+
 struct settings {
   base::duration keepalive_period = std::chrono::milliseconds(100);
   base::duration suspect_timeout = std::chrono::seconds(1);  ///< the same at all members: leases rest on it
@@ -326,12 +342,8 @@ class replica {
 
   // Commands. Each may produce effects and events; drain both afterwards.
 
-  /// Start `history` with this process as its only member, at `from.position` + 1. It is fresh and random,
-  /// and then goes on from `from.history`; or, after a clean stop of all, the one in `identity::past`.
-  /// `is_forced`: others may be ahead, or alive; the view number rises by 2^32 (PROTOCOL 8, 17).
-  /// `last_message`: only views stand between it and `from`, so a member that has it lacks no message.
-  void bootstrap(time_point now, uuid history, recovered_position from, bool is_forced = false,
-                 std::optional<position_t> last_message = std::nullopt);
+  /// Start a history with this process as its only member. A keeper of a durable group joins instead.
+  void bootstrap(time_point now, const beginning& how);
   /// Ask linked members for admission until admitted or refused for good.
   void join_group(time_point now, recovered_position from);
   /// Take `payloads` for broadcast, all or none. Returns the ticket of the first; the others follow by one.
@@ -340,12 +352,11 @@ class replica {
   void leave_group(time_point now);
   /// Be gone at once, as if crashed, and tell the own application how its broadcasts ended, with a farewell.
   void part(time_point now, errc reason, std::string why);
-  /// Makes this member, which has no quorum, the group (PROTOCOL 8, 17). It starts a new history from all
-  /// that it holds, and the members that it reaches join that. If members of the old history are alive
-  /// elsewhere, the two do not merge: those have to take their state from here. Errors: closed, refused.
-  result<void> force_primary(time_point now);
-  /// The same, if it reaches exactly half of the weight, and no other member of that half does it.
-  result<void> force_half(time_point now);
+  /// Makes this node the group, whether it starts, waits or has lost the quorum (PROTOCOL 8, 17). It begins a
+  /// history from all that it has, and the members that it reaches join that. If members of the old history
+  /// are alive elsewhere, the two do not merge: those have to take their state from here. Errors: closed,
+  /// refused.
+  result<void> force(time_point now, const force_order& order = {});
   /// Ask for the position that covers everything committed anywhere before this call: a fence event.
   void fence(time_point now, std::uint64_t id);
   /// Call it while fences are answered by `lease_on_fences`.

@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "base/assert.hpp"
 #include "replica/by_kind.hpp"
 #include "replica/recovery/obstacles.hpp"
 
@@ -343,25 +344,59 @@ void core::refound() {
   found(std::move(first), plan.history.epoch + 1);
 }
 
-result<void> core::force(base::level told) {
+void core::bootstrap(const beginning& how) {
+  my_.file.is_of_keeper() ? join_group(how.from) : begin_history(how, 0);
+}
+
+// The only way to a history that others have not agreed to. Each kind of node continues what it has, and all
+// raise the view number by `forced_step`, by which the others see that they have to give way.
+result<void> core::force(const force_order& order) {
   if (my_.is_gone() || my_.is_leaving)
     return hauberk::error(errc::closed, "this member is leaving or has left the group");
-  if (my_.is_joiner() && !my_.identity.arbitrator &&
-      file_assembly(claims_.all(claims_.mine())).is_durable()) {
+  if (const std::string why = order.needs_half ? obstacle_to_half(my_) : ""; !why.empty())
+    return hauberk::error(errc::refused, why);
+
+  // A durable group continues from the highest history file in reach, which need not be this node's.
+  const bool starts_as_keeper = order.at_start && my_.file.is_of_keeper();
+  const bool waits_for_keepers =
+      my_.is_joiner() && !my_.identity.arbitrator && file_assembly(claims_.all(claims_.mine())).is_durable();
+  if (starts_as_keeper || waits_for_keepers) {
     refounding_.insist();
+    if (order.at_start) join_group(order.at_start->from);
     return {};
   }
+  // Any other node that starts has asked its peers already (START 4 and 6).
+  if (order.at_start) {
+    begin_history(*order.at_start, forced_step);
+    return {};
+  }
+  // One that waits to re-form its group does so with those that are there, unless one of them has more.
   if (my_.is_joiner() && !recorder_.known().is_empty()) {
     const result<reform_plan> plan = reforming_.force_plan();
     if (!plan) return plan.error();
     reform(*plan);
     return {};
   }
+  // A member without a quorum continues its log. No operator is behind a half: the program says what it does.
   if (const std::string why = obstacle_to_force(my_); !why.empty())
     return hauberk::error(errc::refused, "pc.bootstrap is refused: " + why);
   cut(my_.progress.held());
-  found(founding_.by_force(told), my_.epoch() + forced_step);
+  found(founding_.by_force(order.needs_half ? base::level::info : base::level::warning),
+        my_.epoch() + forced_step);
   return {};
+}
+
+void core::begin_history(const beginning& how, std::uint64_t numbers_skipped) {
+  HAUBERK_ASSERT(my_.is_idle(), "a replica starts once");
+  HAUBERK_ASSERT(!my_.identity.arbitrator, "an arbitrator cannot begin a history: it would not keep it");
+  const epoch_t epoch = recorder_.known().epoch + 1;
+  // Members that left earlier lack only views: no-ops in their place let them join without a copy.
+  constexpr position_t empty_entries_max = 65536;
+  const position_t end = how.from.position, views = end - std::min(how.last_message.value_or(end), end);
+  log_.restart_with_noops(end, std::min(views, empty_entries_max), epoch);
+  view first = founding_.by_bootstrap(how.history, how.from);
+  first.number += numbers_skipped;
+  found(std::move(first), epoch);
 }
 
 void core::found(view first, epoch_t epoch) {

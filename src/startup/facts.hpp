@@ -66,8 +66,7 @@ struct facts {
 
   [[nodiscard]] recovered_position position() const { return recovered.value_or(recovered_position{}); }
   [[nodiscard]] bool has_position() const { return !position().history.is_nil(); }
-  /// The history file counts in a durable group, so the keepers decide when that goes on.
-  [[nodiscard]] bool is_keeper() const { return file.can_claim() && file.newest().keepers.is_binding(); }
+  [[nodiscard]] bool is_keeper() const { return file.is_of_keeper(); }
   /// It has been in a group, and no other member with data ever was.
   [[nodiscard]] bool was_always_alone() const;
 };

@@ -55,7 +55,10 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
 
 std::string words_for(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
-  const std::string refused = replica::bootstrap_is_refused(of.reader);
+  // A service without a state is refused whichever value the option has.
+  const bool may_be_force = why.has_no_state && of.reader == replica::reader::program;
+  const std::string refused =
+      may_be_force ? "pc.bootstrap is refused: " : replica::bootstrap_is_refused(of.reader);
   const bool may_replay = why.is == cause::state_only_in_history && of.reader == replica::reader::program;
   // START 8 refuses a program's mere bootstrap.
   const advice with_backup =
@@ -68,7 +71,7 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::past_unknown:
     case cause::former_member_ahead:
     case cause::application_behind:
-      if (why.has_no_state && of.reader == replica::reader::program)
+      if (may_be_force)
         return refused + cause_of_refusal(why, of) +
                ". If no node has a state any more, restore a backup, or " + then(advice::forget_all);
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
@@ -100,7 +103,7 @@ std::string words_for(const reason& why, const setting& of) {
       return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
     case cause::no_member_found:
       return "this node has found no running member of group " + of.group + " and waits for one" +
-             (why.names.empty() ? "; no gmcast.peers are configured" : ", at one of " + why.names) +
+             (why.names.empty() ? "; " + replica::lacks_peers(of.reader) : ", at one of " + why.names) +
              ". If the group is new, " + then(advice::bootstrap_first);
     case cause::data_of_unknown_group:
       return fmt::format(

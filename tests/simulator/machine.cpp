@@ -86,7 +86,7 @@ void machine::start(const start_mode& how) {
     const uuid history = chance_.id();
     who.is_rival = !around_.record.seen().history.is_nil();
     if (!who.is_rival) around_.record.set_history(history);
-    process_->core.bootstrap(now, history, {});
+    process_->core.bootstrap(now, {history});
   } else {
     process_->core.join_group(now, how.recovered);
   }
@@ -227,7 +227,7 @@ std::optional<errc> machine::force(bool only_half) {
                           replica::wants_durability(protection_.known().text);
   if (is_durable && process_->core.current().as == replica::role::joiner) return errc::refused;
   around_.time.say(name_, "is forced by the operator");
-  const auto done = only_half ? process_->core.force_half(now) : process_->core.force_primary(now);
+  const auto done = process_->core.force(now, {.needs_half = only_half});
   if (done) {
     around_.record.handle_forced(*process_->who, *process_->core.newest_view());
   } else {

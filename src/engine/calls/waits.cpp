@@ -13,9 +13,10 @@ result<void> waits::wait_primary(std::chrono::milliseconds timeout) {
   const std::vector<std::string>& peers = settings_.meshing.seeds;
   std::string why = base::join(troubles_, "; ");
   if (why.empty() && peers.empty() && !settings_.bootstraps())
-    why =
-        "no gmcast.peers are configured, and no node has connected to this one: set gmcast.peers, or "
-        "pc.bootstrap=yes at the first node";
+    why = fmt::format("{}, and no node has connected to this one: {}, or if the group is new, {}",
+                      replica::lacks_peers(settings_.reader),
+                      words_for(replica::advice::list_peers, settings_.reader),
+                      words_for(replica::advice::bootstrap_first, settings_.reader));
   if (why.empty())
     why = "no member of a primary view was found" + (peers.empty() ? "" : " at " + base::join(peers, ", "));
   return too_late(

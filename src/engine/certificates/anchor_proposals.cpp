@@ -15,7 +15,7 @@ constexpr auto refusal_gap = std::chrono::minutes(1);
 
 /// A member has said why, and asking again changes nothing.
 bool is_final(const error& why) {
-  return why.code == errc::refused && why.text.find(" cannot: ") != std::string::npos;
+  return why.code == errc::refused && why.text.find(replica::change_answer::veto_mark) != std::string::npos;
 }
 
 }  // namespace

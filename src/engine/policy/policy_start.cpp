@@ -65,13 +65,11 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
   }
   if (settings_.intent == startup::intent::force) {
     settings_.log(base::level::warning,
-                  "pc.bootstrap=force: the policy of the options is in force, and not number " + number +
+                  "a forced bootstrap: the policy of the options is in force, and not number " + number +
                       " of the state file: " + link::policy_difference(configured, known.text));
     return {};
   }
-  const std::string way_out =
-      "stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
-      "without their state files";
+  const std::string way_out = replica::words_for(replica::advice::forget_policy, settings_.reader);
   if (loaded.error().code == errc::refused)
     return error(errc::bad_option,
                  "socket.ssl=no is refused: the group is encrypted since its policy number " + number +

@@ -143,7 +143,8 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
   for (const member& m : members) {
     const policy_proof* said = proof_of(m.seat);
     if (said != nullptr && said->state == proof::cannot)
-      return outcome_of_proofs{policy_step::abort, errc::refused, m.name, m.name + " cannot: " + said->text};
+      return outcome_of_proofs{policy_step::abort, errc::refused, m.name,
+                               m.name + change_answer::veto_mark + said->text};
     if (has_proved(m.seat)) ++proved;
   }
   if (proved == members.size()) {

@@ -17,12 +17,11 @@ next_step seats::handle(const peer& from, const removed& m) {
     const bool goes_on =
         my_.primary.is_primary() && !my_.is_frozen();  // a late proof of death frees nobody of a promise
     if ((goes_on && !is_forced) || std::max(m.what.view_number, from.view_number) <= known) return {};
-    out_.say(base::level::warning,
-             from.name + " is in history " + to_string(m.history) +
-                 (is_forced ? ", which an operator forced (pc.bootstrap) beside the one here: "
-                              "what was committed here since then is void"
-                            : ", which went on from the one here") +
-                 "; this member asks to join it");
+    out_.say(base::level::warning, from.name + " is in history " + to_string(m.history) +
+                                       (is_forced ? ", which was begun by force beside the one here: "
+                                                    "what was committed here since then is void"
+                                                  : ", which went on from the one here") +
+                                       "; this member asks to join it");
     if (is_forced) forced_ = m.history;
     return step::end_seat{m.what.last, m.known};
   }

@@ -20,6 +20,8 @@ std::string words_for(advice step, reader of) {
     case advice::bootstrap_last:
       return either("set pc.bootstrap=yes at the node that left last",
                     "run galera_new_cluster at the server that was stopped last");
+    case advice::list_peers:
+      return either("set gmcast.peers", "list them there");
     case advice::start_here:
       return either("start this node without pc.bootstrap", "start this server as usual");
     case advice::start_all:
@@ -39,6 +41,12 @@ std::string words_for(advice step, reader of) {
       return either("stop it, empty its node.state_dir and start it again",
                     "check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "
                     "hauberk.gvwstate.dat out of its datadir and start it again: it then takes a copy");
+    case advice::forget_policy:
+      return either(
+          "stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
+          "without their state files",
+          "stop all servers in order, delete only the file hauberk.gvwstate.dat at each, and run "
+          "galera_new_cluster at the one that was stopped last");
     case advice::forget_all:
       return either("stop all nodes, empty node.state_dir at each, and begin a new group",
                     "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");
@@ -54,6 +62,11 @@ std::string sentence_for(advice step, reader of) {
 
 std::string bootstrap_is_refused(reader of) {
   return of == reader::program ? "pc.bootstrap=yes is refused: " : "the bootstrap is refused: ";
+}
+
+std::string lacks_peers(reader of) {
+  return of == reader::program ? "no gmcast.peers are configured"
+                               : "no servers are listed in wsrep_cluster_address";
 }
 
 std::string last_resort(reader of) {

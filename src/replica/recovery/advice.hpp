@@ -15,12 +15,14 @@ enum class advice : std::uint8_t {
   bootstrap_here,
   bootstrap_there,  ///< at the node that the line has named
   bootstrap_last,   ///< at the node that left last
-  start_here,       ///< without a bootstrap
+  list_peers,
+  start_here,  ///< without a bootstrap
   start_all,
   force_newest,  ///< stop it first, if it waits
   force_here,
   force_running,  ///< a member that has lost the quorum
   forget_here,    ///< it gets its state from the others then
+  forget_policy,  ///< that the state files have
   forget_all,     ///< and begin a new group
 };
 
@@ -30,12 +32,13 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string sentence_for(advice step, reader of);
 /// What a refusal of the operator's bootstrap begins with.
 [[nodiscard]] std::string bootstrap_is_refused(reader of);
+/// That this node has no address to dial.
+[[nodiscard]] std::string lacks_peers(reader of);
 /// The sentence that ends the line of a node that waits for others.
 [[nodiscard]] std::string last_resort(reader of);
 /// The same for a node that cannot open its history file.
 inline constexpr const char* how_to_read_file =
     ". An earlier line says why it cannot be opened. Remove that cause, or move the file away to give up "
-    "what "
-    "only it has, and start this node again";
+    "what only it has, and start this node again";
 
 }  // namespace hauberk::replica

@@ -10,7 +10,7 @@ namespace hauberk::replica {
 
 // Continues the history in the state file if `from` lies on it: the same one if it is named, else a new one
 // that follows it.
-view founding::by_bootstrap(const uuid& history, const recovered_position& from, bool is_forced) {
+view founding::by_bootstrap(const uuid& history, const recovered_position& from) {
   view first;
   first.history = from.history;
   first.joined = {my_.self};
@@ -22,7 +22,7 @@ view founding::by_bootstrap(const uuid& history, const recovered_position& from,
     first.forks = last->forks;
     first.bans = last->bans;
   }
-  first.number = (last == nullptr ? 0 : last->number) + 1 + (is_forced ? forced_step : 0);
+  first.number = (last == nullptr ? 0 : last->number) + 1;
   first.policy = newest_policy({past.decided, past.pending});
   if (first.history != history) first.fork(history, from.position);
   first.launches = past.line.launches;

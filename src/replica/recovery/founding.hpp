@@ -22,8 +22,8 @@ class founding {
 
   // Each makes that view, for the log as it is.
   /// See `replica::bootstrap`.
-  [[nodiscard]] view by_bootstrap(const uuid& history, const recovered_position& from, bool is_forced);
-  /// See `replica::force_primary`. `told`: of the line in the log.
+  [[nodiscard]] view by_bootstrap(const uuid& history, const recovered_position& from);
+  /// See `replica::force`. `told`: of the line in the log.
   [[nodiscard]] view by_force(base::level told);
   [[nodiscard]] view by_plan(const reform_plan& plan);
   /// Up to here the log stays, before that.

@@ -114,8 +114,7 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
   std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
                             "--wsrep-recover prints\n"
                           : "note      there is no sound hauberk.snapshot, without which a service cannot be "
-                            "forced. For another "
-                            "program, add --recovered with the position of its data\n");
+                            "forced. For another program, add --recovered with the position of its data\n");
 }
 
 }  // namespace

@@ -98,7 +98,7 @@ int run_arbitrator(const arbitrator_request& what) {
   host hooks;
   hooks.write = [&](const log_line& line) {
     log(line);
-    waiting.handle_log(line.text);
+    waiting.handle_log(line);
   };
   auto seat = group::join(*options, std::nullopt, std::move(hooks));
   if (!seat) return failed(seat.error());

@@ -61,13 +61,14 @@ void waiting_status::end() {
   words_.clear();
 }
 
-void waiting_status::handle_log(std::string_view line) {
-  constexpr std::string_view mark = "mesh: no link to ";
-  const std::size_t colon = line.find(": ", mark.size());
-  if (!line.starts_with(mark) || colon == line.npos) return;
-  const std::string_view address = line.substr(mark.size(), colon - mark.size()),
-                         reason = line.substr(colon + 2);
-  const bool is_refusal = !reason.starts_with("cannot reach ");
+void waiting_status::handle_log(const log_line& line) {
+  const auto field = [&](std::string_view key) {
+    const auto found = std::ranges::find(line.fields, key, &log_field::key);
+    return found == line.fields.end() ? std::string_view() : found->value;
+  };
+  if (field("dial").empty()) return;
+  const std::string_view address = field("address"), reason = field("cause");
+  const bool is_refusal = field("dial") == "rejected";
   const std::lock_guard lock(mutex_);
   if (words_.empty() || (!is_refusal && !refuser_.empty() && refuser_ != address)) return;
   refuser_ = is_refusal ? address : "";

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <thread>
 
+#include "hauberk/log.hpp"
 #include "tool/stop.hpp"
 
 namespace hauberk::tool {
@@ -38,7 +39,7 @@ class waiting_status {
   /// From now on it shows nothing.
   void end();
   /// Lines about a failed link become the reason. A peer's refusal goes before a peer that is out of reach.
-  void handle_log(std::string_view line);
+  void handle_log(const log_line& line);
 
  private:
   std::mutex mutex_;

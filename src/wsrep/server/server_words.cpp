@@ -16,12 +16,6 @@ constexpr auto all_passages = std::to_array<passage>({
      "give this server another wsrep_node_name, or stop that one first"},
     {"set node.name to this machine's own name", "set wsrep_node_name to this machine's own name"},
     {"set node.name to one of these", "set wsrep_node_name to one of these"},
-    {"no gmcast.peers are configured, and no node has connected to this one: set gmcast.peers, or "
-     "pc.bootstrap=yes at the first node",
-     "no servers are listed in wsrep_cluster_address, and none has connected to this one: list them there, "
-     "or "
-     "start the first server of a new cluster with galera_new_cluster"},
-    {"no gmcast.peers are configured", "no servers are listed in wsrep_cluster_address"},
     {"and their gmcast.listen_addr and node.address", "and their gmcast.listen_addr and wsrep_node_address"},
     {"that gmcast.peers has the addresses", "that wsrep_cluster_address has the addresses"},
     {"to speak first (a port monitor?)",
@@ -33,17 +27,6 @@ constexpr auto all_passages = std::to_array<passage>({
     {"If it cannot be repaired, evict one of them", "If it cannot be repaired, stop one of them"},
     {"; a member has to allow that name before it can join",
      "; to allow it again, run at a server of the cluster: SET GLOBAL wsrep_provider_options='evs.evict='"},
-
-    // Bootstrap
-    {"which an operator forced (pc.bootstrap) beside", "which a bootstrap or pc.ignore_sb began beside"},
-    {"pc.bootstrap=force: the policy of the options", "a forced bootstrap: the policy of the options"},
-    {"stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
-     "without their state files",
-     "stop all servers in order, delete only the file hauberk.gvwstate.dat at each, and run "
-     "galera_new_cluster at the one that was stopped last"},
-    {"a plaintext group stop all nodes and begin a new one",
-     "a plaintext cluster stop all servers in order, delete only the file hauberk.gvwstate.dat at each, and "
-     "run galera_new_cluster at the one that was stopped last"},
 
     // The state file lies in the database's folder
     {"unless the group was renamed, stop this node, empty its node.state_dir and start it again",
@@ -78,6 +61,9 @@ constexpr auto all_passages = std::to_array<passage>({
     {"socket.ssl_cert and reload (socket.ssl_reload)", "socket.ssl_cert and run FLUSH SSL there"},
     {"socket.ssl_cert and socket.ssl_key, and reload",
      "socket.ssl_cert and socket.ssl_key, and run FLUSH SSL"},
+    {"a plaintext group stop all nodes and begin a new one",
+     "a plaintext cluster stop all servers in order, delete only the file hauberk.gvwstate.dat at each, and "
+     "run galera_new_cluster at the one that was stopped last"},
     {"'hauberk rotate socket.ssl=yes' changes a running group to TLS",
      "SET GLOBAL wsrep_provider_options='socket.ssl=yes' changes a running cluster to TLS"},
 });

@@ -10,6 +10,10 @@ class FailedStreams : public Services {
  protected:
   static constexpr const char* cause = "`<< rdbuf()` of something empty";
   static void with_empty_part(word_list& made) { made.has_empty_part = true; }
+  static void with_a_word(word_list& made) {
+    with_empty_part(made);
+    made.words = {"one"};
+  }
 
   void stop_all() {
     for (auto& [name, one] : members_) {
@@ -53,6 +57,26 @@ TEST_F(FailedStreams, AGroupWithoutAnySnapshotGrowsAndRestartsOnItsHistoryFiles)
       EXPECT_FALSE(std::filesystem::exists(snapshot_of(name)));
     }
   }
+}
+
+TEST_F(FailedStreams, ANewMemberDoesNotBeginWithoutTheFoundersData) {
+  begin("a", {}, with_a_word);
+  EXPECT_EQ(submit("a", "two"), "2");
+  const auto refused = try_start("b", {}, with_empty_part);
+  ASSERT_FALSE(refused) << "b has " << state("b").words.size() << " words";
+  EXPECT_THAT(refused.error().text, HasSubstr("began with another state"));
+  begin("b", {}, with_a_word);
+  EXPECT_THAT(read("b"), testing::ElementsAre("one", "two"));
+}
+
+TEST_F(FailedStreams, AStateThatOutlivesItsProcessGetsNoCommandTwice) {
+  begin("a", {}, with_empty_part);
+  EXPECT_EQ(submit("a", "one"), "1");
+  ASSERT_FALSE(try_start("a", "pc.bootstrap=yes", with_a_word)) << read("a").size() << " words";
+  EXPECT_THAT(words_.said(), HasSubstr("begins with another state"));
+  std::filesystem::resize_file(snapshot_of("a") + ".none", 0);  // as advised, for a program that was mended
+  begin("a");
+  EXPECT_THAT(read("a"), testing::ElementsAre("one"));
 }
 
 // The group goes on before `join` has returned, and so before the service can say what it has saved.

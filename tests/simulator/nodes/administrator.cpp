@@ -28,6 +28,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
   if (!group_.is_durable && chance_.percent(30)) force_after_crash();
+  if (group_.is_durable && chance_.percent(50)) force_with_file_of_arbitrator();
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
   if (chance_.percent(50)) stop_all_and_bootstrap();

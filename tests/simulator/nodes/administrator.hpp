@@ -87,6 +87,7 @@ class administrator {
   void start_without_history_files();
   void take_service_back();
   void force_after_crash();
+  void force_with_file_of_arbitrator();
   void ask_for_copy_without_peers();
   void bootstrap_without_positions();
   void recover_with_wrong_owner();

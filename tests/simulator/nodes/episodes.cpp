@@ -189,6 +189,30 @@ void administrator::force_after_crash() {
   judge(false, false);
 }
 
+// docs/outage.md, "If the arbitrator has more". The only other node that had the newest commits is lost.
+void administrator::force_with_file_of_arbitrator() {
+  node &chosen = *group_.nodes.front(), &arbitrator = *group_.nodes.back();
+  if (!arbitrator.is_arbitrator || group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to force with the arbitrator's history file --");
+  done_.clear();
+  level();
+  chance_.percent(50) ? chosen.cut_power() : stop_in_order(chosen);
+  write_for(3s);
+  if (!group_.run_until([&] { return std::ranges::none_of(group_.nodes, &node::has_client); }, stop_max))
+    fail("no_person", "a quorum does not commit:" + group_.describe());
+  group_.run_for(1s);
+  for (node* one : group_.nodes) one->cut_power();
+  for (node* one : group_.nodes)
+    if (one != &chosen && one != &arbitrator) wipe(*one);
+  chosen.disk.write(chosen.history_file(), arbitrator.disk.read(arbitrator.history_file()).value());
+  chosen.history_options = arbitrator.history_options;
+  arbitrator.disk.remove(arbitrator.history_file());
+  start(chosen, {.forces = true});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
 // As after a `chown` that went wrong. The states have less than the history files.
 void administrator::start_without_history_files() {
   group_.time.say("", "-- the operator begins to start with history files of another user --");

@@ -40,7 +40,7 @@ TEST_P(ArbitratorForced, GoesOnFromNothingThatItHadBefore) {
   run(7s);
   ASSERT_EQ(members_[b].newest_view()->members.size(), 2U) << "else it had to keep what the third one lacks";
   broadcast(b, 5);
-  ASSERT_TRUE(members_[a].force_primary(now_));
+  ASSERT_TRUE(members_[a].force(now_));
   run(1s);
   broadcast(a, GetParam());
   cut_off(b);
@@ -61,7 +61,7 @@ TEST_F(Arbitrator, ForgetsHowFarASenderWasOrderedInAnotherHistory) {
   while (members_[a].current().primary) run(10ms);
   ASSERT_EQ(members_[c].current().committed, members_[b].current().log_end);
   ASSERT_GT(members_[c].current().committed, members_[a].current().log_end);
-  ASSERT_TRUE(members_[a].force_primary(now_));
+  ASSERT_TRUE(members_[a].force(now_));
   cut_off(b);
   run(7s);  // the founder waits for the other one, too
   expect_together();

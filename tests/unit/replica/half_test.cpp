@@ -17,7 +17,7 @@ class Half : public circle {
   }
   int forced(const std::vector<std::size_t>& those) {
     return static_cast<int>(std::ranges::count_if(
-        those, [&](std::size_t i) { return members_[i].force_half(now_).has_value(); }));
+        those, [&](std::size_t i) { return members_[i].force(now_, {.needs_half = true}).has_value(); }));
   }
 };
 
@@ -55,7 +55,7 @@ TEST_F(Half, TwoThatWentOnStayApart) {
 TEST_F(Half, WhoHasMoreThanAForcedPartKnowsThatItWasOverruled) {
   cut_before(b);
   ASSERT_TRUE(members_[b].broadcast(now_, {base::buffer::copy("x")}));
-  ASSERT_TRUE(members_[a].force_primary(now_));
+  ASSERT_TRUE(members_[a].force(now_));
   run(1s);
   is_lost_ = nullptr;
   run(5s);

@@ -25,7 +25,7 @@ class Joiner : public testing::Test {
       who.needs_copy = one == &joiner_ && needs_copy;
       *one = replica(settings(), who, chance.next(), base::logger());
     }
-    member_.bootstrap(now_, chance.id(), {});
+    member_.bootstrap(now_, {chance.id()});
     joiner_.join_group(now_, {});
     member_.handle_link_up(now_, id_of(joiner_), "b");
     joiner_.handle_link_up(now_, id_of(member_), "a");

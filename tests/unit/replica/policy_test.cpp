@@ -30,7 +30,7 @@ class PolicyChange : public testing::Test {
       who.policy.text = "old";
       members_.emplace_back(settings(), who, chance.next(), base::logger());
     }
-    members_[0].bootstrap(now_, chance.id(), {});
+    members_[0].bootstrap(now_, {chance.id()});
     members_[1].join_group(now_, {});
     members_[0].handle_link_up(now_, ids_[1], "b");
     members_[1].handle_link_up(now_, ids_[0], "a");

@@ -157,7 +157,7 @@ TEST_F(ReformAroundArbitrator, does_not_go_on_from_nothing_where_the_only_one_wi
   restart({b, c}, 0, std::make_shared<const view>(last));
   run(20s);
   for (const std::size_t i : {b, c}) EXPECT_FALSE(members_[i].current().primary);
-  EXPECT_FALSE(members_[c].force_primary(now_)) << "an arbitrator";
+  EXPECT_FALSE(members_[c].force(now_)) << "an arbitrator";
 }
 
 TEST_F(ReformAroundArbitrator, goes_on_where_another_one_has_the_data_and_its_file) {

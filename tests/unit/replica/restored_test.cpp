@@ -40,9 +40,9 @@ class Restored : public testing::Test {
     if (!is_bootstrap) {
       one.runs->join_group(now_, one.state);
     } else if (one.file.is_empty()) {
-      one.runs->bootstrap(now_, chance_.id(), {});
+      one.runs->bootstrap(now_, {chance_.id()});
     } else {
-      one.runs->bootstrap(now_, one.state.history, one.state, false, one.file.messages_upto);
+      one.runs->bootstrap(now_, {one.state.history, one.state, one.file.messages_upto});
     }
     for (const std::size_t other : {a, b, c}) {
       if (other == i || !nodes_[other].runs) continue;

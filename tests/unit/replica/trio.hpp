@@ -39,7 +39,7 @@ class circle : public testing::Test {
       who.speaks = speaks;
       members_.emplace_back(i + 1 == count ? of_last.value_or(how) : how, who, chance.next(), base::logger());
     }
-    members_[a].bootstrap(now_, chance.id(), from);
+    members_[a].bootstrap(now_, {chance.id(), from});
     for (std::size_t i = 1; i < count; ++i) members_[i].join_group(now_, from);
     for (std::size_t i = 0; i < count; ++i) {
       for (std::size_t j = 0; j < count; ++j) {
