@@ -76,6 +76,11 @@ class ring final : public durable_store {
   /// Gives up the damaged segment and all before it, unless it is the newest. The ring has to be opened anew
   /// then, which ends it before the damage in that one. Errors: of the disk.
   result<void> give_up_damaged();
+  /// Reads from that position on, and returns the last one before any damage.
+  [[nodiscard]] position_t readable_upto(position_t from) const;
+  /// Begins after the damage that lies beyond that position. What it passes over stays on the disk until the
+  /// room is needed.
+  void pass_over_damage(position_t from);
   /// When it was opened, a synced part of its end was found damaged.
   [[nodiscard]] bool is_end_damaged() const { return is_end_damaged_; }
   /// Why nothing can be written any more. It may be so from the start.

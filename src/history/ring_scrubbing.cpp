@@ -51,6 +51,27 @@ bool ring::has_sound_copies() const {
   return labels && labels->sound_copies == 2 && proofs && sync_proof::from(proofs->content) == proof_;
 }
 
+position_t ring::readable_upto(position_t from) const {
+  position_t reached = from - 1;
+  for (cursor records = read(from);;) {
+    const auto one = records.next();
+    if (!one) return reached;
+    const std::optional<past>& record = *one;
+    if (!record) return reached;
+    reached = record->last();
+  }
+}
+
+void ring::pass_over_damage(position_t from) {
+  for (; readable_upto(from) < last_ && damaged_segment_ && spooled_ == 0; from = std::max(from, first())) {
+    const std::size_t next = index_of(*damaged_segment_) + 1;
+    const bool has_entries_after = next < segments_.size() && segments_[next].first <= last_;
+    if (!has_entries_after) return;
+    segments_.erase(segments_.begin(), segments_.begin() + static_cast<std::ptrdiff_t>(next));
+    damaged_segment_.reset();
+  }
+}
+
 // The copies are written again from memory. A segment without its header ends the chain.
 result<void> ring::give_up_damaged() {
   if (auto done = sync(); !done) return done;

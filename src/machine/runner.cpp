@@ -178,12 +178,17 @@ void runner::set_group(std::optional<group> to) {
 // Nothing tells this thread that the send window has room again, so it also looks when no event comes.
 farewell runner::follow(group& in) {
   const std::stop_callback leaves(stop_.get_token(), [&] { (void)in.begin_leaving(leaves_within_); });
+  clock::time_point looks_at_file{};
   for (position_t saved = snapshots_.saved();;) {
     std::optional<event> next = in.receive(50ms);
     if (!next && in.closed()) return {errc::closed, "its group was closed"};
     if (auto* const out = next ? std::get_if<farewell>(&*next) : nullptr) return std::move(*out);
     const std::size_t bytes = next ? take(*next, in) : 0;
     answer_all();
+    if (clock::now() >= looks_at_file) {
+      looks_at_file = clock::now() + 1s;
+      snapshots_.note_history_from(in.metrics().history_file_start);
+    }
     if (snapshots_.is_due_after(applied_, bytes)) unhurried(in, [this] { snapshots_.begin(applied_); });
     if (const position_t now = snapshots_.saved(); std::exchange(saved, now) != now) (void)in.saved(now);
   }

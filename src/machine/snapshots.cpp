@@ -92,10 +92,11 @@ result<std::optional<recovered_position>> snapshots::load() {
   }
   const std::string damage = "the snapshot " + path_ + " is damaged";
   if (founds_)
-    return error(errc::bad_file,
-                 damage +
-                     ": restore it from a backup, or bootstrap at another node. If no node has the state any "
-                     "more, stop all nodes, empty node.state_dir at each, and begin a new group");
+    return error(
+        errc::bad_file,
+        damage +
+            ": restore it from a backup, or bootstrap at another node. If no node has the state any "
+            "more, move that file away, and repeat this start: the history file may have all commands");
   std::error_code failure;  // an earlier one may have that name
   std::filesystem::create_hard_link(path_, path_ + ".damaged", failure);
   around_.log(log_level::error, damage + ". This node gets its state from the group" +
@@ -252,6 +253,8 @@ bool snapshots::is_due_after(const recovered_position& at, std::size_t bytes) {
   if (bytes != 0) log_bytes_ += bytes + event_overhead;
   if (path_.empty() || at.history.is_nil() || is_writing_) return false;
   if (is_owed_) return clock::now() >= retry_at_;
+  const bool would_close_gap = saved_ + 1 < history_start_ && history_start_ <= at.position + 1;
+  if (would_close_gap) return true;
   const auto least = static_cast<double>(std::max<std::uint64_t>(log_bytes_min_, saved_bytes_));
   return static_cast<double>(log_bytes_) >= stretch_ * least;
 }

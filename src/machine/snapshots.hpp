@@ -41,6 +41,9 @@ class snapshots {
   result<std::optional<recovered_position>> take_copy(stream& from, const recovered_position& at);
   void give_copy(state_request asked);
 
+  /// After damage the history file may no longer reach back to the snapshot, and a crash would lose the
+  /// state.
+  void note_history_from(position_t first) { history_start_ = first; }
   /// Counts an event of that size, which has brought the state to that position.
   [[nodiscard]] bool is_due_after(const recovered_position& at, std::size_t bytes);
   /// Returns once the state may change again. `told` gets the file, or why there is none.
@@ -74,6 +77,7 @@ class snapshots {
   std::uint64_t log_bytes_ = 0;        ///< since the last one began
   const double stretch_;               ///< of that, so that the members do not all pause at the same command
   clock::time_point retry_at_{};
+  position_t history_start_ = 0;
   std::string first_state_;  ///< its fingerprint, if this member has begun without a snapshot
   // The thread that writes sets these.
   std::atomic<position_t> saved_{0};

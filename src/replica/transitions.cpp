@@ -334,11 +334,11 @@ void core::refound() {
   if (my_.log.end() == joining_.recovered().position && my_.log.end() != plan.end.position &&
       refounding_.may_try_again())
     return;  // the file was still being changed
-  if (my_.log.end() != plan.end.position)
+  if (my_.log.end() != plan.end.position && !refounding_.is_insisting())
     return farewell(errc::bad_file,
                     "the group is to go on from this node's history file, which cannot be read "
-                    "behind position " +
-                        std::to_string(my_.log.end()));
+                    "after position " +
+                        std::to_string(my_.log.end()) + ". Check its disk, and start this node again");
   view first = founding_.by_plan(plan.history);
   first.keepers = plan.keepers;
   found(std::move(first), plan.history.epoch + 1);

@@ -131,7 +131,8 @@ void view::add_launch(const launch& what) {
 }
 
 void view::fork(const uuid& fresh, position_t position) {
-  std::erase_if(launches, [&](const launch& one) { return one.behind >= position; });
+  // The group's very first launch stays, or no later line could be told from this one.
+  std::erase_if(launches, [&](const launch& one) { return one.behind >= position && one.behind != 0; });
   for (recovered_position& older : forks) older.position = std::min(older.position, position);
   if (!history.is_nil()) forks.push_back({history, position});
   if (forks.size() > base::limits::forks_max)
@@ -216,7 +217,23 @@ bool record::note_copy(const view* donor) {
 bool record::is_rival_of(const record& other) const {
   if (is_empty() || other.is_empty()) return false;
   const position_t at = std::min(reach(line, *other.newest()), reach(other.line, *newest()));
-  return parting(line.launches, other.line.launches, at).has_value();
+  return parting(line.launches, other.line.launches, at).has_value() || is_launched_apart(other);
+}
+
+bool record::is_launched_apart(const record& other) const {
+  const std::vector<launch>&its = line.launches, &others = other.line.launches;
+  if (is_empty() || other.is_empty()) return false;
+  const view &a = *newest(), &b = *other.newest();
+  const bool have_common_history = a.goes_on_from(b.origin()) || b.goes_on_from(a.origin());
+  const bool may_share_launch =
+      its.empty() || others.empty() || std::ranges::find_first_of(its, others) != its.end();
+  return have_common_history && (!may_share_launch || a.origin() != b.origin());
+}
+
+bool record::is_launched_from(const record& other) const {
+  if (!is_launched_apart(other)) return false;
+  if (newest()->origin() != other.newest()->origin()) return other.newest()->goes_on_from(newest()->origin());
+  return line.launches.front().behind > other.line.launches.front().behind;
 }
 
 bool record::has(const seat_id& seat) const {

@@ -217,6 +217,11 @@ struct record {
   bool note_copy(const view* donor);
   /// Both have views of one group, and have followed different lines of it.
   [[nodiscard]] bool is_rival_of(const record& other) const;
+  /// Both stem from one history, and one of them has begun from data that no state file there knew, such as a
+  /// backup.
+  [[nodiscard]] bool is_launched_apart(const record& other) const;
+  /// And that is this one.
+  [[nodiscard]] bool is_launched_from(const record& other) const;
   /// The former members that may have more than an application that has recovered `has`.
   [[nodiscard]] std::vector<std::string> ahead_of(const recovered_position& has) const;
   /// A process that has this record proves that this seat is dead.

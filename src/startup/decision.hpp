@@ -22,6 +22,7 @@ enum class cause : std::uint8_t {
   restored_option_left,   ///< `pc.restored=yes` would discard all after `at` a second time
   restored_beside_group,  ///< to join would undo the restore
   history_unread,         ///< the history file cannot be opened
+  history_lost,           ///< it has crashed as a keeper, and its history file is no longer that one
   // Of joining instead.
   peer_in_group,
   peer_has_history,  ///< `names`

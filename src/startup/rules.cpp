@@ -102,6 +102,13 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   if (of.needs_copy && !of.has_unplaced_state && !ahead.empty())
     return reason{cause::former_member_ahead, base::join(ahead, ", "), 0, state};
 
+  // START 10. After a crash only its history file had the commits that its application had not saved.
+  const bool has_crashed_as_keeper = before.left_at.history.is_nil() && before.known.decided &&
+                                     before.known.decided->keepers.is_binding() && last.keepers.is_binding();
+  const bool has_lost_file = !of.is_keeper() && (!of.file.can_claim() || of.file.is_damaged());
+  if (has_crashed_as_keeper && has_lost_file && of.has_position() && !of.is_restored)
+    return reason{.is = cause::history_lost, .at = state};
+
   // START 10. The application has lost messages that those who left earlier had. A keeper's file brings them
   // to an application that begins with nothing.
   const bool begins_empty = of.recovered && !of.has_position() && !of.is_keeper() && has_had_messages(of);

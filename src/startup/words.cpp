@@ -12,6 +12,10 @@ constexpr const char* how_to_replay =
     "Empty the program's own data here, create an empty file hauberk.snapshot.none in node.state_dir, and "
     "start all nodes again";
 
+constexpr const char* how_to_lend =
+    ". If a service has to be forced, and this node's history file is the newest, first give it another "
+    "node's hauberk.snapshot";
+
 std::string cause_of_refusal(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   const auto now = [&](advice step) { return replica::sentence_for(step, of.reader); };
@@ -35,6 +39,11 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
         "this node has data up to position {} of history {}, and its state file {} knows no group, so others "
         "may have more. {}",
         why.at.position, history, of.state_file, now(advice::start_all));
+  if (why.is == cause::history_lost)
+    return fmt::format(
+        "this node has crashed in a durable group, and its history file {} was lost, moved or damaged since. "
+        "That had the commits after position {}. Put it back or correct gcache.dir, or else {}",
+        of.history_file, why.at.position, then(advice::start_all));
   if (why.is == cause::former_member_ahead)
     return fmt::format(
         "this node's application has recovered {}, and nodes that left before may have more: {}. {}: the one "
@@ -71,6 +80,7 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::past_unknown:
     case cause::former_member_ahead:
     case cause::application_behind:
+    case cause::history_lost:
       if (may_be_force)
         return refused + cause_of_refusal(why, of) +
                ". If no node has a state any more, restore a backup, or " + then(advice::forget_all);
@@ -80,9 +90,10 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::state_only_in_history:
       return refused +
              "this node has been in a group that had messages, and its application has no state of it. " +
-             replica::sentence_for(advice::start_all, of.reader) +
-             ": it then gets a copy. If no node has the state any more, restore a backup, or " +
-             then(advice::forget_all) + (may_replay ? how_to_replay : "");
+             replica::sentence_for(advice::start_all, of.reader) + ": it then gets a copy" +
+             (may_be_force ? how_to_lend : "") +
+             ". If no node has the state any more, restore a backup, or " + then(advice::forget_all) +
+             (may_replay ? how_to_replay : "");
     case cause::restored_option_left:
       return fmt::format(
           "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it would "

@@ -177,6 +177,13 @@ void provider::watch_for_stop(const std::atomic<stage>& now) {
     const bool is_told = is_stop_signal_pending(node_.host) || is_stopped_in_start(node_.host);
     if (is_told && waits()) end_for_stop_signal(node_.host);
   }
+  // A server that takes the signal while it opens its tables may wait for ever for a thread of its own that
+  // has ended already. It has had no client by then.
+  constexpr auto patience = 10s;
+  for (auto ends_at = os::now() + patience; now != stage::over && is_starting(node_.host); os::sleep(100ms)) {
+    if (!is_shutting_down(node_.host)) ends_at = os::now() + patience;
+    if (os::now() > ends_at) end_for_stop_signal(node_.host);
+  }
 }
 
 host provider::make_hooks(const stays::plan& plan, std::optional<recovered_position>& here) {

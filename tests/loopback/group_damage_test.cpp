@@ -286,7 +286,7 @@ TEST_F(GroupDamage, TheOldKeepersDoNotUndoARestoreAfterACrash) {
   const std::string slow = "evs.suspect_timeout=2s; evs.inactive_timeout=4s";  // all start within that
   for (const char* name : {"db1", "db2"}) restart(name, slow);
   restart("db3", slow, begun);
-  ASSERT_TRUE(has_said("another line of this history could go on, at db3"));
+  ASSERT_TRUE(has_said("could go on. One of them is at db3"));
   ASSERT_TRUE(has_said("db3: waits, since a folder was restored"));
   for (const auto& [name, one] : nodes_) EXPECT_TRUE(one->log().views().empty()) << name;
   nodes_.erase("db1");

@@ -289,6 +289,12 @@
   M(start_forces_from_snapshot, "a service in memory that is forced leaves out its history file")           \
   M(start_without_peers_at_once, "a server with gcomm:// does not wait for its former members")             \
   M(start_passes_failed_recovery, "goes on after a transaction has failed in its recovery")                 \
+  M(start_after_lost_file, "bootstraps after a crash although its history file is gone")                    \
+  M(start_from_older_files, "re-forms from history files that its state file shows to be old")              \
+  M(start_undoes_restore, "re-forms although a restored keeper could go on, too")                           \
+  M(start_claims_damage, "claims a history file that is damaged after its state")                           \
+  M(start_overlooks_backup, "re-forms beside a group that has begun from its backup")                       \
+  M(start_hangs_at_term, "lets a server hang that got TERM while it opened its tables")                     \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
   M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \

@@ -135,6 +135,33 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
   EXPECT_GT(whole["era"], 0);
   EXPECT_EQ(short_of_file["position"], first - 2);
   EXPECT_EQ(short_of_file["era"], 0) << "the era of the file's end would rank it above a node that has more";
+
+  const auto of_later_history =
+      nlohmann::json::parse(tool({"position", "--json", "--config", config(0), "--recovered",
+                                  "7372739b-35e8-4e5d-8de3-30a3626db3f7:900"})
+                                .out);
+  EXPECT_EQ(of_later_history["position"], 900);
+  EXPECT_EQ(of_later_history["era"], 0)
+      << "the era of an older file would rank it below a node that has less";
+}
+
+TEST_F(HistoryLog, PositionEndsBeforeDamageInTheMiddleOfTheFile) {
+  more_ += "pc.durable=yes\n";
+  write_config(0);
+  start(0, true);
+  for (int i = 0; i < 40; ++i) nodes_[0]->write("line" + std::to_string(i) + std::string(50000, 'x') + "\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 40; })) << nodes_[0]->err();
+  nodes_[0]->send_signal(SIGTERM);
+  (void)nodes_[0]->wait_exit();
+  const auto whole = nlohmann::json::parse(tool({"position", "--json", "--config", config(0)}).out);
+  std::fstream file(dir_ / "n1/hauberk.history");
+  const std::size_t at = std::string(std::istreambuf_iterator<char>(file), {}).find("line2x");
+  file.seekp(static_cast<std::streamoff>(at)).put('L').flush();
+  const auto found = nlohmann::json::parse(tool({"position", "--json", "--config", config(0), "--recovered",
+                                                 whole["history"].get<std::string>() + ":1"})
+                                               .out);
+  EXPECT_LE(found["position"], whole["position"].get<position_t>() - 38);
+  EXPECT_EQ(found["era"], 0);
 }
 
 TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {

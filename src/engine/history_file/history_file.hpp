@@ -119,6 +119,8 @@ class history_file {
   [[nodiscard]] base::duration age() const {
     return first() == 0 ? base::duration{} : strand_.now - ages_.front().at;
   }
+  /// It ends before the log begins, and asks the files of others for what lies between.
+  [[nodiscard]] bool has_gap() const { return gap_ != gap::none; }
   /// False: it may soon have more than it says, since it is being filled, or was not compared with the group
   /// yet.
   [[nodiscard]] bool is_settled() const {

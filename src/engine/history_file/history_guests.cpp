@@ -33,8 +33,11 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
   const position_t first = file_.first();
   position_t last = std::min({file_.last_of(*by), file_.last_written(), now.released});
   if (first == 0 || behind.position + 1 < first || behind.position > last) {
+    // What fills a gap here comes from nodes that the asker tries itself. Two that lack the same would wait
+    // for each other, and be no keepers meanwhile.
+    const bool may_have_it_soon = !file_.is_settled() && !file_.has_gap();
     if ((file_.is_settled() && !is_durable) || !is_log_behind(behind.position))
-      return refuse(*to, file_.is_settled() ? errc::refused : errc::window_full,
+      return refuse(*to, may_have_it_soon ? errc::window_full : errc::refused,
                     "its file has " + range_text(first, last));
     last = behind.position;
   }

@@ -95,7 +95,8 @@ void history_file::handle_time() {
     const replica::status now = strand_.replica->current();
     const position_t delivered = now.primary && now.history == kept_.end.history ? now.released : 0;
     thread_->run([this, delivered] { writer_.sync_the_proof(delivered); });
-  } else if (strand_.now >= care_.scrubs_at) {
+  } else if (strand_.now >= care_.scrubs_at && strand_.is_primary) {
+    // Not earlier: it gives up all that precedes any damage, and a node that waits may yet be forced.
     care_.scrubs_at = strand_.now + scrub_period;
     thread_->run([this] { writer_.scrub(); });
   }

@@ -75,11 +75,26 @@ bool history_writer::open(std::optional<position_t> end) {
     return false;
   }
   if (end && !keeper_->has_id() && !ring_->cut(*end)) ring_->clear({});
+  check_after_state();
   last_ = ring_->last();
   settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +
                                        range_text(ring_->first(), ring_->last()) + ", and room for " +
                                        std::to_string(disk_->bytes() >> 20U) + " MiB");
   return true;
+}
+
+// A keeper claims that its file leads on from its state, and the others would wait for it to found the group.
+// One that is forced goes on up to the damage instead.
+void history_writer::check_after_state() {
+  if (!keeper_->has_id() || !settings_.recovered || settings_.intent == startup::intent::force) return;
+  const position_t first = ring_->first(), from = std::max(first, settings_.recovered->position + 1);
+  if (first == 0 || from > ring_->last()) return;
+  ring_->pass_over_damage(from);
+  note_damage();
+  if (ring_->first() != first)
+    settings_.log(base::level::warning, "the history file " + settings_.history_file +
+                                            " is damaged before position " + std::to_string(ring_->first()) +
+                                            ": check its disk. This node needs that part from another one");
 }
 
 // After a failed sync the system has dropped its pages of the file, so this reads what the disk has.

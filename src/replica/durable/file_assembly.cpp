@@ -126,6 +126,46 @@ bool file_assembly::has_other_state(const one& who) const {
   return has_all_delivered(best_) && has.position != 0 && !best_->said->file.newest().continues(has);
 }
 
+// The restored folder of an only keeper re-forms the group like any other, so no launch tells its line apart.
+// After force the operator has chosen already.
+std::vector<file_assembly::one> file_assembly::rival_quorum() const {
+  if (!has_all_delivered(best_)) return {};
+  const view& line = best_->said->file.newest();
+  for (const one& c : all_) {
+    const file_state& file = c.said->file;
+    if (!file.is_of_keeper()) continue;
+    const bool is_overruled = line.number >= file.newest().number + forced_step / 2;
+    const bool has_diverged = file.stored > file.shared_with(line) ||
+                              (has_other_state(c) && file.newest().continues(c.said->recovered));
+    if (is_overruled || !has_diverged) continue;
+    std::vector<one> theirs = all_;
+    std::erase_if(theirs, [&](const one& other) {
+      return !other.said->file.can_claim() || !file.newest().continues(other.said->file.end);
+    });
+    if (file_assembly(theirs).has_quorum()) return theirs;
+  }
+  return {};
+}
+
+// A view is decided only after a quorum of its keepers has promised its era, and no file takes a promise
+// back.
+std::vector<std::string> file_assembly::rolled_back() const {
+  for (const one& witness : all_) {
+    const view_ptr& decided = witness.said->known.decided;
+    if (!decided || best_ == nullptr || decided->keepers.era <= best_->said->file.era()) continue;
+    const auto has_not_promised = [&](const keeper& wanted) {
+      const one* c = find(wanted);
+      return c != nullptr && c->said->file.promised < decided->keepers.era;
+    };
+    if (!keeper_set::is_majority(decided->keepers.now, has_not_promised)) continue;
+    std::vector<std::string> names;
+    for (const keeper& wanted : decided->keepers.now)
+      if (has_not_promised(wanted)) names.push_back(wanted.name);
+    return names;
+  }
+  return {};
+}
+
 bool file_assembly::may_have_had_more(const one& who) const {
   if (best_ == nullptr || !who.said->file.knows_its_past()) return true;
   file_rank offered = best_->said->file.rank();
@@ -165,7 +205,7 @@ bool file_assembly::are_enough(const std::function<bool(const file_state&)>& cou
     });
   };
   return is_durable() && keepers().agreed(is_here) && !may_have_stored_more(keepers().now) &&
-         !may_have_stored_more(keepers().next);
+         !may_have_stored_more(keepers().next) && rolled_back().empty();
 }
 
 bool file_assembly::has_quorum() const {
@@ -207,6 +247,9 @@ std::vector<std::string> file_assembly::absent() const {
 }
 
 std::string file_assembly::missing() const {
+  if (const std::vector<std::string> names = rolled_back(); !names.empty())
+    return "an older copy has replaced the history file at " + base::join(names, " or ") +
+           ". Start all nodes; or put the newest file back, and check gcache.dir and gcache.name";
   std::vector<std::string> needs;
   for (const auto* side : {&keepers().now, &keepers().next}) {
     std::uint32_t total = 0, here = 0;

@@ -31,6 +31,9 @@ class file_assembly {
   [[nodiscard]] bool has_quorum() const;
   /// The same, of those that have promised that era to that process.
   [[nodiscard]] bool has_promised(std::uint64_t era, const uuid& to) const;
+  /// Nodes that have stored other entries than the best file, and could go on by themselves (DURABLE 18).
+  /// Mostly none.
+  [[nodiscard]] std::vector<one> rival_quorum() const;
   /// Which keepers would do, for people.
   [[nodiscard]] std::string missing() const;
   /// The node whose application can be brought to the end of the best file, or has more; null if there is
@@ -55,6 +58,9 @@ class file_assembly {
   [[nodiscard]] bool has_weight(const one& who, const view& in) const;
   [[nodiscard]] const one* find(const keeper& wanted) const;
   void pass_over_unusable();
+  /// The keepers whose files are older copies, as far as a state file proves that no file here has the newest
+  /// era (DURABLE 22).
+  [[nodiscard]] std::vector<std::string> rolled_back() const;
   /// The best file's history does not include its application's state (DURABLE 21).
   [[nodiscard]] bool has_other_state(const one& who) const;
   [[nodiscard]] bool may_have_had_more(const one& who) const;

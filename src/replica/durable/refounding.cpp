@@ -41,36 +41,27 @@ assembly::one nearest_source(const member_state& my, const file_assembly& those,
   return is_as_good ? *other : found;
 }
 
-/// Both stem from one history and share no launch: one of them has begun from a backup without a state file.
-bool are_launched_apart(const record& one, const record& other) {
-  const std::vector<launch>&its = one.line.launches, &others = other.line.launches;
-  if (one.is_empty() || other.is_empty() || its.empty() || others.empty()) return false;
-  const view &a = *one.newest(), &b = *other.newest();
-  return (a.origin() == b.origin() || a.goes_on_from(b.origin()) || b.goes_on_from(a.origin())) &&
-         std::ranges::find_first_of(its, others) == its.end();
-}
-
-/// Why a node with this record may not go on (DURABLE 18); empty if it may.
-std::string rivalry(const record& mine, std::vector<assembly::one> theirs) {
-  std::erase_if(theirs, [&](const assembly::one& c) {
-    return !are_launched_apart(mine, c.said->known) && !mine.is_rival_of(c.said->known);
-  });
-  const auto is_later = [&](const assembly::one& c) {
-    return are_launched_apart(mine, c.said->known) &&
-           c.said->known.line.launches.front().behind > mine.line.launches.front().behind;
-  };
+/// The nodes of another line that keep one with this record from going on (DURABLE 18); mostly none.
+std::vector<assembly::one> rivals_of(const record& mine, std::vector<assembly::one> theirs) {
+  std::erase_if(theirs, [&](const assembly::one& c) { return !mine.is_rival_of(c.said->known); });
+  const auto is_later = [&](const assembly::one& c) { return c.said->known.is_launched_from(mine); };
   const file_assembly those(theirs);
   if (!those.is_durable() || !(those.has_quorum() || std::ranges::any_of(theirs, is_later))) return {};
+  return theirs;
+}
+
+std::string words_for_rivals(const std::vector<assembly::one>& theirs) {
   std::vector<std::string_view> names(theirs.size());
   std::ranges::transform(theirs, names.begin(), &assembly::one::name);
-  return "waits, since a folder was restored and another line of this history could go on, at " +
+  return "waits, since a folder was restored or has lost files, and two lines of this history could go on. "
+         "One of them is at " +
          base::join(names, ", ") +
          ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
          "data";
 }
 
 std::vector<assembly::one> launched_with(const record& mine, std::vector<assembly::one> all) {
-  std::erase_if(all, [&](const assembly::one& c) { return are_launched_apart(mine, c.said->known); });
+  std::erase_if(all, [&](const assembly::one& c) { return mine.is_launched_apart(c.said->known); });
   return all;
 }
 
@@ -110,8 +101,9 @@ refounding::decision refounding::consider() {
   if (my_.now < std::max(leases_end, plans_at_) || storing_.is_busy()) return {.is_durable = true};
   if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
   if (is_anybody_to_claim() || !are_members_back(those)) return {.is_durable = true};
-  if (const std::string why = rivalry(claims_.mine().known, all); !why.empty()) {
-    out_.say_often(why);
+  for (const auto& theirs : {rivals_of(claims_.mine().known, all), those.rival_quorum()}) {
+    if (theirs.empty()) continue;
+    out_.say_often(words_for_rivals(theirs));
     return {.is_durable = true};
   }
   const file_assembly::one* founder = those.founder();

@@ -45,6 +45,7 @@ class refounding {
 
   /// An operator wants this node to go on without a quorum, from the highest file in reach.
   void insist() { is_insisting_ = true; }
+  [[nodiscard]] bool is_insisting() const { return is_insisting_; }
   /// A group has admitted this node, or it has founded one.
   void note_in_group();
   void note_seat_ended() { seat_ended_at_ = my_.now; }

@@ -118,8 +118,9 @@ bool admission::takes_its_name(candidate& c, view& next) {
   const bool is_down = before != nullptr && !before->is_up && before->is_refused;
   if (!is_proven && (old->seat == my_.self ||
                      (before != nullptr && my_.is_reachable(*before) && !my_.is_suspected(old->seat)))) {
-    // A former member may have lost its power before its file named that seat: the seat has to answer first.
-    if (!asked.succeeds.empty() && old->seat != my_.self && before->echo <= c.beats) return false;
+    // The member may have lost its power, and come back with no file that names its seat. So the seat has to
+    // answer first.
+    if (old->seat != my_.self && before->echo <= c.beats) return false;
     c.is_refused = true;
     refuse_join(asked.seat, errc::name_in_use, true,
                 "the name " + asked.name + " belongs to a live member of the group (" + old->address +

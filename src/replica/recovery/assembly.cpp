@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/format.hpp"
+#include "base/limits.hpp"
 
 namespace hauberk::replica {
 
@@ -41,13 +42,13 @@ assembly::assembly(std::vector<one> all, view_ptr mine, std::string_view name)
       if (is_fit && is_newer(v, group)) group = v;
     }
   }
+  set_rivals_aside(group);
   const auto stray = std::stable_partition(all_.begin(), all_.end(), [&](const one& c) {
     const view_ptr& v = c.said->known.newest();
     return !v || !group || is_kin(*v, *group);
   });
   strays_.assign(stray, all_.end());
   all_.erase(stray, all_.end());
-  set_rivals_aside(group);
 }
 
 // Their view numbers and positions mean something else.
@@ -56,8 +57,12 @@ void assembly::set_rivals_aside(const view_ptr& group) {
       std::ranges::find_if(all_, [&](const one& c) { return c.said->known.newest() == group; });
   if (teller == all_.end()) return;
   const record& line = teller->said->known;
-  const auto rival = std::stable_partition(all_.begin(), all_.end(),
-                                           [&](const one& c) { return !line.is_rival_of(c.said->known); });
+  const auto rival = std::stable_partition(all_.begin(), all_.end(), [&](const one& c) {
+    const record& other = c.said->known;
+    const bool is_rival =
+        line.is_rival_of(other) && (is_kin(*other.newest(), *group) || line.is_launched_apart(other));
+    return !is_rival;
+  });
   rivals_.assign(rival, all_.end());
   all_.erase(rival, all_.end());
 }
@@ -76,17 +81,34 @@ void assembly::void_restored_files() {
   }
 }
 
-std::string assembly::rivalry() const {
+std::string assembly::rivalry(const record& mine) const {
+  const auto words_for = [](const one& rival) {
+    return std::string(rival.name) +
+           " has followed another line of this history, since a folder was restored, and either could go on. "
+           "Stop the nodes of the wrong one, and start them again once the group runs";
+  };
   for (const one& c : rivals_) {
     assembly theirs(rivals_, c.said->known.newest(), c.name);
-    if (theirs.find_base() && theirs.missing().empty() && theirs.is_dead()) {
-      return std::string(c.name) +
-             " has followed another line of this history, since a folder was restored, and either could go "
-             "on. "
-             "Stop the nodes of the wrong one, and start them again once the group runs";
-    }
+    const bool could_go_on = theirs.find_base() && theirs.missing().empty() && theirs.is_dead();
+    if (could_go_on || c.said->known.is_launched_from(mine)) return words_for(c);
   }
+  for (const one& c : all_)
+    if (is_launched_beyond_fork(c)) return words_for(c);
   return {};
+}
+
+// The group was re-formed from the very state that this node has later bootstrapped from. Launches are
+// compared only up to that fork, so it takes the node's data to show the second line.
+bool assembly::is_launched_beyond_fork(const one& c) const {
+  const record& its = c.said->known;
+  const std::vector<launch> known = launches();
+  const bool can_tell =
+      !its.line.launches.empty() && !known.empty() && known.size() < base::limits::launches_max;
+  if (its.is_empty() || !can_tell) return false;
+  const launch& last = its.line.launches.back();
+  const bool has_own_data = c.said->recovered.position > last.behind && !base_->continues(c.said->recovered);
+  const bool is_overruled = base_->number >= its.newest()->number + forced_step / 2;
+  return has_own_data && !is_overruled && std::ranges::find(known, last) == known.end();
 }
 
 std::vector<launch> assembly::launches() const {

@@ -55,8 +55,9 @@ class assembly {
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
   /// The former members that this record names, and that do not claim; for people.
   [[nodiscard]] std::string absent(const record& of) const;
-  /// Nodes of another line of this history could re-form theirs as well, for people; empty if none can.
-  [[nodiscard]] std::string rivalry() const;
+  /// Nodes of another line of this history could re-form theirs as well, or have begun it from a backup of
+  /// `mine`. For people; empty if neither.
+  [[nodiscard]] std::string rivalry(const record& mine) const;
   /// Of the base, as far as they are known.
   [[nodiscard]] std::vector<launch> launches() const;
   /// The node that founds, once nothing is missing.
@@ -94,6 +95,7 @@ class assembly {
   [[nodiscard]] const one* find_bereft(const member& m, const view& v) const;
   [[nodiscard]] const one* find_stray(const std::string& name) const;
   void set_rivals_aside(const view_ptr& group);
+  [[nodiscard]] bool is_launched_beyond_fork(const one& c) const;
   void void_restored_files();
   void need(const view& v);
   void need_data();

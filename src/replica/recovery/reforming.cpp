@@ -125,7 +125,8 @@ std::optional<reform_plan> reforming::make_plan() {
                   " has newer data, and does not know that the group has removed it: restart it");
     return std::nullopt;
   }
-  if (const std::string why = those.missing_data().empty() ? those.rivalry() : those.missing_data();
+  if (const std::string why =
+          those.missing_data().empty() ? those.rivalry(claims_.mine().known) : those.missing_data();
       !why.empty()) {
     out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;

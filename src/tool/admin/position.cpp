@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "engine/state_file/state_file.hpp"
 #include "history/keeper.hpp"
 #include "history/ring.hpp"
 #include "machine/snapshot_file.hpp"
@@ -26,6 +27,7 @@ struct reach {
   position_t lost_upto = 0;
   bool is_damaged = false;
   bool is_short_of_file = false;  ///< its state cannot get to the file's end, whose era would overrate it
+  bool is_unrelated = false;      ///< the state is of a history that the file does not know
 };
 
 /// `mariadbd --wsrep-recover` adds a GTID behind a comma.
@@ -80,9 +82,31 @@ bool lacks_position_file(const std::filesystem::path& data) {
          !std::filesystem::exists(data / "grastate.dat", unknown);
 }
 
-// A state beyond a fork of the file's history was given up; one of an unknown history came with a later copy.
+/// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
+recovered_position end_from(const recovered_position& state, const history::ring& all,
+                            const replica::view* line, bool stops_at_change) {
+  const recovered_position end{all.history(), all.last()};
+  if (state.history.is_nil()) return end;
+  if (line == nullptr || !line->goes_on_from(state.history)) return state;
+  if (!line->continues(state)) return end;  // it lies beyond a fork, so it was given up
+  const position_t last = history::kept_by(*line, end);
+  if (all.first() == 0 || state.position + 1 < all.first() || state.position >= last) return state;
+  return {all.history(), std::min(last, stops_at_change ? last_before_change(all, state.position)
+                                                        : all.readable_upto(state.position + 1))};
+}
+
+/// Of the state file; null if there is none. Errors: bad_file.
+result<replica::view_ptr> decided_view(const config& options) {
+  const std::filesystem::path folder = *options.get("node.state_dir");
+  const auto saved =
+      engine::state_file::look(folder / *options.get("node.state_file"), *options.get("node.name"));
+  if (!saved) return saved.error();
+  return saved->value_or(engine::saved_state()).known.decided;
+}
+
 result<reach> read_reach(const std::string& path, const std::string& key_file,
-                         const recovered_position& state, bool stops_at_change) {
+                         const recovered_position& state, const replica::view_ptr& decided,
+                         bool stops_at_change) {
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -90,18 +114,17 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
   history::ring all(**disk);
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
-  const bool is_older =
-      kept.can_claim() && state.history != all.history() && kept.newest().goes_on_from(state.history);
-  const bool has_more =
-      state.history == all.history() ? state.position > all.last() : !state.history.is_nil() && !is_older;
-  const bool has_state = !state.history.is_nil();
-  const bool has_gap = has_state && state.position + 1 < all.first();  // the file is of no use to that state
-  recovered_position at = has_more || has_gap ? state : recovered_position{all.history(), all.last()};
-  if (stops_at_change && has_state && !has_more && !has_gap && state.position < all.last())
-    at.position = last_before_change(all, state.position);
-  const bool is_short_of_file = !has_more && at.position < all.last();
-  return reach{at, is_short_of_file ? 0 : kept.era(), kept.lost.second,
-               all.is_end_damaged() || kept.is_damaged(), is_short_of_file};
+  const recovered_position at =
+      end_from(state, all, kept.can_claim() ? &kept.newest() : decided.get(), stops_at_change);
+  const bool is_short_of_file = at.position < all.last();
+  // The file's era says nothing about such a state: it would rank newer data below those of other nodes.
+  const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(state.history);
+  return reach{at,
+               is_short_of_file || is_unrelated ? 0 : kept.era(),
+               kept.lost.second,
+               all.is_end_damaged() || kept.is_damaged(),
+               is_short_of_file,
+               is_unrelated};
 }
 
 void print(const reach& found, bool knows_state, bool knows_era, bool is_server) {
@@ -110,11 +133,18 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
   if (found.lost_upto != 0)
     std::cout << "damage    the history file had positions up to " << found.lost_upto
               << ", and has lost some\n";
-  if (knows_state || (found.era != 0 && found.lost_upto == 0)) return;
+  if (found.is_short_of_file && !found.is_unrelated)
+    std::cout << "note      the history file has later entries that this node cannot apply: it is damaged, "
+                 "or begins too late, or another file is missing\n";
+  if (found.is_unrelated)
+    std::cout << "note      the history file does not know the history of these data, so they have no era. "
+                 "Either the file is older, or they are of another group, or Galera has run on them\n";
+  if (knows_state || (is_server && found.era != 0 && found.lost_upto == 0)) return;
   std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
                             "--wsrep-recover prints\n"
                           : "note      there is no sound hauberk.snapshot, without which a service cannot be "
-                            "forced. For another program, add --recovered with the position of its data\n");
+                            "forced: give it that of another node, and ask again. For another program, add "
+                            "--recovered with the position of its data\n");
 }
 
 }  // namespace
@@ -134,14 +164,21 @@ int run_position(const position_request& what) {
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
   if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options->get("node.state_dir"));
   const bool stops_at_change = is_server && lacks_position_file(*options->get("node.state_dir"));
-  if (stops_at_change && state->history.is_nil())
+  if (stops_at_change && what.recovered.empty())
     return words.said(bad_material,
                       "grastate.dat is missing, so the history file counts only up to the first DDL behind "
                       "the tables: add --recovered with the position that mariadbd --wsrep-recover prints");
-  const auto found = read_reach(folder / *options->get("gcache.name"),
-                                *options->get("gcache.encryption_key_file"), *state, stops_at_change);
+  if (is_server && !what.recovered.empty() && state->history.is_nil() && stops_at_change)
+    return words.said(
+        bad_material,
+        "neither the tables nor grastate.dat have a position, so this server has no data of the cluster");
+  const auto decided = decided_view(*options);
+  if (!decided) return words.said(bad_material, decided.error().text);
+  const auto found =
+      read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
+                 *decided, stops_at_change);
   if (!found) return words.said(bad_material, found.error().text);
-  const bool knows_era = found->era != 0 || found->is_short_of_file ||
+  const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},

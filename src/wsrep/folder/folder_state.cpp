@@ -29,7 +29,10 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
-  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || !saved);  // operators remove the file to get a copy
+  // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
+  // view.
+  const bool is_file_removed = !saved && here_ && here_->position != 1;
+  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || is_file_removed);
   now_.is_own = true;
   now_.history = here_ ? here_->history : uuid{};
   if (here_ && now_.position && now_.tables) reached_ = {here_->history, *now_.tables};

@@ -17,10 +17,12 @@ bool is_shutting_down(const server& host) {
   return host.names.is_shutting_down != nullptr && *host.names.is_shutting_down;
 }
 
-bool is_stopped_in_start(const server& host) {
+bool is_starting(const server& host) {
   const volatile int* const has_started = host.names.replication.has_started;
-  return is_shutting_down(host) && has_started != nullptr && *has_started == 0;
+  return has_started != nullptr && *has_started == 0;
 }
+
+bool is_stopped_in_start(const server& host) { return is_shutting_down(host) && is_starting(host); }
 
 void end_for_stop_signal(const server& host) {
   host.log(log_level::info, "this server was told to stop before it had joined its cluster, and ends");
@@ -28,8 +30,7 @@ void end_for_stop_signal(const server& host) {
 }
 
 void end_if_not_started(const server& host) {
-  const volatile int* const has_started = host.names.replication.has_started;
-  if (has_started == nullptr || *has_started != 0) return;
+  if (!is_starting(host)) return;
   host.log(log_level::error, "this server could not start, and ends");
   os::end_with(EXIT_FAILURE);
 }

@@ -10,9 +10,11 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool is_stop_signal_pending(const server& host);
 /// The server has taken such a signal, and will shut down when its main thread returns.
 [[nodiscard]] bool is_shutting_down(const server& host);
-/// The same, and its main thread still waits for the cluster, so it may never return.
+/// It takes no connections yet.
+[[nodiscard]] bool is_starting(const server& host);
+/// Both. Its main thread may never return.
 [[nodiscard]] bool is_stopped_in_start(const server& host);
-/// Ends the process with success, as any stop does. Only for a server that has applied nothing.
+/// Ends the process with success, as any stop does. For its tables that is a crash.
 [[noreturn]] void end_for_stop_signal(const server& host);
 
 /// A server that gives up its start would wait for ever for an applier that waits for that start.

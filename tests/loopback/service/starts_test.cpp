@@ -1,4 +1,7 @@
 // The state with which a member of a service begins is the group's, whatever its new object holds.
+#include <fstream>
+#include <thread>
+
 #include "loopback/service/services.hpp"
 
 namespace hauberk::test {
@@ -40,6 +43,54 @@ TEST_F(ServiceStarts, AMemberWithoutItsSnapshotBeginsNoGroupEvenByForce) {
   begin("b", "pc.bootstrap=force");
   begin("a");
   for (const char* name : {"a", "b"}) EXPECT_THAT(read(name), ElementsAre("kept")) << name;
+}
+
+class DamagedServiceFile : public Services {
+ protected:
+  static constexpr int words = 30, damaged = 25;
+
+  /// They fill several segments, and too few bytes for a snapshot.
+  void write_words() {
+    for (int i = 1; i <= words; ++i)
+      ASSERT_EQ(submit("a", "word" + std::to_string(i) + std::string(60'000, ' ')), std::to_string(i));
+  }
+  void crash_with_damage() {
+    members_.at("a").handle.reset();
+    std::fstream file(folder_of("a") + "/hauberk.history");
+    const std::size_t at =
+        std::string(std::istreambuf_iterator<char>(file), {}).find("word" + std::to_string(damaged));
+    ASSERT_NE(at, std::string::npos);
+    file.seekp(static_cast<std::streamoff>(at)).put('W');
+  }
+};
+
+TEST_F(DamagedServiceFile, CostsNothingIfAMemberHasLeftAfterThatPlace) {
+  begin("a");
+  begin("b");
+  await_keepers("a", 2);
+  write_words();
+  ASSERT_TRUE(at("b").stop());
+  EXPECT_EQ(submit("a", "last"), std::to_string(words + 1));
+  crash_with_damage();
+  const std::jthread other([this] { EXPECT_TRUE(try_start("b")); });
+  begin("a");
+  EXPECT_EQ(read("a").size(), words + 1);
+}
+
+TEST_F(DamagedServiceFile, OfTheOnlyMemberIsUsedUpToThatPlaceByForce) {
+  begin("a");
+  write_words();
+  crash_with_damage();
+  EXPECT_FALSE(try_start("a", "pc.wait_prim_timeout=3s"));
+  begin("a", "pc.bootstrap=force");
+  EXPECT_EQ(read("a").size(), damaged - 1);
+  EXPECT_TRUE(
+      eventually([&] { return words_.said().find("may have been acknowledged") != std::string::npos; }));
+  // The file no longer leads on from the first snapshot, which was empty.
+  ASSERT_TRUE(
+      eventually([&] { return std::filesystem::file_size(snapshot_of("a")) > damaged * sizeof "word1"; }));
+  begin("a");
+  EXPECT_EQ(read("a").size(), damaged - 1);
 }
 
 }  // namespace

@@ -29,9 +29,10 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
   if (!group_.is_durable && chance_.percent(30)) force_after_crash();
   if (group_.is_durable && chance_.percent(50)) force_with_file_of_arbitrator();
+  if (group_.is_durable && chance_.percent(10)) start_with_older_history_files();
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
-  if (chance_.percent(50)) stop_all_and_bootstrap();
+  stop_all_and_bootstrap();
 }
 
 void administrator::level() {
@@ -101,7 +102,7 @@ void administrator::start_first() {
   expect_members();
   keeps_bootstrap_ = !expects_ && !group_.is_mariadb && chance_.percent(50);
   if (!expects_ && chance_.percent(40)) return repeat_first_start();
-  if (!expects_ && !group_.is_mariadb && chance_.percent(25)) return found_without_snapshot();
+  if (!expects_ && !group_.is_mariadb && chance_.percent(50)) return found_without_snapshot();
   for (node* one : shuffled()) {
     start(*one, {.bootstraps = !expects_ && one->index == 0});
     group_.run_for(chance_.below(duration(300ms)));
@@ -255,8 +256,11 @@ void administrator::judge(bool is_loss_excused, bool was_level) {
     group_.nodes.front()->reach(moment::newer_data_given_up);
     const bool had_witness =
         was_level && std::ranges::any_of(group_.nodes, [this](node* one) { return is_sound(*one); });
+    const auto is_told = [this] {
+      return group_.book.is_loss_told();
+    };  // a node in memory serves before its file follows
     const bool had_all = group_.is_durable || !has_crashed_;
-    if (had_witness && had_all && !group_.book.is_loss_told())
+    if (had_witness && had_all && !group_.run_until(is_told, 5s))
       fail("silent_loss", "acknowledged transactions are gone, and no node that had them has said so");
   }
   group_.book.go_on_from(left);

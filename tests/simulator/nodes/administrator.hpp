@@ -44,6 +44,9 @@ class administrator {
   /// Shorter than `pc.wait_prim_timeout`, which would end a node that ignores TERM.
   static constexpr duration waiter_stop_max = 15s;
   static constexpr const char* snapshot_file = "hauberk.snapshot";
+  [[nodiscard]] const char* state_file() const {
+    return group_.is_mariadb ? "hauberk.gvwstate.dat" : "hauberk.state";
+  }
 
   // administrator.cpp
   void start_first();
@@ -83,6 +86,11 @@ class administrator {
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
+  void crash_and_lose_history_file(node& last);
+  void crash_with_damaged_file(node& last, const std::vector<node*>& others);
+  void crash_after_restore(node& restored);
+  void force_at_older_node(node& older);
+  void start_with_older_history_files();
   void start_without_last_snapshot(node& last);
   void start_without_history_files();
   void take_service_back();

@@ -182,6 +182,11 @@ void administrator::force_newest(node& at) {
 }
 
 void administrator::give_up_if_told(node& best) {
+  if (best.has_failed() && has_said(best, "move that file away, and repeat")) {
+    best.disk.remove(snapshot_file);
+    start(best, {.forces = true});
+    group_.run_until([&] { return best.serves() || !best.is_up(); }, reads_logs_after);
+  }
   if (!best.has_failed() || !has_said(best, "empty node.state_dir at each")) return;
   if (has_said(best, "hauberk.snapshot.none") && !group_.has_first_data) return replay_all_commands(best);
   for (node* one : group_.nodes) wipe(*one);

@@ -10,8 +10,9 @@ namespace hauberk::simulator::nodes {
 // The first node is alone with the arbitrator when it crashes. The same command is typed again.
 void administrator::repeat_first_start() {
   node& first = *group_.nodes.front();
+  const bool hangs = group_.is_mariadb && chance_.percent(50);
   for (node* one : shuffled())
-    if (one == &first || one->is_arbitrator) start(*one, {.bootstraps = one == &first});
+    if (one == &first || one->is_arbitrator) start(*one, {.bootstraps = one == &first, .cannot_open = hangs});
   const auto is_in_group = [](node* one) {
     return !one->is_up() || (replica_of(*one) != nullptr && replica_of(*one)->current().primary);
   };
@@ -23,6 +24,8 @@ void administrator::repeat_first_start() {
   first.reach(moment::first_start_cut);
   chance_.percent(50) ? first.kill() : first.cut_power();
   start(first, {.bootstraps = true});
+  if (hangs && !group_.run_until([&] { return first.serves(); }, stop_max))
+    fail("last_goes_on", "the first start cannot be repeated:" + group_.describe());
   group_.run_for(chance_.below(duration(5s)));
   bring_up(force::needless);
   judge(false, false);
@@ -34,7 +37,7 @@ void administrator::found_without_snapshot() {
   first.disk.foreign_file = first.disk.path_of(std::string(snapshot_file) + ".new");
   first.reach(moment::start_hindered);
   for (node* one : shuffled()) start(*one, {.bootstraps = one == &first});
-  group_.run_for(chance_.below(duration(8s)));
+  write_for(chance_.below(duration(12s)));
   first.disk.foreign_file.clear();
   bring_up();
 }
@@ -50,12 +53,16 @@ void administrator::stop_all_and_bootstrap() {
   std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
   node& last = *order.back();
   order.pop_back();
-  const std::uint64_t how = chance_.below(4);
+  const std::uint64_t how = chance_.below(8);
   const bool has_other_data = !order.empty() && !order.back()->is_arbitrator;
   if (how == 0 && has_other_data && group_.is_mariadb) return crash_behind_others(last, order);
   const backup older{last.disk.back_up(), last.data()};
+  if (how == 6 && has_other_data && group_.is_durable) return crash_with_damaged_file(last, order);
   stop_under_load(order);
+  if (how == 4 && has_other_data && group_.is_durable) return crash_and_lose_history_file(last);
   stop_under_load({&last});
+  if (how == 7 && has_other_data) return crash_after_restore(last);
+  if (how >= 4 && has_other_data) return force_at_older_node(*order.back());
   if (how == 0 && has_other_data) return start_without_last_snapshot(last);
   if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
   if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
@@ -74,8 +81,7 @@ void administrator::stop_all_and_bootstrap() {
   write_for(1s);
   const replica::status before = replica_of(last)->current();
   stop_under_load({&last});
-  const std::string state_file = group_.is_mariadb ? "hauberk.gvwstate.dat" : "hauberk.state";
-  last.disk.write(state_file, as_it_left.at(state_file));
+  last.disk.write(state_file(), as_it_left.at(state_file()));
   last.reach(moment::file_restored);
   start(last, {.bootstraps = true});
   if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves()) {
@@ -86,8 +92,107 @@ void administrator::stop_all_and_bootstrap() {
   bootstrap_alone(last);
 }
 
+// Its state lags, and the option of the first day is still there. Those that left have all commits.
+void administrator::crash_and_lose_history_file(node& last) {
+  group_.run_for(3s);
+  last.cut_power();
+  last.disk.remove(last.history_file());
+  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
+  start(last, {.bootstraps = true});
+  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
+    fail("silent_loss", last.name + " goes on without its history file, and was not forced");
+  group_.book.excuse_loss(false);  // of what it has committed while the last of them was leaving
+  bring_up();
+  judge(true, false);
+}
+
+// The damage is mostly far from the end, where opening the file does not meet it. The others have all
+// commits.
+void administrator::crash_with_damaged_file(node& last, const std::vector<node*>& others) {
+  write_for(3s);
+  level();
+  for (node* one : others) stop_in_order(*one);
+  last.cut_power();
+  last.disk.damage(last.history_file(), chance_);
+  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
+  bring_up();
+  judge(false, true);
+}
+
+// The node that was stopped last is backed up, and restored after another run: its folder, or its data alone.
+// It crashes before the others have joined it, and then all start together.
+void administrator::crash_after_restore(node& restored) {
+  const backup older{restored.disk.back_up(), restored.data()};
+  bring_up();
+  stop_under_load({&restored});
+  stop_under_load(shuffled());
+  for (node* one : group_.nodes) done_[one->index].is_rolled_back = true;  // so theirs is the wrong line
+  wipe(restored);
+  restored.replace_data(older.data);
+  if (!group_.is_mariadb) restored.disk.write(snapshot_file, older.files.at(snapshot_file));
+  const std::uint64_t more = chance_.below(3);
+  if (more == 0) restored.disk.restore(older.files);
+  if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));
+  group_.book.excuse_loss(true);
+  start(restored, {.bootstraps = true, .forces = !group_.is_mariadb || more == 0});
+  if (!group_.run_until([&] { return restored.serves(); }, stop_max))
+    fail("restore_works", group_.describe());
+  group_.book.go_on_from(restored.data());
+  write_for(2s);
+  group_.run_for(3s);
+  restored.kill();
+  keeps_bootstrap_ = false;
+  start(restored);  // a quorum of the others that does not reach it goes on, as the manual says
+  group_.run_until([&] { return replica_of(restored) != nullptr; }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
+void administrator::force_at_older_node(node& older) {
+  older.reach(moment::forced_wrongly);
+  group_.book.excuse_loss(false);
+  start(older, {.forces = true});
+  group_.run_until([&] { return older.serves() || !older.is_up(); }, stop_max);
+  bring_up();
+  judge(true, true);
+}
+
+// It has copied the history files to another place, and later an edit of the options names the old ones
+// again.
+void administrator::start_with_older_history_files() {
+  group_.time.say("", "-- the operator begins to start with older history files --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  std::map<node*, std::string> set_aside;
+  const auto exchange_files = [&] {
+    for (node* one : group_.nodes)
+      one->disk.write(one->history_file(),
+                      std::exchange(set_aside[one], one->disk.read(one->history_file()).value()));
+  };
+  for (node* one : group_.nodes) {
+    one->kill();
+    set_aside[one] = one->disk.read(one->history_file()).value();
+  }
+  bring_up(force::needless);
+  write_for(1s);
+  level();
+  for (node* one : group_.nodes) one->cut_power();
+  exchange_files();
+  for (node* one : shuffled()) start(*one);
+  if (group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 10s))
+    fail("silent_loss", "they go on from files that their state files show to be old:" + group_.describe());
+  restart_all(*group_.nodes.front());
+  exchange_files();
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // Only its history file has the last commands, and only the others have a state that they apply to.
 void administrator::start_without_last_snapshot(node& last) {
+  const auto lacks_file = [](const std::string& line) { return line.ends_with("kept only in memory"); };
+  if (std::ranges::any_of(last.complaints, lacks_file))
+    return bootstrap_alone(last);  // the snapshot is the only copy
   chance_.percent(50) ? last.disk.remove(snapshot_file) : last.disk.damage(snapshot_file, chance_);
   last.reach(moment::file_damaged);
   if (chance_.percent(50)) {
@@ -195,6 +300,8 @@ void administrator::force_with_file_of_arbitrator() {
   if (!arbitrator.is_arbitrator || group_.nodes.size() < 3) return;
   group_.time.say("", "-- the operator begins to force with the arbitrator's history file --");
   done_.clear();
+  stop_in_order(chosen);  // then that file reaches back to its state, which a person asks `hauberk position`
+  bring_up();
   level();
   chance_.percent(50) ? chosen.cut_power() : stop_in_order(chosen);
   write_for(3s);
@@ -204,9 +311,11 @@ void administrator::force_with_file_of_arbitrator() {
   for (node* one : group_.nodes) one->cut_power();
   for (node* one : group_.nodes)
     if (one != &chosen && one != &arbitrator) wipe(*one);
-  chosen.disk.write(chosen.history_file(), arbitrator.disk.read(arbitrator.history_file()).value());
+  const std::string moved = arbitrator.disk.read(arbitrator.history_file()).value();
+  for (node* one : group_.nodes) one->disk.remove(one->history_file());
+  group_.has_history_apart = false;
+  chosen.disk.write(chosen.history_file(), moved);
   chosen.history_options = arbitrator.history_options;
-  arbitrator.disk.remove(arbitrator.history_file());
   start(chosen, {.forces = true});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
   bring_up();

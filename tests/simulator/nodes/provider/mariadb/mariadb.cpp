@@ -59,7 +59,7 @@ mariadb::mariadb(process& in, const start_order& how)
     if (is_by_dump(around_)) open_tables();
     load(is_asked);
     connect(is_new_cluster_);
-    store_.wait([this] { return is_open_ && has_started_; });
+    store_.wait([this] { return is_open_ && has_started_ && !hangs_in_start_; });
     source_.load();
   });
 }
@@ -212,7 +212,7 @@ void mariadb::start_applier() {
 }
 
 void mariadb::open_tables() {
-  process_.sleep_below(around_.opening_max);
+  home_.cannot_open ? process_.sleep(1h) : process_.sleep_below(around_.opening_max);
   is_open_ = true;
   read_gtid();
   if (is_new_cluster_) choose_gtid();
@@ -303,9 +303,11 @@ void mariadb::follow_source() {
 
 void mariadb::shut_down() {
   if (std::exchange(is_told_to_stop_, true)) return;
+  hangs_in_start_ = around_.has_mishap && !is_open_ && process_.chance.percent(30);
   process_.start_thread([this] {
     store_.wait([this] { return is_open_; });
     is_shutting_down_ = true;
+    store_.wait([this] { return !hangs_in_start_; });
     store_.wait([this] { return (has_started_ || (appliers_ == 0 && !id_.is_nil())) && !is_reconnecting_; });
     disconnect();
     provider_.free(&provider_);

@@ -94,6 +94,8 @@ class mariadb {
   std::string last_error_, start_text_;
   int clients_ = 0, appliers_ = 0;
   bool is_open_ = false, is_primary_ = false, is_paused_ = false;
+  bool hangs_in_start_ =
+      false;  // TERM came while it opened its tables, and has ended a thread that it waits for
   bool has_started_ = false;  // its main thread waits no more
   bool is_told_to_stop_ = false, is_reconnecting_ = false, is_bootstrap_ = false;
 
