@@ -27,10 +27,11 @@ view view_at(const engine::byte_stream& source) {
 
 // The history file saves such commits later, but it may be damaged or gone.
 void tell_loss(const replica::view& by, const recovered_position& has, const base::logger& words) {
-  if (!by.keepers.is_on() || by.forks.empty() || has.history.is_nil()) return;
+  if (by.forks.empty() || has.history.is_nil()) return;
   // The group may have been forced at a node that never knew this history.
   const position_t shared = by.goes_on_from(has.history) ? by.shares(has) : by.forks.back().position;
   if (shared == 0 || shared >= has.position) return;
+  if (!by.keepers.is_on() && !by.may_be_chosen_at(shared)) return;
   words(base::level::error, "the state of this node goes up to position " + std::to_string(has.position) +
                                 " of history " + to_string(has.history) +
                                 ", and its group has that at most up to " + std::to_string(shared) +
@@ -66,6 +67,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   static_cast<engine::node_options&>(made) = static_cast<const engine::node_options&>(from);
   made.recovered = recovered;
   made.last_message = hooks.last_message;
+  made.takes_copies = hooks.take_state != nullptr;
   made.needs_copy = hooks.needs_copy;
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
   if (hooks.may_found && made.intent == startup::intent::bootstrap) made.intent = startup::intent::chosen;

@@ -121,7 +121,7 @@ void core::run() {
     tell_links();
   }
   settle();
-  matrix_.tidy();
+  matrix_.tidy(strand_.replica->newest_view().get());
   publish();
   set_alarm();
   numbers_.count.run_time.add(net::transport::now() - began);

@@ -72,6 +72,7 @@ struct settings : node_options {
   /// Set if that state was just copied: the view that came with it, or null if none did.
   std::optional<replica::view_ptr> copied_in;
   std::optional<position_t> last_message;  ///< see `host::last_message`
+  bool takes_copies = false;               ///< by `host::take_state`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
   std::string history_file;                ///< empty = history is kept in memory alone

@@ -119,6 +119,7 @@ result<void> core::start() {
   identity.weight = settings_.weight;
   identity.arbitrator = settings_.arbitrator;
   identity.needs_copy = settings_.needs_copy && !settings_.arbitrator;
+  identity.takes_copies = settings_.takes_copies;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
   identity.log_reader = settings_.reader;
@@ -135,12 +136,16 @@ result<void> core::start() {
   identity.can_replay =
       !settings_.arbitrator &&
       (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);
+  const bool needs_own_line = identity.can_replay && startup::trusts_file_alone(facts_of_file());
+  const replica::view_ptr own_line = needs_own_line ? past_.own.adopt_own_line(recovered) : nullptr;
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
   // MariaDB's provider sends messages of its own, also in a first start that is interrupted.
   identity.has_lost_state = identity.needs_copy && settings_.reader == replica::reader::program &&
                             startup::has_lost_state(facts_of_start(std::nullopt));
+  if (identity.has_lost_state) identity.filed_upto = past_.own.last_message();
   identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
+  if (own_line) identity.past.decided = own_line;  // so the new history knows that of the application's state
   if (const std::string why = obstacle_to_durability();
       !why.empty() && !settings_.is_guest && replica::wants_durability(identity.policy.text))
     return error(errc::bad_option, why);
@@ -183,6 +188,13 @@ result<bool> core::open_history_file() {
                                                         .at = *settings_.recovered}));
   if (verdict == startup::file_verdict::set_aside)
     past_.own.forget_behind_backup(settings_.recovered->position);
+  // A file in memory leads on only from a state that has a history. All of them have position 0.
+  const bool is_first_state =
+      settings_.recovered->history.is_nil() && !settings_.needs_copy && !settings_.is_restored;
+  if (is_first_state && known.decided && past_.own.kept().id.is_nil()) {
+    const recovered_position named{known.decided->history, 0};
+    if (!past_.own.beyond(named).history.is_nil()) settings_.recovered = named;
+  }
   settings_.recovered = by_newer_name(past_.own, known.decided, *settings_.recovered);
   return is_open;
 }

@@ -128,6 +128,9 @@ class ring final : public durable_store {
   };
   /// From the record on that has `from`, which lies between `first` and `last`. It ends with the ring.
   [[nodiscard]] cursor read(position_t from) const;
+  /// The history of its end, with the forks of the newest view after that position: for a node whose state
+  /// file no longer tells them.
+  [[nodiscard]] replica::view_ptr line_after(position_t position) const;
   /// Where reading can go on behind damage at `position`; 0 = nowhere.
   [[nodiscard]] position_t first_in_later_segment(position_t position) const;
 

@@ -1,5 +1,7 @@
 // How the records of a ring are found and read, in segments of either version.
 #include <algorithm>
+#include <memory>
+#include <variant>
 
 #include "base/assert.hpp"
 #include "history/ring.hpp"
@@ -37,6 +39,24 @@ ring::cursor ring::read(position_t from) const {
   auto begin = std::prev(after);
   while (begin->begins_at == segment_bytes_) --begin;  // there is one, since `first` is in the ring
   return {*this, begin->number, from};
+}
+
+replica::view_ptr ring::line_after(position_t position) const {
+  if (first() == 0 || position + 1 < first() || position >= last_) return nullptr;
+  const auto line = std::make_shared<replica::view>();
+  line->history = history_;
+  for (cursor records = read(position + 1);;) {
+    const auto one = records.next();
+    if (!one) return line;
+    const std::optional<past>& record = *one;
+    if (!record) return line;
+    for (const replica::order_item& item : record->what.items) {
+      const auto* const view = std::get_if<replica::order_view>(&item);
+      if (view == nullptr || view->what->history != history_) continue;
+      line->root = view->what->root;
+      line->forks = view->what->forks;
+    }
+  }
 }
 
 position_t ring::first_in_later_segment(position_t position) const {

@@ -94,9 +94,8 @@ class summing_buffer : public std::streambuf {
   summing_buffer() { stream.setf(std::ios::unitbuf); }
 
   std::string finish(bool has_thrown) {
-    sputc(has_thrown || has_failed_ || !stream.good() ? 1 : 0);
     const checksum::value made = sum_.finish();
-    return {made.begin(), made.end()};
+    return std::string(made.begin(), made.end()) + (has_thrown || has_failed_ || !stream.good() ? '1' : '0');
   }
 
   std::ostream stream{this};

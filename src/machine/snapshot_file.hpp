@@ -55,10 +55,10 @@ class snapshot_file {
   std::uint64_t size_ = 0;
 };
 
-/// The SHA-256 of all that `write_state` writes, and of whether it fails. It tells states apart of which
-/// there can be no snapshot.
+/// The SHA-256 of all that `write_state` writes, and a last byte for whether it fails. It tells states apart
+/// of which there can be no snapshot.
 [[nodiscard]] std::string fingerprint_of(const std::function<void(std::ostream&)>& write_state);
-inline constexpr std::size_t fingerprint_bytes = 32;
+inline constexpr std::size_t fingerprint_bytes = 33;
 
 /// The file is gone from the disk when this returns. Throws as the class does.
 void remove_mark(const std::string& path);

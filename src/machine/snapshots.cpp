@@ -117,7 +117,7 @@ result<std::optional<recovered_position>> snapshots::load_mark() {
   }
   if (noted.size() != fingerprint_bytes) {
     if (auto done = note_never_saved(); !done) return done.error();
-  } else if (noted == fingerprint()) {
+  } else if (fingerprint().starts_with(noted.substr(0, fingerprint_bytes - 1))) {  // it may work by now
     first_state_ = noted;
   } else {
     around_.log(

@@ -120,7 +120,9 @@ struct identity {
   /// With nothing recovered the log is no use to it, wherever that begins. Its application is a database, so
   /// a group is not re-formed while a former member may have newer data (recovery.md).
   bool needs_copy = false;
+  bool takes_copies = false;        ///< its owner asks members for them, and has no other way to get a state
   bool has_lost_state = false;      ///< with `needs_copy` and nothing recovered: its group has had messages
+  position_t filed_upto = 0;        ///< with `has_lost_state`: the last message in its history file
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
   /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
   bool has_left_last = false;

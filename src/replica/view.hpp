@@ -142,7 +142,11 @@ struct view {
   [[nodiscard]] bool continues(const recovered_position& point) const;
   /// The group's identity for life. One that has taken over another system's history has no `root` at first.
   [[nodiscard]] const uuid& origin() const { return root.is_nil() ? history : root; }
-  [[nodiscard]] bool was_ever_forced() const { return number >= forced_step; }
+  /// An operator may have made the group go on from that position: by a bootstrap since, or by force at any
+  /// time.
+  [[nodiscard]] bool may_be_chosen_at(position_t position) const {
+    return number >= forced_step || (!launches.empty() && launches.back().behind >= position);
+  }
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group; empty if it may. See `record::acceptable`.

@@ -68,6 +68,12 @@ file_verdict judge_history_file(const file_facts& of) {
   return can_tell && is_file_newer ? file_verdict::set_aside : file_verdict::keep;
 }
 
+// START 15. A file in another folder has rather missed a restore.
+bool trusts_file_alone(const file_facts& of) {
+  const bool has_lost_state_file = of.before.known.is_empty() && !of.before.known.given_up;
+  return has_lost_state_file && of.wants == intent::force && !of.is_apart;
+}
+
 // In memory the file counts only as the continuation of a state, and not if that is meant to be older.
 bool may_have_more(const file_facts& of) {
   if (of.is_durable) return true;
@@ -109,6 +115,15 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   if (has_crashed_as_keeper && has_lost_file && of.has_position() && !of.is_restored)
     return reason{.is = cause::history_lost, .at = state};
 
+  // START 10. The same in memory, as far as the state file shows it: those who have left had these messages.
+  const bool has_crashed_in_memory =
+      before.left_at.history.is_nil() && !last.keepers.is_on() && !of.is_restored;
+  const bool lacks_messages =
+      of.has_position() && of.on_file.value_or(state).position < before.known.messages_upto;
+  if (has_crashed_in_memory && lacks_messages && !of.needs_copy && !of.peers.empty())
+    return reason{
+        cause::application_behind, {}, 0, {last.history, state.position}, before.known.messages_upto};
+
   // START 10. The application has lost messages that those who left earlier had. A keeper's file brings them
   // to an application that begins with nothing.
   const bool begins_empty = of.recovered && !of.has_position() && !of.is_keeper() && has_had_messages(of);
@@ -143,6 +158,10 @@ decision found_group(const facts& of) {
     why->has_no_state = has_no_state(of);
     return checked(of, {.what = decision::step::refuse, .why = why});
   }
+
+  // START 1. The group has gone on from a backup before. If it did so again under the same name, nothing
+  // could tell a later backup of that line from data of this one.
+  if (of.is_restored) return checked(of, made);
 
   // START 13. The first node after another replication system continues that history.
   const past& before = of.before;

@@ -25,6 +25,8 @@ enum class file_verdict : std::uint8_t {
   refuse,     ///< see `cause::restored_option_left`
 };
 [[nodiscard]] file_verdict judge_history_file(const file_facts& of);
+/// Whether the history file counts although no state file says which group it is of.
+[[nodiscard]] bool trusts_file_alone(const file_facts& of);
 /// Whether a history file that cannot be opened may have commits that count, and that the state lacks.
 [[nodiscard]] bool may_have_more(const file_facts& of);
 

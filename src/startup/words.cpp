@@ -52,7 +52,8 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
         why.at.history.is_nil() ? "no position" : fmt::format("only position {}", why.at.position), why.names,
         now(advice::start_all));
   return fmt::format(
-      "when this node left its group, the last message was at position {} of history {}, but its application "
+      "when this node was last in its group, that had a message at position {} of history {}, but its "
+      "application "
       "has "
       "recovered only position {}, and nodes that left before may have more. {}: it then gets the rest from "
       "its "

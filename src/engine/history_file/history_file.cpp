@@ -97,6 +97,13 @@ bool history_file::open_now(replica::view_ptr decided, std::optional<position_t>
   return is_open;
 }
 
+replica::view_ptr history_file::adopt_own_line(const recovered_position& state) {
+  const history::ring* const all = writer_.ring();
+  const replica::view_ptr line =
+      all != nullptr && kept_.id.is_nil() ? all->line_after(state.position) : nullptr;
+  return opened_.decided = line && !state.history.is_nil() && line->continues(state) ? line : nullptr;
+}
+
 result<void> history_file::change_key(const std::string& key_file) {
   if (!writer_.is_open() || !thread_) return change_history_key(nullptr, key_file, settings_);
   const auto done = std::make_shared<std::promise<result<void>>>();

@@ -134,8 +134,14 @@ class history_file {
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
   /// When it was opened: it had its history from the beginning, and that had no message yet.
   [[nodiscard]] bool had_only_views() const { return opened_.first == 1 && opened_.last_message == 0; }
-  /// When it was opened, beside a state file that knows a group.
+  /// When it was opened, of the group that the state file knows; 0 if there is none.
+  [[nodiscard]] position_t last_message() const {
+    return opened_.decided ? std::min(opened_.last_message, last_of(*opened_.decided)) : 0;
+  }
   [[nodiscard]] bool had_message() const { return opened_.decided && opened_.last_message != 0; }
+  /// Right after `open`, without a state file: the file's own views say whether it leads on from that state.
+  /// Null if it does not.
+  [[nodiscard]] replica::view_ptr adopt_own_line(const recovered_position& state);
   /// When it was opened: the last of its messages that an application had had.
   [[nodiscard]] position_t last_delivered() const {
     return std::min(opened_.delivered, opened_.last_message);

@@ -99,6 +99,7 @@ void history_writer::check_after_state() {
 
 // After a failed sync the system has dropped its pages of the file, so this reads what the disk has.
 bool history_writer::reopen() {
+  if (ring_ && !ring_->is_damaged()) return false;  // it was closed, since its node ends
   if (ring_) {
     settings_.log(base::level::warning, "the history file " + settings_.history_file +
                                             " is damaged: check its disk. It goes on without that part");
@@ -199,17 +200,17 @@ void history_writer::tell_gap(position_t next) {
 // Such a group goes on from its newest file, unless somebody has interfered. A database is the exception: it
 // acknowledges only what its tables have, and after any crash the file may be ahead of them. A service counts
 // as one only until it has its copy.
-bool history_writer::counts_in_memory(const replica::view& by) const {
+bool history_writer::counts_in_memory(const replica::view& by, position_t shared) const {
   const bool is_server = settings_.reader == replica::reader::mariadb;
   const bool is_database = settings_.needs_copy && (is_server || !settings_.copied_in);
-  return keeps_data(settings_) && (!is_database || by.was_ever_forced());
+  return keeps_data(settings_) && (!is_database || by.may_be_chosen_at(shared));
 }
 
 result<void> history_writer::save_what_is_cut(const replica::view& by, position_t shared) {
   const bool is_durable = settings_.common.is_durable || keeper_->has_id() || by.keepers.is_on();
   const bool may_be_acknowledged =
       is_durable ? history::may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared)
-                 : counts_in_memory(by);
+                 : counts_in_memory(by, shared);
   if (shared >= ring_->last() || !may_be_acknowledged) return {};
   return save_lost(*ring_, shared,
                    "this node has messages that its group lacks, since that was forced, or a "

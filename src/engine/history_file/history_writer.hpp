@@ -99,7 +99,7 @@ class history_writer {
   [[nodiscard]] result<void> keep_as_keeper(history_batch what);
   [[nodiscard]] result<void> open_ring();
   /// In a group that is not durable: a message that only this file has may have been acknowledged.
-  [[nodiscard]] bool counts_in_memory(const replica::view& by) const;
+  [[nodiscard]] bool counts_in_memory(const replica::view& by, position_t shared) const;
   [[nodiscard]] result<void> save_what_is_cut(const replica::view& by, position_t shared);
   void check_after_state();
   void tell_gap(position_t next);

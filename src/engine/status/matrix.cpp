@@ -59,7 +59,9 @@ void matrix::use(const uuid& process, net::connection_id id) {
 }
 
 void matrix::leave(const uuid& process) {
-  if (used_.erase(process) == 0) return;
+  const auto gone = used_.extract(process);
+  if (!gone) return;
+  if (gone.mapped().shown) last_shown_[process] = gone.mapped().shown;
   has_left_ = true;
   change_own_row();
 }
@@ -93,7 +95,11 @@ void matrix::hear(const uuid& from, mesh::link_report&& what, const replica::vie
   known_.reset();
 }
 
-void matrix::tidy() {
+void matrix::tidy(const replica::view* members) {
+  const auto is_outdated = [&](const auto& one) {
+    return used_.contains(one.first) || members == nullptr || members->find_process(one.first) == nullptr;
+  };
+  if (std::erase_if(last_shown_, is_outdated) != 0) known_.reset();
   if (!std::exchange(has_left_, false)) return;
   if (std::erase_if(told_, [&](const auto& one) { return !used_.contains(one.first); }) != 0) known_.reset();
 }
@@ -134,6 +140,7 @@ const link_knowledge_ptr& matrix::known() {
     row->mine.push_back(one.is);
     if (one.shown) made->certified.emplace(process, one.shown);
   }
+  made->certified.insert(last_shown_.begin(), last_shown_.end());
   made->told[self_] = std::move(row);
   if (own_) made->certified.emplace(self_, own_);
   known_ = std::move(made);

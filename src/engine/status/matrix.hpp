@@ -55,8 +55,9 @@ class matrix {
   void set_own(const uuid& self, const tls::certificate* shown);
   /// From a process that we have a link with. `members` is the newest view, or null.
   void hear(const uuid& from, mesh::link_report&& what, const replica::view* members);
-  /// At the end of a round: what was told by processes that have no link any more is forgotten.
-  void tidy();
+  /// At the end of a round: what was told by processes that have no link any more is forgotten. A member's
+  /// certificate stays, since its link may only be changing.
+  void tidy(const replica::view* members = nullptr);
 
   /// Our own row, when it is time to tell it to all peers: after each change, but not all the time.
   [[nodiscard]] std::optional<mesh::link_report> next_report(base::time_point now,
@@ -83,11 +84,12 @@ class matrix {
   std::shared_ptr<const tls::certificate> own_;
   std::map<net::connection_id, connection> up_;
   std::map<uuid, connection> used_;
-  std::map<uuid, std::shared_ptr<const mesh::link_report>> told_;  // by others
-  bool has_left_ = false;                                          // one of these, perhaps
-  base::time_point due_ = base::never;                             // the next report
-  base::time_point earliest_{};                                    // the one after it
-  link_knowledge_ptr known_;                                       // null = to be made anew
+  std::map<uuid, std::shared_ptr<const tls::certificate>> last_shown_;  // by members without a link
+  std::map<uuid, std::shared_ptr<const mesh::link_report>> told_;       // by others
+  bool has_left_ = false;                                               // one of these, perhaps
+  base::time_point due_ = base::never;                                  // the next report
+  base::time_point earliest_{};                                         // the one after it
+  link_knowledge_ptr known_;                                            // null = to be made anew
 };
 
 }  // namespace hauberk::engine

@@ -147,23 +147,33 @@ std::vector<file_assembly::one> file_assembly::rival_quorum() const {
   return {};
 }
 
-// A view is decided only after a quorum of its keepers has promised its era, and no file takes a promise
-// back.
+// A view is decided only after a quorum of its keepers has promised its era, and an entry is stored only
+// after one has synced it. No file takes either back. A quorum that has done so may have stored more than any
+// file here.
 std::vector<std::string> file_assembly::rolled_back() const {
+  if (best_ == nullptr) return {};
+  const file_state& best = best_->said->file;
+  const auto quorum_below = [this](const keeper_set& of, const file_rank& stored) {
+    const auto is_older = [&](const keeper& wanted) {
+      const one* c = find(wanted);
+      if (c == nullptr) return false;
+      const file_state& file = c->said->file;
+      return std::max(file.promised, file.era()) < of.era ||
+             (file.can_claim() && std::max(file.rank(), file.lost) < stored);
+    };
+    std::vector<std::string> names;
+    for (const keeper& wanted : of.now)
+      if (is_older(wanted)) names.push_back(wanted.name);
+    return keeper_set::is_majority(of.now, is_older) ? names : std::vector<std::string>();
+  };
   for (const one& witness : all_) {
     const view_ptr& decided = witness.said->known.decided;
-    if (!decided || best_ == nullptr || decided->keepers.era <= best_->said->file.era()) continue;
-    const auto has_not_promised = [&](const keeper& wanted) {
-      const one* c = find(wanted);
-      return c != nullptr && c->said->file.promised < decided->keepers.era;
-    };
-    if (!keeper_set::is_majority(decided->keepers.now, has_not_promised)) continue;
-    std::vector<std::string> names;
-    for (const keeper& wanted : decided->keepers.now)
-      if (has_not_promised(wanted)) names.push_back(wanted.name);
-    return names;
+    if (!decided || decided->keepers.era <= best.era()) continue;
+    if (auto names = quorum_below(decided->keepers, {}); !names.empty()) return names;
   }
-  return {};
+  const bool is_mark_stored = has_all_delivered(best_) && best.stored >= best.marks.back().at;
+  return quorum_below(best.newest().keepers,
+                      is_mark_stored ? file_rank{best.era(), best.stored} : file_rank{});
 }
 
 bool file_assembly::may_have_had_more(const one& who) const {

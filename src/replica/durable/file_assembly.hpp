@@ -58,8 +58,7 @@ class file_assembly {
   [[nodiscard]] bool has_weight(const one& who, const view& in) const;
   [[nodiscard]] const one* find(const keeper& wanted) const;
   void pass_over_unusable();
-  /// The keepers whose files are older copies, as far as a state file proves that no file here has the newest
-  /// era (DURABLE 22).
+  /// A quorum of keepers whose files are older copies, if there is proof of that (DURABLE 22).
   [[nodiscard]] std::vector<std::string> rolled_back() const;
   /// The best file's history does not include its application's state (DURABLE 21).
   [[nodiscard]] bool has_other_state(const one& who) const;

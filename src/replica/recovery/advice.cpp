@@ -2,6 +2,8 @@
 
 #include <cctype>
 
+#include "base/format.hpp"
+
 namespace hauberk::replica {
 
 std::string words_for(advice step, reader of) {
@@ -67,6 +69,13 @@ std::string bootstrap_is_refused(reader of) {
 std::string lacks_peers(reader of) {
   return of == reader::program ? "no gmcast.peers are configured"
                                : "no servers are listed in wsrep_cluster_address";
+}
+
+std::string needs_snapshot(std::string_view node, std::string_view donor) {
+  return fmt::format(
+      "{0} has lost its state, and its history file may have the newest commands. To keep them, stop {0}, "
+      "put a copy of the hauberk.snapshot of {1} into its node.state_dir, and start it again",
+      node, donor);
 }
 
 std::string last_resort(reader of) {

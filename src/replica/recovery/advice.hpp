@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 namespace hauberk::replica {
 
@@ -34,6 +35,8 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string bootstrap_is_refused(reader of);
 /// That this node has no address to dial.
 [[nodiscard]] std::string lacks_peers(reader of);
+/// For a service in memory, which gives no copy while it waits.
+[[nodiscard]] std::string needs_snapshot(std::string_view node, std::string_view donor);
 /// The sentence that ends the line of a node that waits for others.
 [[nodiscard]] std::string last_resort(reader of);
 /// The same for a node that cannot open its history file.

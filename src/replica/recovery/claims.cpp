@@ -112,7 +112,8 @@ const recovered_position& claims::reach() const {
   if (has_lost_some) return recovered;
   const view* newest = recorder_.known().newest().get();
   for (const auto& [process, p] : my_.peers) {
-    const view* told = of(p) != nullptr ? of(p)->known.newest().get() : nullptr;
+    const bool is_of_my_line = of(p) != nullptr && !recorder_.known().is_rival_of(of(p)->known);
+    const view* told = is_of_my_line ? of(p)->known.newest().get() : nullptr;
     if (told != nullptr && told->number > newest->number && told->origin() == newest->origin()) newest = told;
   }
   // A file without an id has no note of what is stored (DURABLE 2).

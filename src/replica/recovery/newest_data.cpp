@@ -147,10 +147,7 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   // waits.
   const one& best = *std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); });
   if (!has_position && first.said->needs_copy && has(best) != 0 && !best.said->needs_copy)
-    return fmt::format(
-        "{0} has lost its state, and its history file may have the newest commands. To keep them, stop {0}, "
-        "put a copy of the hauberk.snapshot of {1} into its node.state_dir, and start it again",
-        first.name, best.name);
+    return needs_snapshot(first.name, best.name);
   if (is_alone && !has_position && (first.said->has_unplaced_state || first.said->known.departures.empty()))
     return {};
 

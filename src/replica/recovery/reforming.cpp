@@ -37,6 +37,7 @@ reforming::decision reforming::act_on(const reform_plan& plan) {
   if (plan.is_outsider && claims_.mine().is_alive && plan.base->find(my_.self) == nullptr)
     return {.instead = step::end_seat{}};
   if (!is_agreed(plan) || catch_up_.is_under_way()) return {};
+  if (waits_for_newer_state(plan)) return {};
   // Other nodes may still have what this one's application has lost, and may be late. So it gives them time.
   const position_t recovered = recovered_of(*plan.base);
   const position_t had = my_.is_joiner() ? state_of_group(plan) : 0;
@@ -66,6 +67,23 @@ reforming::decision reforming::act_on(const reform_plan& plan) {
                 std::to_string(plan.donor_has) + " of it: it needs a full state transfer from " + donor}};
   }
   return {.founds = true};
+}
+
+// Only a primary member gives a copy, so none can come. That node may end before a person looks, and this one
+// must not go on without it then. Among databases it founds the group instead.
+bool reforming::waits_for_newer_state(const reform_plan& plan) {
+  if (!my_.identity.takes_copies || my_.identity.needs_copy || !my_.is_joiner()) return false;
+  const bool has_heard_newest_view = my_.now >= joining_.began_at() + 2 * my_.settings.suspect_timeout;
+  if (!plan.donor.is_nil() && has_heard_newest_view) newer_at_ = my_.peers.at(plan.donor).name;
+  const auto has_taken_it_back = [&](const auto& one) {
+    return plan.donor.is_nil() && one.second.is_up && one.second.name == newer_at_ &&
+           claims_.of(one.second) != nullptr;
+  };
+  if (std::ranges::any_of(my_.peers, has_taken_it_back)) newer_at_.clear();
+  if (newer_at_.empty()) return false;
+  out_.say_often("waits, since it has lost a part of its state, and " + newer_at_ + " has more. " +
+                 sentence_for(advice::force_newest, my_.identity.log_reader));
+  return true;
 }
 
 // No view says that an outsider is needed. So the file says it, before that one can found the group: else the
@@ -135,6 +153,10 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why);
     return std::nullopt;
   }
+  if (const std::string why = obstacle_to_following(those); !why.empty()) {
+    out_.say_often(waits + why);
+    return std::nullopt;
+  }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
@@ -184,6 +206,19 @@ std::string reforming::obstacle_to_founding() const {
   // The group would begin again with nothing. A service notes no departures while it has its state.
   const bool has_nothing = my_.identity.has_lost_state && joining_.recovered().history.is_nil();
   return has_nothing ? nobody_has_position + last_resort(my_.identity.log_reader) : "";
+}
+
+// A service without its snapshot cannot claim its history file, which may have more than the founder.
+std::string reforming::obstacle_to_following(const assembly& those) const {
+  const std::vector<assembly::one> present = those.present();
+  const auto founder = std::ranges::find(present, those.founder(), &assembly::one::process);
+  const bool has_no_state =
+      my_.is_joiner() && joining_.recovered().history.is_nil() && !recorder_.known().is_empty();
+  if (!has_no_state || founder == present.end() || founder->said->is_alive || founder->said->needs_copy)
+    return {};
+  const position_t filed =
+      those.base()->shares({recorder_.known().newest()->history, my_.identity.filed_upto});
+  return filed > those.brings(*founder) ? needs_snapshot(my_.identity.name, founder->name) : "";
 }
 
 // How far the history of this group reached, by what this node knows. A founder may have died before the

@@ -53,9 +53,11 @@ class reforming {
     std::vector<claim_id> told;   ///< those upon which I follow it, as it was sent over this link
   };
 
+  [[nodiscard]] bool waits_for_newer_state(const reform_plan& plan);
   [[nodiscard]] bool is_agreed(const reform_plan& plan);
   /// For people; empty if there is none.
   [[nodiscard]] std::string obstacle_to_founding() const;
+  [[nodiscard]] std::string obstacle_to_following(const assembly& those) const;
   [[nodiscard]] position_t state_of_group(const reform_plan& plan) const;
   /// Of what the application has, as far as it is of that view's history.
   [[nodiscard]] position_t recovered_of(const view& base) const;
@@ -70,6 +72,7 @@ class reforming {
   const claims& claims_;
 
   per_link<promises> promises_;
+  std::string newer_at_;        ///< see `waits_for_newer_state`
   time_point donor_seen_at_{};  ///< a node with more state: its link may have broken just now
   time_point promised_at_{};
   bool has_promised_ = false;

@@ -106,7 +106,7 @@ result<replica::view_ptr> decided_view(const config& options) {
 
 result<reach> read_reach(const std::string& path, const std::string& key_file,
                          const recovered_position& state, const replica::view_ptr& decided,
-                         bool stops_at_change) {
+                         bool trusts_file_alone, bool stops_at_change) {
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -114,8 +114,9 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
   history::ring all(**disk);
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
+  const replica::view_ptr line = !decided && trusts_file_alone ? all.line_after(state.position) : decided;
   const recovered_position at =
-      end_from(state, all, kept.can_claim() ? &kept.newest() : decided.get(), stops_at_change);
+      end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), stops_at_change);
   const bool is_short_of_file = at.position < all.last();
   // The file's era says nothing about such a state: it would rank newer data below those of other nodes.
   const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(state.history);
@@ -174,9 +175,11 @@ int run_position(const position_request& what) {
         "neither the tables nor grastate.dat have a position, so this server has no data of the cluster");
   const auto decided = decided_view(*options);
   if (!decided) return words.said(bad_material, decided.error().text);
+  std::error_code unknown;
+  const bool is_in_state_dir = std::filesystem::equivalent(folder, *options->get("node.state_dir"), unknown);
   const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
-                 *decided, stops_at_change);
+                 *decided, is_in_state_dir && !is_server, stops_at_change);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");

@@ -45,6 +45,17 @@ TEST_F(ServiceStarts, AMemberWithoutItsSnapshotBeginsNoGroupEvenByForce) {
   for (const char* name : {"a", "b"}) EXPECT_THAT(read(name), ElementsAre("kept")) << name;
 }
 
+TEST_F(ServiceStarts, AGroupInMemoryAppliesAllCommandsAgainIfToldThatItHasNoSnapshot) {
+  common_ += "pc.durable=no; ";
+  begin("a");
+  EXPECT_EQ(submit("a", "kept"), "1");
+  EXPECT_TRUE(at("a").stop());
+  std::filesystem::remove(snapshot_of("a"));
+  std::ofstream(snapshot_of("a") + ".none").flush();
+  begin("a");
+  EXPECT_THAT(read("a"), ElementsAre("kept"));
+}
+
 class DamagedServiceFile : public Services {
  protected:
   static constexpr int words = 30, damaged = 25;
@@ -55,6 +66,7 @@ class DamagedServiceFile : public Services {
       ASSERT_EQ(submit("a", "word" + std::to_string(i) + std::string(60'000, ' ')), std::to_string(i));
   }
   void crash_with_damage() {
+    state("a").has_empty_part = true;  // so it ends without a snapshot
     members_.at("a").handle.reset();
     std::fstream file(folder_of("a") + "/hauberk.history");
     const std::size_t at =

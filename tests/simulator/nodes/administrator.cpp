@@ -30,6 +30,7 @@ void administrator::work() {
   if (!group_.is_durable && chance_.percent(30)) force_after_crash();
   if (group_.is_durable && chance_.percent(50)) force_with_file_of_arbitrator();
   if (group_.is_durable && chance_.percent(10)) start_with_older_history_files();
+  if (!group_.is_mariadb && !group_.is_durable && chance_.percent(30)) start_with_halves();
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
   stop_all_and_bootstrap();

@@ -82,17 +82,9 @@ class administrator {
   // episodes.cpp
   void repeat_first_start();
   void found_without_snapshot();
-  void stop_all_and_bootstrap();
-  void bootstrap_alone(node& one);
-  void crash_behind_others(node& last, const std::vector<node*>& others);
-  void bootstrap_with_older_data(node& last, const backup& older);
-  void crash_and_lose_history_file(node& last);
-  void crash_with_damaged_file(node& last, const std::vector<node*>& others);
-  void crash_after_restore(node& restored);
-  void force_at_older_node(node& older);
   void start_with_older_history_files();
-  void start_without_last_snapshot(node& last);
   void start_without_history_files();
+  void start_with_halves();
   void take_service_back();
   void force_after_crash();
   void force_with_file_of_arbitrator();
@@ -100,6 +92,18 @@ class administrator {
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void choose_beside_newer_server();
+
+  // last_node.cpp
+  void stop_all_and_bootstrap();
+  void bootstrap_alone(node& one);
+  void crash_behind_others(node& last, const std::vector<node*>& others);
+  void bootstrap_with_older_data(node& last, const backup& older);
+  void start_without_last_snapshot(node& last);
+  void crash_and_lose_history_file(node& last);
+  void crash_with_damaged_file(node& last, const std::vector<node*>& others);
+  void crash_after_restore(node& restored);
+  void restore_last_beside_others(node& last, const backup& older);
+  void force_at_older_node(node& older);
 
   // advice.cpp
   /// Until all serve the same.

@@ -23,6 +23,8 @@ bool has_said(const node& one, std::string_view words) {
   return std::any_of(lines.end() - std::min<std::ptrdiff_t>(std::ssize(lines), 3), lines.end(), has_them);
 }
 
+bool has_ruined_history_file(const node& one) { return one.has_complained_of("is no history file"); }
+
 /// A service's: it never forces then.
 bool lacks_state(const node& one) {
   const auto is_damage = [](const std::string& line) {
@@ -101,11 +103,8 @@ void administrator::start_as_usual(node& at) {
 
 // It has given all files back to their owner already.
 void administrator::remove_cause(node& at) {
-  const auto is_ruin = [](const std::string& line) {
-    return line.find("is no history file") != std::string::npos;
-  };
   stop_in_order(at);
-  if (std::ranges::any_of(at.complaints, is_ruin)) at.disk.remove(at.history_file());
+  if (has_ruined_history_file(at)) at.disk.remove(at.history_file());
   start_as_usual(at);
 }
 
@@ -182,8 +181,12 @@ void administrator::force_newest(node& at) {
 }
 
 void administrator::give_up_if_told(node& best) {
-  if (best.has_failed() && has_said(best, "move that file away, and repeat")) {
-    best.disk.remove(snapshot_file);
+  const std::map<std::string_view, std::string> in_the_way{{"move that file away, and repeat", snapshot_file},
+                                                           {"or move the file away", best.history_file()}};
+  for (const auto& [words, file] : in_the_way) {
+    if (!best.has_failed() || !has_said(best, words)) continue;
+    const bool may_lack_key = file != snapshot_file && !has_ruined_history_file(best);
+    may_lack_key ? name_all_keys(best) : best.disk.remove(file);
     start(best, {.forces = true});
     group_.run_until([&] { return best.serves() || !best.is_up(); }, reads_logs_after);
   }
@@ -202,7 +205,13 @@ void administrator::replay_all_commands(node& at) {
 void administrator::stop_wrong_line(node& /*at*/) {
   for (node* one : group_.nodes)
     if (done_[one->index].is_rolled_back) stop_in_order(*one);
-  group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, reads_logs_after);
+  const auto runs = [this] { return std::ranges::any_of(group_.nodes, &node::serves); };
+  if (group_.run_until(runs, reads_logs_after)) return;
+  for (node* one : group_.nodes) {
+    if (one->is_up() && has_said(*one, "Remove that cause")) remove_cause(*one);
+    if (one->is_up() && has_said(*one, "To begin without them, ")) bootstrap_here(*one);
+  }
+  group_.run_until(runs, reads_logs_after);
 }
 
 // The other one has begun at a node that had lost its files.

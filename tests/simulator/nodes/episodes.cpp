@@ -42,121 +42,6 @@ void administrator::found_without_snapshot() {
   bring_up();
 }
 
-// The nodes are stopped one by one under load, and one of them is bootstrapped while the others are down.
-void administrator::stop_all_and_bootstrap() {
-  group_.time.say("", "-- the operator begins to stop all, and to bootstrap one --");
-  done_.clear();
-  has_crashed_ = false;
-  group_.spares_schema = true;
-  level();
-  std::vector<node*> order = shuffled();
-  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
-  node& last = *order.back();
-  order.pop_back();
-  const std::uint64_t how = chance_.below(8);
-  const bool has_other_data = !order.empty() && !order.back()->is_arbitrator;
-  if (how == 0 && has_other_data && group_.is_mariadb) return crash_behind_others(last, order);
-  const backup older{last.disk.back_up(), last.data()};
-  if (how == 6 && has_other_data && group_.is_durable) return crash_with_damaged_file(last, order);
-  stop_under_load(order);
-  if (how == 4 && has_other_data && group_.is_durable) return crash_and_lose_history_file(last);
-  stop_under_load({&last});
-  if (how == 7 && has_other_data) return crash_after_restore(last);
-  if (how >= 4 && has_other_data) return force_at_older_node(*order.back());
-  if (how == 0 && has_other_data) return start_without_last_snapshot(last);
-  if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
-  if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
-
-  const volume::image as_it_left = last.disk.back_up();
-  if (chance_.percent(50)) rename(group_.nodes);
-  start(last, {.bootstraps = true});
-  if (!group_.run_until([&] { return last.serves(); }, stop_max))
-    fail("last_goes_on", "the node that was stopped last does not go on alone:" + group_.describe());
-  bring_up(force::needless);
-  judge(false, false);
-  if (group_.is_durable || chance_.percent(50)) return;
-
-  // The same once more, with the state file of the first time. It names a position before the node's data.
-  stop_under_load(order);
-  write_for(1s);
-  const replica::status before = replica_of(last)->current();
-  stop_under_load({&last});
-  last.disk.write(state_file(), as_it_left.at(state_file()));
-  last.reach(moment::file_restored);
-  start(last, {.bootstraps = true});
-  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves()) {
-    const replica::status now = replica_of(last)->current();
-    if (now.history == before.history && now.committed < before.committed)
-      fail("one_meaning", "the history goes on from a position that it has passed");
-  }
-  bootstrap_alone(last);
-}
-
-// Its state lags, and the option of the first day is still there. Those that left have all commits.
-void administrator::crash_and_lose_history_file(node& last) {
-  group_.run_for(3s);
-  last.cut_power();
-  last.disk.remove(last.history_file());
-  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
-  start(last, {.bootstraps = true});
-  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
-    fail("silent_loss", last.name + " goes on without its history file, and was not forced");
-  group_.book.excuse_loss(false);  // of what it has committed while the last of them was leaving
-  bring_up();
-  judge(true, false);
-}
-
-// The damage is mostly far from the end, where opening the file does not meet it. The others have all
-// commits.
-void administrator::crash_with_damaged_file(node& last, const std::vector<node*>& others) {
-  write_for(3s);
-  level();
-  for (node* one : others) stop_in_order(*one);
-  last.cut_power();
-  last.disk.damage(last.history_file(), chance_);
-  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
-  bring_up();
-  judge(false, true);
-}
-
-// The node that was stopped last is backed up, and restored after another run: its folder, or its data alone.
-// It crashes before the others have joined it, and then all start together.
-void administrator::crash_after_restore(node& restored) {
-  const backup older{restored.disk.back_up(), restored.data()};
-  bring_up();
-  stop_under_load({&restored});
-  stop_under_load(shuffled());
-  for (node* one : group_.nodes) done_[one->index].is_rolled_back = true;  // so theirs is the wrong line
-  wipe(restored);
-  restored.replace_data(older.data);
-  if (!group_.is_mariadb) restored.disk.write(snapshot_file, older.files.at(snapshot_file));
-  const std::uint64_t more = chance_.below(3);
-  if (more == 0) restored.disk.restore(older.files);
-  if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));
-  group_.book.excuse_loss(true);
-  start(restored, {.bootstraps = true, .forces = !group_.is_mariadb || more == 0});
-  if (!group_.run_until([&] { return restored.serves(); }, stop_max))
-    fail("restore_works", group_.describe());
-  group_.book.go_on_from(restored.data());
-  write_for(2s);
-  group_.run_for(3s);
-  restored.kill();
-  keeps_bootstrap_ = false;
-  start(restored);  // a quorum of the others that does not reach it goes on, as the manual says
-  group_.run_until([&] { return replica_of(restored) != nullptr; }, stop_max);
-  bring_up();
-  judge(false, false);
-}
-
-void administrator::force_at_older_node(node& older) {
-  older.reach(moment::forced_wrongly);
-  group_.book.excuse_loss(false);
-  start(older, {.forces = true});
-  group_.run_until([&] { return older.serves() || !older.is_up(); }, stop_max);
-  bring_up();
-  judge(true, true);
-}
-
 // It has copied the history files to another place, and later an edit of the options names the old ones
 // again.
 void administrator::start_with_older_history_files() {
@@ -186,60 +71,6 @@ void administrator::start_with_older_history_files() {
   exchange_files();
   bring_up(force::needless);
   judge(false, false);
-}
-
-// Only its history file has the last commands, and only the others have a state that they apply to.
-void administrator::start_without_last_snapshot(node& last) {
-  const auto lacks_file = [](const std::string& line) { return line.ends_with("kept only in memory"); };
-  if (std::ranges::any_of(last.complaints, lacks_file))
-    return bootstrap_alone(last);  // the snapshot is the only copy
-  chance_.percent(50) ? last.disk.remove(snapshot_file) : last.disk.damage(snapshot_file, chance_);
-  last.reach(moment::file_damaged);
-  if (chance_.percent(50)) {
-    start(last);
-    write_for(10s);
-  }
-  bring_up(force::needless);
-  judge(false, false);
-}
-
-// It may serve only if it has all, and its readers show that.
-void administrator::bootstrap_alone(node& one) {
-  one.reach(moment::bootstrapped_wrongly);
-  start(one, {.bootstraps = true});
-  if (group_.run_until([&] { return one.serves() || !one.is_up(); }, 20s) && one.serves()) write_for(1s);
-  bring_up();
-  judge(false, false);
-}
-
-// The others leave in order with commits that this server has not applied yet.
-void administrator::crash_behind_others(node& last, const std::vector<node*>& others) {
-  last.stall(stop_max);
-  for (node* one : others) {
-    one->run_client();
-    group_.run_for(300ms);
-  }
-  for (node* one : others) stop_in_order(*one);
-  last.cut_power();
-  bootstrap_alone(last);
-}
-
-// Its other files say that it left last. For MariaDB that is the operator's choice, so commits may be lost.
-// But no position gets a second meaning.
-void administrator::bootstrap_with_older_data(node& last, const backup& older) {
-  last.say("gets its older data, and keeps its other files");
-  last.replace_data(older.data);
-  if (!group_.is_mariadb) {
-    const auto snapshot = older.files.find(snapshot_file);
-    if (snapshot != older.files.end()) last.disk.write(snapshot_file, snapshot->second);
-    return bootstrap_alone(last);
-  }
-  done_[last.index].has_lost_files = true;
-  group_.book.excuse_loss(false);
-  start(last, {.bootstraps = true});
-  group_.run_until([&] { return last.serves() || !last.is_up(); }, stop_max);
-  bring_up();
-  judge(true, false);
 }
 
 // It writes safe_to_bootstrap: 1 at a server that was stopped earlier. One that waits has to prevent the
@@ -286,8 +117,12 @@ void administrator::force_after_crash() {
   level();
   node& chosen = newest();
   for (node* one : group_.nodes) one->kill();
-  if (chance_.percent(30)) chosen.disk.foreign_file = chosen.disk.path_of(chosen.history_file());
-  start(chosen, {.bootstraps = true, .forces = chance_.percent(70)});
+  const bool forces = chance_.percent(70);
+  if (chance_.percent(30))
+    chosen.disk.foreign_file = chosen.disk.path_of(chosen.history_file());
+  else if (forces && !group_.is_mariadb && !group_.has_history_apart && chance_.percent(50))
+    chosen.disk.remove(state_file());
+  start(chosen, {.bootstraps = true, .forces = forces});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
   chosen.disk.foreign_file.clear();
   bring_up();
@@ -318,6 +153,26 @@ void administrator::force_with_file_of_arbitrator() {
   chosen.history_options = arbitrator.history_options;
   start(chosen, {.forces = true});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
+// After a crash one node has only its history file, and the others only their snapshots.
+void administrator::start_with_halves() {
+  group_.time.say("", "-- the operator begins to remove a file at each node --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  for (node* one : group_.nodes) {  // then that file reaches back to all snapshots
+    stop_in_order(*one);
+    bring_up();
+  }
+  write_for(1s);
+  level();
+  if (group_.nodes.size() < 2 || first.has_complained_of("kept only in memory")) return;
+  for (node* one : group_.nodes) {
+    one->kill();
+    one->disk.remove(one == &first ? snapshot_file : one->history_file());
+  }
   bring_up();
   judge(false, false);
 }

@@ -1,5 +1,6 @@
 #include "simulator/nodes/node.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 
@@ -88,6 +89,11 @@ void node::reach(moment what) const {
   time.mix(static_cast<std::uint64_t>(what) + 64 * index);
   time.say(name, moment_names.at(static_cast<std::size_t>(what)));
   if (group.aim) group.aim(what, index);
+}
+
+bool node::has_complained_of(std::string_view words) const {
+  return std::ranges::any_of(complaints,
+                             [&](const std::string& line) { return line.find(words) != std::string::npos; });
 }
 
 std::string node::history_file() const {

@@ -57,6 +57,7 @@ class node : public machine {
   void say(const std::string& text) const { time.say(name, text); }
   void reach(moment what) const;
 
+  [[nodiscard]] bool has_complained_of(std::string_view words) const;
   /// Its name on the disk.
   [[nodiscard]] std::string history_file() const;
   /// It is primary, and takes clients.

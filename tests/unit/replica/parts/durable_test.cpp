@@ -123,7 +123,7 @@ TEST_F(claimed_files, fear_that_a_damaged_one_went_on_alone_only_if_its_state_fi
   damaged.file.lost = {2, 14};
   EXPECT_EQ(those().missing().find("and 1 of c"), std::string::npos) << "c could go on with b only";
   EXPECT_FALSE(those().has_quorum());
-  add('b', three_, 10);
+  claim& other = add('b', three_, 10);
   EXPECT_TRUE(those().has_quorum());
   damaged.known.decided = changing;
   EXPECT_TRUE(those().has_quorum());
@@ -133,6 +133,8 @@ TEST_F(claimed_files, fear_that_a_damaged_one_went_on_alone_only_if_its_state_fi
   damaged.known.pending = nullptr;
   damaged.file.lost = {70, 11};
   damaged.known.decided = view_with(70, {70, keepers_of("abc"), {}, false});
+  EXPECT_FALSE(those().has_quorum()) << "no file has promised that era, so they are older copies";
+  damaged.file.promised = other.file.promised = 70;
   EXPECT_TRUE(those().has_quorum()) << "it has founded an era that only a quorum of all three could store";
   damaged.known.decided = view_with(72, {70, keepers_of("c"), {}, false});
   EXPECT_FALSE(those().has_quorum());

@@ -1,0 +1,203 @@
+// The episodes in which the nodes are stopped one by one, so that all depends on the last one and its files.
+#include <algorithm>
+
+#include "simulator/nodes/administrator.hpp"
+#include "simulator/nodes/engine_probe.hpp"
+
+namespace hauberk::simulator::nodes {
+
+// The nodes are stopped one by one under load, and one of them is bootstrapped while the others are down.
+void administrator::stop_all_and_bootstrap() {
+  group_.time.say("", "-- the operator begins to stop all, and to bootstrap one --");
+  done_.clear();
+  has_crashed_ = false;
+  group_.spares_schema = true;
+  level();
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  node& last = *order.back();
+  order.pop_back();
+  const std::uint64_t how = chance_.below(9);
+  const bool has_other_data = !order.empty() && !order.back()->is_arbitrator;
+  if (how == 0 && has_other_data && group_.is_mariadb) return crash_behind_others(last, order);
+  const backup older{last.disk.back_up(), last.data()};
+  if (how == 6 && has_other_data && (group_.is_durable || !group_.is_mariadb))
+    return crash_with_damaged_file(last, order);
+  stop_under_load(order);
+  if (how == 4 && has_other_data && group_.is_durable) return crash_and_lose_history_file(last);
+  stop_under_load({&last});
+  if (how == 8 && has_other_data && group_.is_durable) return restore_last_beside_others(last, older);
+  if (how == 7 && has_other_data) return crash_after_restore(last);
+  if (how >= 4 && has_other_data) return force_at_older_node(*order.back());
+  if (how == 0 && has_other_data) return start_without_last_snapshot(last);
+  if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
+  if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
+
+  const volume::image as_it_left = last.disk.back_up();
+  if (chance_.percent(50)) rename(group_.nodes);
+  start(last, {.bootstraps = true});
+  if (!group_.run_until([&] { return last.serves(); }, stop_max))
+    fail("last_goes_on", "the node that was stopped last does not go on alone:" + group_.describe());
+  bring_up(force::needless);
+  judge(false, false);
+  if (group_.is_durable || chance_.percent(50)) return;
+
+  // The same once more, with the state file of the first time. It names a position before the node's data.
+  stop_under_load(order);
+  write_for(1s);
+  const replica::status before = replica_of(last)->current();
+  stop_under_load({&last});
+  last.disk.write(state_file(), as_it_left.at(state_file()));
+  last.reach(moment::file_restored);
+  start(last, {.bootstraps = true});
+  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves()) {
+    const replica::status now = replica_of(last)->current();
+    if (now.history == before.history && now.committed < before.committed)
+      fail("one_meaning", "the history goes on from a position that it has passed");
+  }
+  bootstrap_alone(last);
+}
+
+// It may serve only if it has all, and its readers show that.
+void administrator::bootstrap_alone(node& one) {
+  one.reach(moment::bootstrapped_wrongly);
+  start(one, {.bootstraps = true});
+  if (group_.run_until([&] { return one.serves() || !one.is_up(); }, 20s) && one.serves()) write_for(1s);
+  bring_up();
+  judge(false, false);
+}
+
+// The others leave in order with commits that this server has not applied yet.
+void administrator::crash_behind_others(node& last, const std::vector<node*>& others) {
+  last.stall(stop_max);
+  for (node* one : others) {
+    one->run_client();
+    group_.run_for(300ms);
+  }
+  for (node* one : others) stop_in_order(*one);
+  last.cut_power();
+  bootstrap_alone(last);
+}
+
+// Its other files say that it left last. For MariaDB that is the operator's choice, so commits may be lost.
+// But no position gets a second meaning.
+void administrator::bootstrap_with_older_data(node& last, const backup& older) {
+  last.say("gets its older data, and keeps its other files");
+  last.replace_data(older.data);
+  if (!group_.is_mariadb) {
+    const auto snapshot = older.files.find(snapshot_file);
+    if (snapshot != older.files.end()) last.disk.write(snapshot_file, snapshot->second);
+    return bootstrap_alone(last);
+  }
+  done_[last.index].has_lost_files = true;
+  group_.book.excuse_loss(false);
+  start(last, {.bootstraps = true});
+  group_.run_until([&] { return last.serves() || !last.is_up(); }, stop_max);
+  bring_up();
+  judge(true, false);
+}
+
+// Only its history file has the last commands, and only the others have a state that they apply to.
+void administrator::start_without_last_snapshot(node& last) {
+  if (last.has_complained_of("kept only in memory"))
+    return bootstrap_alone(last);  // the snapshot is the only copy
+  chance_.percent(50) ? last.disk.remove(snapshot_file) : last.disk.damage(snapshot_file, chance_);
+  last.reach(moment::file_damaged);
+  if (chance_.percent(50)) {
+    start(last);
+    write_for(10s);
+  }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// Its state lags, and the option of the first day is still there. Those that left have all commits.
+void administrator::crash_and_lose_history_file(node& last) {
+  group_.run_for(3s);
+  last.cut_power();
+  last.disk.remove(last.history_file());
+  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
+  start(last, {.bootstraps = true});
+  if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
+    fail("silent_loss", last.name + " goes on without its history file, and was not forced");
+  group_.book.excuse_loss(false);  // of what it has committed while the last of them was leaving
+  bring_up();
+  judge(true, false);
+}
+
+// The damage is mostly far from the end, where opening the file does not meet it. The others have all
+// commits.
+void administrator::crash_with_damaged_file(node& last, const std::vector<node*>& others) {
+  write_for(3s);
+  level();
+  for (node* one : others) stop_in_order(*one);
+  last.cut_power();
+  group_.is_durable ? last.disk.damage(last.history_file(), chance_) : last.disk.remove(last.history_file());
+  done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
+  bring_up();
+  judge(false, true);
+}
+
+// The node that was stopped last is backed up, and restored after another run: its folder, or its data alone.
+// It crashes before the others have joined it, and then all start together.
+void administrator::crash_after_restore(node& restored) {
+  const backup older{restored.disk.back_up(), restored.data()};
+  bring_up();
+  stop_under_load({&restored});
+  stop_under_load(shuffled());
+  for (node* one : group_.nodes) done_[one->index].is_rolled_back = true;  // so theirs is the wrong line
+  wipe(restored);
+  restored.replace_data(older.data);
+  if (!group_.is_mariadb) restored.disk.write(snapshot_file, older.files.at(snapshot_file));
+  const std::uint64_t more = chance_.below(3);
+  if (more == 0) restored.disk.restore(older.files);
+  if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));
+  group_.book.excuse_loss(true);
+  const bool says_so = !group_.is_mariadb && more == 0;
+  start(restored,
+        {.bootstraps = true, .forces = group_.is_mariadb ? more == 0 : more != 0, .is_restored = says_so});
+  if (!group_.run_until([&] { return restored.serves(); }, stop_max))
+    fail("restore_works", group_.describe());
+  const std::string history = to_string(replica_of(restored)->current().history);
+  if (says_so && older.files.at(state_file()).find(history) != std::string::npos)
+    fail("one_meaning", "a backup continues its history a second time");
+  group_.book.go_on_from(restored.data());
+  write_for(2s);
+  group_.run_for(3s);
+  restored.kill();
+  keeps_bootstrap_ = false;
+  start(restored);  // a quorum of the others that does not reach it goes on, as the manual says
+  group_.run_until([&] { return replica_of(restored) != nullptr; }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
+// Its newest commits are gone with its folder. The others wait for it, and their files show that it had more.
+void administrator::restore_last_beside_others(node& last, const backup& older) {
+  const backup newest_folder{last.disk.back_up(), last.data()};
+  keeps_bootstrap_ = false;
+  for (node* one : group_.nodes)
+    if (one != &last) start(*one);
+  group_.run_for(5s);
+  last.disk.restore(older.files);
+  last.replace_data(older.data);
+  start(last);
+  if (group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 10s))
+    fail("silent_loss", "they go on although their only keeper was restored:" + group_.describe());
+  stop_in_order(last);
+  last.disk.restore(newest_folder.files);
+  last.replace_data(newest_folder.data);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+void administrator::force_at_older_node(node& older) {
+  older.reach(moment::forced_wrongly);
+  group_.book.excuse_loss(false);
+  start(older, {.forces = true});
+  group_.run_until([&] { return older.serves() || !older.is_up(); }, stop_max);
+  bring_up();
+  judge(true, true);
+}
+
+}  // namespace hauberk::simulator::nodes
