@@ -119,7 +119,7 @@ void administrator::name_all_keys(node& at) {
 
 // Or it goes by the rest of that line.
 void administrator::give_names_back(node& at) {
-  if (chance_.percent(50)) return force_newest(at);
+  if (chance_.percent(50) || old_names_.empty()) return force_newest(at);
   for (const auto& [index, name] : std::exchange(old_names_, {})) {
     stop_in_order(*group_.nodes[index]);
     group_.nodes[index]->name = name;
