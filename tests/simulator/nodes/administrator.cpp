@@ -34,6 +34,7 @@ void administrator::work() {
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
   stop_all_and_bootstrap();
+  if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
 }
 
 void administrator::level() {

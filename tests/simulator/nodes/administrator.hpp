@@ -85,6 +85,7 @@ class administrator {
   void start_with_older_history_files();
   void start_without_history_files();
   void start_with_halves();
+  void stop_while_it_opens();
   void take_service_back();
   void force_after_crash();
   void force_with_file_of_arbitrator();

@@ -177,6 +177,19 @@ void administrator::start_with_halves() {
   judge(false, false);
 }
 
+// A server opens its tables only once it is a member.
+void administrator::stop_while_it_opens() {
+  group_.time.say("", "-- the operator begins to stop a server in its start --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  stop_in_order(first);
+  start(first);
+  group_.run_until([&] { return replica_of(first) != nullptr && replica_of(first)->current().primary; }, 10s);
+  stop_in_order(first);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // As after a `chown` that went wrong. The states have less than the history files.
 void administrator::start_without_history_files() {
   group_.time.say("", "-- the operator begins to start with history files of another user --");
