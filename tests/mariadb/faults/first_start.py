@@ -52,13 +52,13 @@ def first_start(cluster, given):
             first.kill()
             first.restart(*again)
             first.wait_synced(1)
-    with step("with commits and without their position, it goes on only if the operator says so"):
+    with step("with commits and without grastate.dat, it goes on only if the operator says so"):
         first.query("CREATE DATABASE kept")
         first.kill()
         (first.folder / "data/grastate.dat").unlink()
-        waits = first.log().count("no node in reach has data")
+        waits = first.log().count("whose data may be newer")
         first.start()
-        wait("it waits", lambda: first.log().count("no node in reach has data") > waits)
+        wait("it waits", lambda: first.log().count("whose data may be newer") > waits)
         first.kill()
         first.start(NEW)
         first.wait_synced(1)
