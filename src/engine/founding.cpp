@@ -89,7 +89,8 @@ std::string founding::trouble() const {
 
 std::string founding::words_for(const startup::reason& why) const {
   return startup::words_for(why, {settings_.reader, settings_.name, settings_.group,
-                                  settings_.state_dir + "/" + settings_.state_file, settings_.history_file});
+                                  settings_.state_dir + "/" + settings_.state_file, settings_.history_file,
+                                  !settings_.meshing.seeds.empty()});
 }
 
 void founding::carry_out(const startup::decision& what) {

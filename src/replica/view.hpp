@@ -86,8 +86,8 @@ struct group_policy {
   bool operator==(const group_policy&) const = default;
 };
 
-/// A bootstrap. After a stop of all it continues the same history; from a restored folder it does so a second
-/// time, and then only this tells the two lines apart.
+/// A bootstrap. One from a restored folder makes a second line of the group. A take-over keeps the name of
+/// its history, as older versions do after a stop of all, and then only this tells the two lines apart.
 struct launch {
   uuid by;                ///< the founding process
   position_t behind = 0;  ///< the last position before it

@@ -51,13 +51,14 @@ struct decision {
   std::optional<reason> why{};
   bool is_forced = false;
   bool takes_own_file = false;  ///< the application first gets the rest of it: see `facts::on_file`
-  std::optional<position_t> last_message{};  ///< with `go_on`: only views lie between this and `from`
+  std::optional<position_t> last_message{};  ///< only views lie between this and `from`
 };
 
 /// Names for the words.
 struct setting {
   replica::reader reader = replica::reader::program;
   std::string node, group, state_file, history_file;
+  bool lists_peers = true;
 };
 
 /// One line: the cause, and what to do.

@@ -45,7 +45,8 @@ decision checked(const facts& of, decision made) {
   const bool may_lose_data = made.what != decision::step::refuse && obstacle_to_bootstrap(of).has_value();
   HAUBERK_ASSERT(!may_lose_data || of.wants >= intent::chosen,
                  "only an operator gives up what others may have");
-  HAUBERK_ASSERT(made.what != decision::step::go_on || !made.from.history.is_nil(), "a history has a name");
+  HAUBERK_ASSERT(made.what != decision::step::go_on || (of.last_foreign_message && of.has_position()),
+                 "only a take-over keeps the name of a history");
   HAUBERK_ASSERT(made.what != decision::step::refuse || made.why, "a refusal has a reason");
   return made;
 }
@@ -138,8 +139,8 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
 }
 
 bool overrides_files(const facts& of) {
-  // START 11. The provider counts the last server to stop as chosen, too. That one continues its history, so
-  // the choice counts only where the node could not begin without it.
+  // START 11. The provider counts the last server to stop as chosen, too. That one overrules nobody, so the
+  // choice counts only where the node could not begin without it.
   if (of.wants == intent::chosen) return cannot_go_on_alone(of) || obstacle_to_bootstrap(of).has_value();
   // START 12. Keepers are found by name, so it would wait for itself. Nobody else can have more.
   const bool is_renamed_last =
@@ -159,8 +160,7 @@ decision found_group(const facts& of) {
     return checked(of, {.what = decision::step::refuse, .why = why});
   }
 
-  // START 1. The group has gone on from a backup before. If it did so again under the same name, nothing
-  // could tell a later backup of that line from data of this one.
+  // START 1. The files of a backup say nothing about the group as it is now.
   if (of.is_restored) return checked(of, made);
 
   // START 13. The first node after another replication system continues that history.
@@ -170,10 +170,11 @@ decision found_group(const facts& of) {
     made.last_message = of.last_foreign_message;
     return checked(of, made);
   }
-  // START 14. The last to leave continues its history, so the others join without a copy.
+  // START 14. The last to leave goes on after the views that it left with, so the others join without a copy.
+  // It forks there. Its volume may have been rolled back, which no file shows, and under the old name nothing
+  // could tell a backup of what was given up from data of this history.
   const bool has_all = !of.recovered || before.is_all_in(made.from);
   if (!before.known.is_empty() && before.has_left_last && has_all && !made.is_forced) {
-    made.what = decision::step::go_on;
     made.from = before.left_at;
     if (before.last_message != 0) made.last_message = before.last_message;
     return checked(of, made);

@@ -16,6 +16,11 @@ constexpr const char* how_to_lend =
     ". If a service has to be forced, and this node's history file is the newest, first give it another "
     "node's hauberk.snapshot";
 
+// Else the advice to start as usual would lead to the same refusal.
+constexpr const char* how_to_join =
+    "an empty wsrep_cluster_address (gcomm://) asks for one at every start, so list all servers there. "
+    "Also, ";
+
 std::string cause_of_refusal(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   const auto now = [&](advice step) { return replica::sentence_for(step, of.reader); };
@@ -67,8 +72,8 @@ std::string words_for(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
   // A service without a state is refused whichever value the option has.
   const bool may_be_force = why.has_no_state && of.reader == replica::reader::program;
-  const std::string refused =
-      may_be_force ? "pc.bootstrap is refused: " : replica::bootstrap_is_refused(of.reader);
+  std::string refused = may_be_force ? "pc.bootstrap is refused: " : replica::bootstrap_is_refused(of.reader);
+  if (of.reader == replica::reader::mariadb && !of.lists_peers) refused += how_to_join;
   const bool may_replay = why.is == cause::state_only_in_history && of.reader == replica::reader::program;
   // START 8 refuses a program's mere bootstrap.
   const advice with_backup =

@@ -77,10 +77,11 @@ TEST_F(GroupNewest, OnlyAnOperatorBeginsTheGroupWithLess) {
   EXPECT_NE((*db1)->current_view()->history, older_.history);
 }
 
-TEST_F(GroupNewest, TheLastOneWithAllMessagesContinuesTheHistory) {
+TEST_F(GroupNewest, TheLastOneWithAllMessagesBootstrapsWithoutForce) {
   const auto db1 = enter(0, newer_, "pc.bootstrap=yes");
   ASSERT_TRUE(db1 && db1->log().wait_members({"db1"}));
-  EXPECT_EQ((*db1)->current_view()->history, newer_.history);
+  EXPECT_LT((*db1)->current_view()->number, std::uint64_t{1} << 32U);
+  EXPECT_GT(db1->log().views().front().start, newer_.position);
 }
 
 }  // namespace

@@ -235,7 +235,7 @@ TEST_F(GroupReform, WhoHasLostSomethingSinceItLeftStartsNoGroupAnew) {
   ASSERT_TRUE(right) << right.error().text;
   node first(std::move(*right));
   ASSERT_TRUE(first.log().wait_members({"db1"}));
-  EXPECT_EQ(first->current_view()->history, history) << "all messages are there: it goes on";
+  EXPECT_NE(first->current_view()->history, history) << "its folder may be a snapshot";
   EXPECT_GT(first->current_view()->start, end + 1) << "behind the views";
 }
 
@@ -256,7 +256,7 @@ TEST_F(GroupReform, WhoLeftEarlierAndLacksOnlyViewsNeedsNoCopy) {
   const node founder(std::move(*again));
   second = restart(1, has);
   EXPECT_TRUE(second->log().wait_members({"db1", "db2"})) << words_.said();
-  EXPECT_EQ((*second)->current_view()->history, has.history);
+  EXPECT_EQ((*second)->current_view()->history, founder->current_view()->history);
 }
 
 TEST_F(GroupReform, AHistoryFromAnotherSystemGoesOn) {

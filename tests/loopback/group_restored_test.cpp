@@ -18,7 +18,6 @@ class GroupRestored : public GroupTest {
     saved_ = run_both(std::nullopt, "shared");
     for (const std::size_t i : {0U, 1U}) fs::copy(file(i, "state"), backups_[i].path() + "/hauberk.state");
     abandoned_ = run_both(saved_, "abandoned");
-    ASSERT_EQ(abandoned_.history, saved_.history);
   }
   /// Returns the position of the last message.
   recovered_position run_both(std::optional<recovered_position> from, const std::string& text) {
@@ -62,7 +61,7 @@ class GroupRestored : public GroupTest {
   }
   /// A node without files that has nothing gets it all from the history file of this one, which runs alone.
   void expect_only_new_in_file(std::size_t which, std::unique_ptr<node> last) {
-    const recovered_position has{saved_.history, last->log().messages().back().position};
+    const recovered_position has{(*last)->current_view()->history, last->log().messages().back().position};
     ASSERT_TRUE((*last)->leave(10s));
     last.reset();
     peers_.clear();
@@ -80,13 +79,21 @@ class GroupRestored : public GroupTest {
 
 TEST_F(GroupRestored, WhoHadGoneOnNeedsACopy) {
   const auto db1 = begin_restored();
-  ASSERT_EQ((*db1)->current_view()->history, abandoned_.history);
   for (int round = 0; round < 2; ++round) {
     const auto refused = join(options_of(1), abandoned_);
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, errc::state_transfer_needed);
     EXPECT_THAT(refused.error().text, testing::HasSubstr("restored folder"));
   }
+}
+
+// No state file comes with it, so only its position can show the other line.
+TEST_F(GroupRestored, ABackupOfWhatWasGivenUpNeedsACopy) {
+  const auto db1 = begin_restored();
+  ASSERT_GT(db1->log().messages().back().position, abandoned_.position);
+  const auto refused = join(options_of(2), abandoned_);
+  ASSERT_FALSE(refused);
+  EXPECT_EQ(refused.error().code, errc::state_transfer_needed);
 }
 
 TEST_F(GroupRestored, TheFoundersHistoryFileServesNothingOfTheOtherLine) {

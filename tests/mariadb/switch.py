@@ -84,6 +84,7 @@ class Change:
         copies, scripts = self.cluster.full_copies(), self.scripts()
         founder = next(one for one in self.servers if before[one.name]["safe_to_bootstrap"] == "1")
         others = [one for one in self.servers if one is not founder]
+        is_restart = founder.provider == provider
         for one in self.servers: one.provider = provider
         start = lambda one, *more: (one.restart if as_service else one.start)(*more)
         if founder_last:
@@ -96,15 +97,17 @@ class Change:
         if behind is None and provider == self.cluster.provider:
             demand(f"nobody took a copy: {self.cluster.full_copies() - copies} did", self.cluster.full_copies() == copies)
             demand("no script for copies ran", self.scripts() == scripts)
-        self.check_history(before[founder.name], now)
+        self.check_history(before[founder.name], is_restart, now)
         write_everywhere(self.cluster)
         now.note(f"{self.cluster.check_equal()} things are equal")
 
-    def check_history(self, saved, now):
+    def check_history(self, saved, is_restart, now):
+        """Only a change of the provider keeps the UUID."""
         for one in self.servers:
             state = one.status()
-            demand(f"{one.name} goes on with history {saved['uuid']}, not {state['local_state_uuid']}",
-                   state["local_state_uuid"] == state["cluster_state_uuid"] == saved["uuid"])
+            demand(f"{one.name} has the cluster's UUID", state["local_state_uuid"] == state["cluster_state_uuid"])
+            demand(f"{one.name} has history {state['local_state_uuid']} after {saved['uuid']}",
+                   (state["local_state_uuid"] != saved["uuid"]) == is_restart)
             demand(f"{one.name} is at {state['last_committed']}, beyond {saved['seqno']}",
                    int(state["last_committed"]) > int(saved["seqno"]))
         now.note(f"from position {saved['seqno']}")

@@ -306,6 +306,8 @@
   M(start_choice_ignored, "waits for other keepers although it was chosen")                                 \
   M(start_waits_for_old_name, "a renamed keeper waits for itself")                                          \
   M(start_continues_any_state, "continues its history from another state than it left with")                \
+  M(start_keeps_uuid, "keeps the UUID of its history after a stop of all")                                  \
+  M(start_hides_rivals, "asks for keepers that are there, and does not name the other line")                \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

@@ -14,9 +14,11 @@ constexpr std::uint64_t scrubbed_bytes = 1U << 20U;
 constexpr const char* until_mended =
     ", and this node is no keeper. It counts again by itself once that is mended";
 
-/// Else its group begins again at position 0 after each crash of all.
+/// Else its group begins again at position 0 after each crash of all. A founder has no position in its first
+/// run, and a database may have lost it.
 bool keeps_data(const settings& node) {
-  return !node.arbitrator && node.recovered && !node.recovered->history.is_nil();
+  const bool has_position = node.recovered && !node.recovered->history.is_nil();
+  return !node.arbitrator && (has_position || node.needs_copy);
 }
 
 bool is_volume_full(const std::string& file) {

@@ -89,8 +89,11 @@ refounding::decision refounding::consider() {
     return is_in_reach(my_, one.second) && claims_.of(one.second) == nullptr && !one.second.history.is_nil();
   };
   const bool is_possible = those.has_quorum() || is_insisting_;
-  if (const bool is_elsewhere = std::ranges::any_of(my_.peers, is_in_group); is_elsewhere || !is_possible) {
-    if (!is_elsewhere) say_waiting(those.missing());
+  if (std::ranges::any_of(my_.peers, is_in_group)) return {.is_durable = true};
+  if (!is_possible) {
+    // The highest file may be of a line that was given up. The other nodes then lack no keeper.
+    const std::vector<assembly::one> theirs = those.rival_quorum();
+    theirs.empty() ? say_waiting(those.missing()) : out_.say_often(words_for_rivals(theirs));
     return {.is_durable = true};
   }
   // A short break does not count: a member takes back its claim whenever it writes its state file.

@@ -174,12 +174,16 @@ bool assembly::needs(std::string_view name) const {
 }
 
 std::string assembly::missing(reader of) const {
-  std::vector<std::string_view> away, bereft, strays, rivals;
+  std::vector<std::string_view> away, bereft, strays, rivals, elsewhere;
   for (const needed& each : needed_) {
     if (find(each.who.seat) != nullptr || !each.bereft.is_nil()) continue;
     const bool is_here = find_bereft(each.who, *base_) != nullptr;
     const bool is_rival = std::ranges::find(rivals_, each.who.name, &one::name) != rivals_.end();
-    auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : away;
+    const auto has_unknown_data = [&](const one& c) {
+      return c.name == each.who.name && !base_->goes_on_from(c.said->recovered.history);
+    };
+    auto& absent = std::ranges::any_of(all_, has_unknown_data) ? elsewhere : away;
+    auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : absent;
     add(is_here ? bereft : other, each.who.name);
   }
   std::vector<std::string> reasons;
@@ -190,6 +194,7 @@ std::string assembly::missing(reader of) const {
   say("not back yet: ", away, "");
   say("back with the state of another group: ", strays, " (" + words_for(advice::forget_here, of) + ")");
   say("back from another line of this history, since a folder was restored: ", rivals, "");
+  say("back with data of a history that this view does not know, which may be newer: ", elsewhere, "");
   say("back without its state: ", bereft, away.empty() ? ", and the group may have gone on there" : "");
   return base::join(reasons, "; ");
 }

@@ -40,6 +40,7 @@ void roll_call::begin(const view& now, bool is_own) {
       if (!expects_ || !servers_[one.name].had_data) servers_.erase(one.name);
     } else {
       known_server& known = servers_[one.name];
+      known.is_newcomer |= known.named_at == 0 && std::ranges::count(now.joined, one.name) != 0;
       known.named_at = now.start;
       known.is_member = known.had_data = true;
     }
@@ -113,8 +114,11 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
       is_my_turn = false;  // that one goes on, skips, or leaves for a copy
     }
   }
+  const auto may_be_renamed = [](const auto& one) {
+    return one.second.is_newcomer && one.second.said.has != 0;
+  };
   if (std::string names = away(next, lacked); !names.empty() && !is_forced_)
-    return {way_out::kind::wait_away, std::move(names)};
+    return {way_out::kind::wait_away, std::move(names), std::ranges::any_of(servers_, may_be_renamed)};
   return {is_my_turn ? way_out::kind::skip : way_out::kind::wait};
 }
 

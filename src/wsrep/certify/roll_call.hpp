@@ -24,6 +24,9 @@ struct way_out {
   };
   kind what = kind::wait;
   std::string whom{};
+  bool may_be_renamed = false;  ///< one who is away: a server with an unknown name has come with data
+
+  bool operator==(const way_out&) const = default;
 };
 
 /// The names of its members with data.
@@ -69,7 +72,8 @@ class roll_call {
   struct known_server {
     position_t named_at = 0;  // by a view, last
     bool is_member = false;
-    bool had_data = false;  // for certain: a view does not say that of those who are gone
+    bool had_data = false;     // for certain: a view does not say that of those who are gone
+    bool is_newcomer = false;  // a view has admitted it before any other named it
     answer said{};
   };
   [[nodiscard]] position_t not_voided(position_t has) const;

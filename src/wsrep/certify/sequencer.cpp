@@ -85,7 +85,7 @@ bool sequencer::take_request(const std::string& name, const std::optional<recove
 void sequencer::foresee(const view& now, bool is_own) {
   others_.begin(now, is_own);
   view_ = is_own ? now.number : 0;
-  is_alone_ = now.members.size() == 1;
+  is_alone_ = servers_of(now).size() == 1;
   if (!now.primary || now.start <= newest_) return;
   newest_ = now.start;
   known_.follow(now);
@@ -121,8 +121,8 @@ void sequencer::go_on() {
 }
 
 void sequencer::end_wait() {
-  if (awaited_.empty()) return;
-  awaited_.clear();
+  if (awaited_.whom.empty()) return;
+  awaited_ = {};
   to_.tell_wait({});
 }
 
@@ -185,10 +185,12 @@ void sequencer::find_way_out() {
     give_up(lack + ", and " +
             (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
   } else if (way.what == way_out::kind::wait_away) {
-    if (std::exchange(awaited_, way.whom) == way.whom) return;
+    if (std::exchange(awaited_, way) == way) return;
     to_.tell_wait(
-        lack + ". This server waits for " + way.whom +
-        ", whose data may be newer: start what is down. If that is lost for good, stop all servers, write "
+        lack + ". This server waits for " + way.whom + ", whose data may be newer: start what is down" +
+        (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"
+                            : "") +
+        ". If that is lost for good, stop all servers, write "
         "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "
         "--wsrep-new-cluster");
   } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {

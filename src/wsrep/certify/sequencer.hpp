@@ -178,10 +178,10 @@ class sequencer {
   std::uint64_t skipped_for_ = 0;     // the view for which this server has sent one
 
   std::uint64_t view_ = 0;  // the newest with a quorum; 0 while there is none
-  bool is_alone_ = false;   // in that
+  bool is_alone_ = false;   // in that, but for arbitrators
   wire::Stand answered_ = wire::UNTOLD;
   std::optional<wire::Message> note_;
-  std::string awaited_;
+  way_out awaited_;
   bool is_apart_ = false;
   bool is_behind_unsure_skip_ = false;  // it has not seen the admitting view before that
   bool is_over_ = false;

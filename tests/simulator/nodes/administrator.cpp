@@ -33,6 +33,7 @@ void administrator::work() {
   if (!group_.is_mariadb && !group_.is_durable && chance_.percent(30)) start_with_halves();
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
+  if (chance_.percent(25)) roll_back_volume();
   stop_all_and_bootstrap();
   if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
 }
@@ -161,9 +162,7 @@ void administrator::play_round() {
   std::map<node*, start_order> orders;
   for (node* one : down) orders[one] = draw_start(*one);
   const bool is_loss_excused = may_lose(is_level);
-  const bool has_lines =
-      std::ranges::any_of(done_, [](const auto& one) { return one.second.is_rolled_back; });
-  if (is_loss_excused) group_.book.excuse_loss(has_lines);
+  if (is_loss_excused) group_.book.excuse_loss();
   for (node* one : shuffled()) {
     if (!orders.contains(one)) continue;
     if (chance_.percent(20)) start_in_vain(*one);

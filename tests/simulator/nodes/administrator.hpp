@@ -106,6 +106,10 @@ class administrator {
   void restore_last_beside_others(node& last, const backup& older);
   void force_at_older_node(node& older);
 
+  // rollbacks.cpp
+  void roll_back_volume();
+  void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
+
   // advice.cpp
   /// Until all serve the same.
   void bring_up(force may_need = force::allowed);

@@ -230,7 +230,7 @@ void administrator::bootstrap_without_positions() {
     one->disk.remove("grastate.dat");
   }
   chosen.reach(moment::positions_removed);
-  if (!group_.spares_schema) group_.book.excuse_loss(false);
+  if (!group_.spares_schema) group_.book.excuse_loss();
   if (chance_.percent(25)) chosen.disk.foreign_file = chosen.disk.path_of(chosen.history_file());
   start(chosen, {.bootstraps = true, .fails_recovery = chance_.percent(40)});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
@@ -277,7 +277,7 @@ void administrator::take_service_back() {
     first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
     first.reach(moment::restored_beside_history);
   }
-  group_.book.excuse_loss(true);
+  group_.book.excuse_loss();
   const auto restore = [&] {
     start(first, {.forces = true, .is_restored = needs_option});
     group_.run_until([&] { return first.serves() || !first.is_up(); }, stop_max);

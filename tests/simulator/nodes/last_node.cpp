@@ -90,7 +90,7 @@ void administrator::bootstrap_with_older_data(node& last, const backup& older) {
     return bootstrap_alone(last);
   }
   done_[last.index].has_lost_files = true;
-  group_.book.excuse_loss(false);
+  group_.book.excuse_loss();
   start(last, {.bootstraps = true});
   group_.run_until([&] { return last.serves() || !last.is_up(); }, stop_max);
   bring_up();
@@ -120,7 +120,7 @@ void administrator::crash_and_lose_history_file(node& last) {
   start(last, {.bootstraps = true});
   if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
     fail("silent_loss", last.name + " goes on without its history file, and was not forced");
-  group_.book.excuse_loss(false);  // of what it has committed while the last of them was leaving
+  group_.book.excuse_loss();  // of what it has committed while the last of them was leaving
   bring_up();
   judge(true, false);
 }
@@ -152,14 +152,14 @@ void administrator::crash_after_restore(node& restored) {
   const std::uint64_t more = chance_.below(3);
   if (more == 0) restored.disk.restore(older.files);
   if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));
-  group_.book.excuse_loss(true);
+  group_.book.excuse_loss();
   const bool says_so = !group_.is_mariadb && more == 0;
   start(restored,
         {.bootstraps = true, .forces = group_.is_mariadb ? more == 0 : more != 0, .is_restored = says_so});
   if (!group_.run_until([&] { return restored.serves(); }, stop_max))
     fail("restore_works", group_.describe());
   const std::string history = to_string(replica_of(restored)->current().history);
-  if (says_so && older.files.at(state_file()).find(history) != std::string::npos)
+  if (older.files.at(state_file()).find(history) != std::string::npos)
     fail("one_meaning", "a backup continues its history a second time");
   group_.book.go_on_from(restored.data());
   write_for(2s);
@@ -193,7 +193,7 @@ void administrator::restore_last_beside_others(node& last, const backup& older) 
 
 void administrator::force_at_older_node(node& older) {
   older.reach(moment::forced_wrongly);
-  group_.book.excuse_loss(false);
+  group_.book.excuse_loss();
   start(older, {.forces = true});
   group_.run_until([&] { return older.serves() || !older.is_up(); }, stop_max);
   bring_up();

@@ -30,7 +30,6 @@ void ledger::commit(const std::string& server, tables& into, transaction_id id) 
 }
 
 void ledger::show(const std::string& server, const tables& has) {
-  if (has_lines_) return;
   const auto [content, gtid] =
       shown_.try_emplace({has.at.history, has.at.position}, has.content, has.logged).first->second;
   const auto differs = [&](const std::string& own, const std::string& other) {
@@ -90,18 +89,12 @@ void ledger::agree(const std::string& member, transaction_id id, const tables& h
          member + " has " + newest_of(has.content) + ", and a member before it had " + newest_of(first));
 }
 
-void ledger::excuse_loss(bool has_lines) {
-  is_loss_excused_ = true;
-  has_lines_ = has_lines;
-}
-
 void ledger::go_on_from(const tables& left) {
   const std::vector<bool> is_there = transactions_of(left);
   for (transaction_id id = 1; id <= all_.size(); ++id)
     if (!is_there[id]) (*this)[id].is_acknowledged = (*this)[id].was_seen = false;
   acknowledged_ = left.content;
-  if (has_lines_) shown_.clear();
-  is_loss_told_ = is_loss_excused_ = has_lines_ = false;
+  is_loss_told_ = is_loss_excused_ = false;
 }
 
 void ledger::close(const tables& last, bool loses_nothing) {

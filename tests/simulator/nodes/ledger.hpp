@@ -83,9 +83,9 @@ class ledger {
   /// An operator gives up what was acknowledged since all had these.
   void force(const tables& common) { acknowledged_ = common.content; }
   [[nodiscard]] bool lacks_acknowledged(const tables& last) const;
-  /// Until `go_on_from`, an operator's mistakes excuse any loss. `has_lines`: a position may get a second
-  /// meaning.
-  void excuse_loss(bool has_lines);
+  /// Until `go_on_from`, an operator's mistakes excuse any loss. Nothing excuses a second meaning of a
+  /// position.
+  void excuse_loss() { is_loss_excused_ = true; }
   /// The clients learn that only these are left.
   void go_on_from(const tables& left);
   /// How many transactions these have.
@@ -111,7 +111,7 @@ class ledger {
   std::map<std::pair<uuid, position_t>, std::pair<std::uint32_t, wsrep::binlog_gtid>> shown_;
   std::uint32_t acknowledged_ = 0;
   std::map<transaction_id, std::uint32_t> results_;
-  bool is_loss_told_ = false, is_loss_excused_ = false, has_lines_ = false;
+  bool is_loss_told_ = false, is_loss_excused_ = false;
 };
 
 }  // namespace hauberk::simulator::nodes

@@ -24,6 +24,11 @@ struct start_order {
   bool lists_no_peers = false;  ///< `wsrep_cluster_address=gcomm://`
 };
 
+/// A grastate.dat, as operators of Galera make it for a backup.
+inline std::string written_by_hand(const recovered_position& at) {
+  return "uuid: " + to_string(at.history) + "\nseqno: " + std::to_string(at.position);
+}
+
 /// Of the history file. They may differ from node to node, and from start to start.
 struct file_options {
   static constexpr std::uint64_t keys = 2;

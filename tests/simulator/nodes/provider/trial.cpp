@@ -70,10 +70,6 @@ bool has_saved_lost(const server& one) {
                              [](const std::string& name) { return name.starts_with("lost-"); });
 }
 
-std::string written_by_hand(const recovered_position& at) {
-  return "uuid: " + to_string(at.history) + "\nseqno: " + std::to_string(at.position);
-}
-
 /// As operators of Galera try.
 void spare_copy(server& one) {
   const bool names_no_position =

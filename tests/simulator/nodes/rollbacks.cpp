@@ -1,0 +1,79 @@
+// The volume of a virtual machine is set back to a snapshot. No file shows that, and the operator does not
+// say it.
+#include <algorithm>
+
+#include "simulator/nodes/administrator.hpp"
+
+namespace hauberk::simulator::nodes {
+
+// The group is taken back to the same snapshot once or twice. What it gives up returns later: as a node that
+// was overlooked, and as a backup of data alone.
+void administrator::roll_back_volume() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  if (order.size() < 2 || order[order.size() - 2]->is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to roll a volume back --");
+  node &last = *order.back(), &other = *order[order.size() - 2];
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : order) one->history_options.names_all_keys = true;
+  level();
+  stop_under_load(order);
+  const backup snapshot{last.disk.back_up(), last.data()};
+  start(last, {.bootstraps = true});
+  bring_up(force::needless);
+  write_for(1s);
+  level();
+  stop_under_load(order);
+  const backup given_up{other.disk.back_up(), other.data()};
+
+  begin_from_snapshot(last, snapshot, nullptr);
+  if (order.size() > 2 && chance_.percent(60)) {
+    stop_under_load(shuffled());
+    begin_from_snapshot(last, snapshot, &other);
+    for (node* one : order) one->kill();
+    done_.clear();
+    done_[other.index].is_rolled_back = true;  // so its line is the wrong one
+    for (node* one : order)
+      if (one != &other) start(*one);
+    bring_up(force::needless);
+    judge(false, false);
+  }
+
+  wipe(other);
+  other.replace_data(given_up.data);
+  if (const auto file = given_up.files.find(snapshot_file); file != given_up.files.end())
+    other.disk.write(snapshot_file, file->second);
+  if (group_.is_mariadb) other.disk.write("grastate.dat", written_by_hand(given_up.data.at));
+  other.reach(moment::data_restored);
+  bring_up(force::needless);
+  write_for(500ms);
+  level();
+  judge(false, false);
+}
+
+// All are stopped. The others join, and the group gets further than it was before.
+void administrator::begin_from_snapshot(node& last, const backup& snapshot, node* overlooked) {
+  last.say("is set back to its snapshot");
+  last.disk.restore(snapshot.files);
+  last.replace_data(snapshot.data);
+  last.reach(moment::file_restored);
+  group_.book.excuse_loss();
+  start(last, {.bootstraps = true, .forces = chance_.percent(50)});
+  if (!group_.run_until([&] { return last.serves(); }, stop_max)) fail("restore_works", group_.describe());
+  last.await_backlog();
+  group_.run_until([&] { return !last.has_client(); }, stop_max);
+  const auto has_joined = [&](node* one) {
+    if (one == overlooked) return true;
+    start(*one);  // one that needs a copy may end first
+    return one->serves() && (one->is_arbitrator || one->data().content == last.data().content);
+  };
+  if (!group_.run_until([&] { return std::ranges::all_of(group_.nodes, has_joined); }, 2 * stop_max))
+    fail("restore_works", "the others do not follow:" + group_.describe());
+  group_.book.go_on_from(last.data());
+  write_for(3s);
+  group_.run_for(3s);
+}
+
+}  // namespace hauberk::simulator::nodes
