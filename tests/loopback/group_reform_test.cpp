@@ -253,7 +253,7 @@ TEST_F(GroupReform, WhoLeftEarlierAndLacksOnlyViewsNeedsNoCopy) {
   auto again = join(options("db1", with_folder(0) + "; pc.bootstrap=yes"), has);
   ASSERT_TRUE(again) << again.error().text;
   peers_ = "127.0.0.1:" + std::to_string(again->port());
-  const node founder(std::move(*again));
+  node founder(std::move(*again));
   second = restart(1, has);
   EXPECT_TRUE(second->log().wait_members({"db1", "db2"})) << words_.said();
   EXPECT_EQ((*second)->current_view()->history, founder->current_view()->history);

@@ -1,6 +1,7 @@
 // A group that is started from a restored folder, and the files of the nodes that had gone on without it.
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 
@@ -94,6 +95,17 @@ TEST_F(GroupRestored, ABackupOfWhatWasGivenUpNeedsACopy) {
   const auto refused = join(options_of(2), abandoned_);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().code, errc::state_transfer_needed);
+}
+
+// Its history file may be the only place where those messages are left.
+TEST_F(GroupRestored, ADatabaseWithoutAPositionSavesWhatWasGivenUp) {
+  const auto db1 = begin_restored();
+  host hooks = words_.hooks("db2");
+  hooks.needs_copy = true;
+  ASSERT_FALSE(group::join(*config::parse(options_of(1)), std::nullopt, hooks));
+  const auto is_saved = [](const fs::path& one) { return one.filename().string().starts_with("lost-"); };
+  EXPECT_TRUE(std::ranges::any_of(fs::directory_iterator(folders_[1].path()), is_saved)) << words_.said();
+  EXPECT_THAT(words_.said(), testing::HasSubstr("may have been acknowledged"));
 }
 
 TEST_F(GroupRestored, TheFoundersHistoryFileServesNothingOfTheOtherLine) {

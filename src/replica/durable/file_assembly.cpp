@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "replica/recovery/advice.hpp"
 
 namespace hauberk::replica {
 namespace {
@@ -127,14 +128,14 @@ bool file_assembly::has_other_state(const one& who) const {
 }
 
 // The restored folder of an only keeper re-forms the group like any other, so no launch tells its line apart.
-// After force the operator has chosen already.
+// After force the operator has chosen already, unless the forced line has lost its keepers to the other one.
 std::vector<file_assembly::one> file_assembly::rival_quorum() const {
   if (!has_all_delivered(best_)) return {};
   const view& line = best_->said->file.newest();
   for (const one& c : all_) {
     const file_state& file = c.said->file;
     if (!file.is_of_keeper()) continue;
-    const bool is_overruled = line.number >= file.newest().number + forced_step / 2;
+    const bool is_overruled = line.number >= file.newest().number + forced_step / 2 && has_quorum();
     const bool has_diverged = file.stored > file.shared_with(line) ||
                               (has_other_state(c) && file.newest().continues(c.said->recovered));
     if (is_overruled || !has_diverged) continue;
@@ -304,9 +305,10 @@ std::string file_assembly::missing() const {
 std::string file_assembly::lacking_founder() const {
   const std::string end = std::to_string(best_->said->file.end.position);
   const one* further = ahead();
+  const auto unplaced = std::ranges::find_if(all_, [](const one& c) { return c.said->has_unplaced_state; });
   if (further == nullptr)
     return "no node in reach has data from which the history files go on, up to position " + end +
-           ", so start the other nodes";
+           (unplaced == all_.end() ? ", so start the other nodes" : ". " + needs_position(unplaced->name));
   return fmt::format(
       "the history files in reach end at position {}, and {} has data up to {}, so a file was "
       "damaged or restored{}",

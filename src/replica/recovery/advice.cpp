@@ -78,6 +78,13 @@ std::string needs_snapshot(std::string_view node, std::string_view donor) {
       node, donor);
 }
 
+std::string needs_position(std::string_view node) {
+  return fmt::format(
+      "{} may have the newest data, and does not know their position: start it with the position that its "
+      "data have (MariaDB: --wsrep-recover, --wsrep-start-position)",
+      node);
+}
+
 std::string last_resort(reader of) {
   return ". If what is missing is gone for good, " + words_for(advice::force_newest, of) +
          "; what only the others have is lost then";

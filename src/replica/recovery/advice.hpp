@@ -37,6 +37,8 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string lacks_peers(reader of);
 /// For a service in memory, which gives no copy while it waits.
 [[nodiscard]] std::string needs_snapshot(std::string_view node, std::string_view donor);
+/// For a node with `host::has_unplaced_state`.
+[[nodiscard]] std::string needs_position(std::string_view node);
 /// The sentence that ends the line of a node that waits for others.
 [[nodiscard]] std::string last_resort(reader of);
 /// The same for a node that cannot open its history file.

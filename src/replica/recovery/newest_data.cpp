@@ -160,9 +160,7 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
     if (back == nullptr && find_stray(std::string(name)) == nullptr) {
       say(std::string(name) + " is not back yet, and " + why);
     } else if (back != nullptr && back->said->has_unplaced_state) {
-      say(std::string(name) +
-          " may have the newest data, and does not know their position: start it with the "
-          "position that its data have (MariaDB: --wsrep-recover, --wsrep-start-position)");
+      say(needs_position(name));
     }
   };
   const std::string here = ", while the newest data here end at position " + std::to_string(from);
