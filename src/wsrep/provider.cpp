@@ -62,14 +62,20 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
 }
 
 abi::start provider::with_position(abi::start from) {
-  if (from.recovered != nullptr && from_abi(*from.recovered)) return from;
+  const auto given = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
   const std::string folder = from.folder != nullptr ? from.folder : "";
   const auto saved = position_file(folder).load();
   if (saved && saved->history.is_nil()) return from;
+  // A position may be left in the options from an earlier start. It counts unchecked only if the last stop
+  // has noted the same.
+  const bool is_confirmed = given && saved && saved->has_stopped && saved->history == given->history &&
+                            saved->tables == given->position;
+  if (is_confirmed) return from;
   // Whatever the files say, the tables may have been restored without them.
   const bool may_have_crashed = saved ? !saved->position : !os::is_missing(folder + "/hauberk.gvwstate.dat");
-  found_ = recover_position(from.log, may_have_crashed);
+  found_ = recover_position(from.log, may_have_crashed, given);
   if (found_.position) from.recovered = &*found_.position;
+  if (found_.has_none) from.recovered = &nowhere;
   // The file keeps its UUID, since the right tables may come back.
   if (found_.has_none && saved && saved->has_stopped) {
     saved_position crashed = *saved;
@@ -172,17 +178,17 @@ void provider::watch_for_stop(const std::atomic<stage>& now) {
   const auto waits = [&] {
     return now == stage::joining || (now == stage::member && node_.life().is_holding());
   };
-  for (; (now < stage::member || waits()) && !node_.life().is_leaving(); os::sleep(100ms)) {
-    if (is_connecting_ || !waits()) continue;
+  constexpr auto patience = 10s;
+  for (auto ends_at = os::now() + patience; now != stage::over; os::sleep(100ms)) {
+    const bool is_on_its_way = (now < stage::member || waits()) && !node_.life().is_leaving();
+    if (!is_on_its_way && !is_starting(node_.host)) return;
+    // A server that takes the signal while it opens its tables, also those of a copy, may wait for ever for a
+    // thread of its own that has ended already. It has had no client by then.
+    if (!is_stopped_in_start(node_.host)) ends_at = os::now() + patience;
+    if (os::now() > ends_at) end_for_stop_signal(node_.host);
+    if (!is_on_its_way || is_connecting_ || !waits()) continue;
     const bool is_told = is_stop_signal_pending(node_.host) || is_stopped_in_start(node_.host);
     if (is_told && waits()) end_for_stop_signal(node_.host);
-  }
-  // A server that takes the signal while it opens its tables may wait for ever for a thread of its own that
-  // has ended already. It has had no client by then.
-  constexpr auto patience = 10s;
-  for (auto ends_at = os::now() + patience; now != stage::over && is_starting(node_.host); os::sleep(100ms)) {
-    if (!is_shutting_down(node_.host)) ends_at = os::now() + patience;
-    if (os::now() > ends_at) end_for_stop_signal(node_.host);
   }
 }
 

@@ -308,6 +308,9 @@
   M(start_continues_any_state, "continues its history from another state than it left with")                \
   M(start_keeps_uuid, "keeps the UUID of its history after a stop of all")                                  \
   M(start_hides_rivals, "asks for keepers that are there, and does not name the other line")                \
+  M(start_forgets_witness, "re-forms from older files once the node that showed it is stopped")             \
+  M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
+  M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

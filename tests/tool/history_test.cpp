@@ -145,6 +145,17 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
       << "the era of an older file would rank it below a node that has less";
 }
 
+TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {
+  write_config(0);
+  std::ofstream(dir_ / "n1/grastate.dat")
+      << "version: 2.1\nuuid:    " + to_string(uuid()) + "\nseqno:   -1\n";
+  const said half = tool({"position", "--config", config(0), "--options", "node.profile=mariadb",
+                          "--recovered", "7372739b-35e8-4e5d-8de3-30a3626db3f7:900"});
+  EXPECT_EQ(half.code, 3);
+  EXPECT_EQ(half.out, "");
+  EXPECT_THAT(half.err, HasSubstr("its SST was interrupted"));
+}
+
 TEST_F(HistoryLog, PositionEndsBeforeDamageInTheMiddleOfTheFile) {
   more_ += "pc.durable=yes\n";
   write_config(0);

@@ -128,14 +128,15 @@ bool file_assembly::has_other_state(const one& who) const {
 }
 
 // The restored folder of an only keeper re-forms the group like any other, so no launch tells its line apart.
-// After force the operator has chosen already, unless the forced line has lost its keepers to the other one.
+// Force has overruled only the histories that it went on from. Any other may have begun later.
 std::vector<file_assembly::one> file_assembly::rival_quorum() const {
   if (!has_all_delivered(best_)) return {};
   const view& line = best_->said->file.newest();
   for (const one& c : all_) {
     const file_state& file = c.said->file;
     if (!file.is_of_keeper()) continue;
-    const bool is_overruled = line.number >= file.newest().number + forced_step / 2 && has_quorum();
+    const bool is_overruled =
+        line.number >= file.newest().number + forced_step / 2 && line.goes_on_from(file.newest().history);
     const bool has_diverged = file.stored > file.shared_with(line) ||
                               (has_other_state(c) && file.newest().continues(c.said->recovered));
     if (is_overruled || !has_diverged) continue;
@@ -175,6 +176,18 @@ std::vector<std::string> file_assembly::rolled_back() const {
   const bool is_mark_stored = has_all_delivered(best_) && best.stored >= best.marks.back().at;
   return quorum_below(best.newest().keepers,
                       is_mark_stored ? file_rank{best.era(), best.stored} : file_rank{});
+}
+
+std::optional<file_assembly::witness> file_assembly::witness_of_loss() const {
+  if (const one* further = ahead(); further != nullptr && has_quorum())
+    return witness{std::string(further->name), {best_->said->file.era(), further->said->recovered.position}};
+  if (rolled_back().empty()) return std::nullopt;
+  const auto knows_of = [](const one& c) {
+    const view_ptr& decided = c.said->known.decided;
+    return std::max(c.said->file.rank(), file_rank{decided ? decided->keepers.era : 0, 0});
+  };
+  const one& newest = *std::ranges::max_element(all_, {}, knows_of);
+  return witness{std::string(newest.name), knows_of(newest)};
 }
 
 bool file_assembly::may_have_had_more(const one& who) const {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,13 @@ class file_assembly {
   /// Nodes that have stored other entries than the best file, and could go on by themselves (DURABLE 18).
   /// Mostly none.
   [[nodiscard]] std::vector<one> rival_quorum() const;
+  /// A node that shows that the files of a quorum have lost what was stored, and the rank that it knows of.
+  struct witness {
+    std::string name;
+    file_rank due;
+  };
+  /// Mostly none.
+  [[nodiscard]] std::optional<witness> witness_of_loss() const;
   /// Which keepers would do, for people.
   [[nodiscard]] std::string missing() const;
   /// The node whose application can be brought to the end of the best file, or has more; null if there is

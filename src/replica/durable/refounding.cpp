@@ -90,12 +90,13 @@ refounding::decision refounding::consider() {
   };
   const bool is_possible = those.has_quorum() || is_insisting_;
   if (std::ranges::any_of(my_.peers, is_in_group)) return {.is_durable = true};
+  if (auto shown = those.witness_of_loss()) witness_ = std::move(shown);
   if (!is_possible) {
     // The highest file may be of a line that was given up. The other nodes then lack no keeper.
-    const std::vector<assembly::one> theirs = those.rival_quorum();
-    theirs.empty() ? say_waiting(those.missing()) : out_.say_often(words_for_rivals(theirs));
+    if (!waits_for_choice(those.rival_quorum())) say_waiting(those.missing());
     return {.is_durable = true};
   }
+  if (!is_insisting_ && waits_for_witness(those)) return {.is_durable = true};
   // A short break does not count: a member takes back its claim whenever it writes its state file.
   if (my_.now > quorum_seen_ + my_.settings.suspect_timeout) quorum_since_ = my_.now;
   quorum_seen_ = my_.now;
@@ -104,17 +105,32 @@ refounding::decision refounding::consider() {
   if (my_.now < std::max(leases_end, plans_at_) || storing_.is_busy()) return {.is_durable = true};
   if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
   if (is_anybody_to_claim() || !are_members_back(those)) return {.is_durable = true};
-  for (const auto& theirs : {rivals_of(claims_.mine().known, all), those.rival_quorum()}) {
-    if (theirs.empty()) continue;
-    out_.say_often(words_for_rivals(theirs));
+  if (waits_for_choice(rivals_of(claims_.mine().known, all)) || waits_for_choice(those.rival_quorum()))
     return {.is_durable = true};
-  }
   const file_assembly::one* founder = those.founder();
   if (founder == nullptr) say_waiting(those.lacking_founder());
   if (founder != nullptr && founder->process == my_.self.process)
     return {.is_durable = true, .founds = lead(those)};
   follow(those);
   return {.is_durable = true};
+}
+
+// DURABLE 18. The operator chooses by stopping one side, and the other must not miss it then.
+bool refounding::waits_for_choice(const std::vector<assembly::one>& rivals) {
+  if (rivals.empty()) return false;
+  witness_.reset();
+  out_.say_often(words_for_rivals(rivals));
+  return true;
+}
+
+// DURABLE 22. An operator stops the nodes one by one before forcing. Those that are left would go on from
+// older data, and then seem to have the newest.
+bool refounding::waits_for_witness(const file_assembly& those) {
+  if (!witness_ || std::ranges::count(those.all(), witness_->name, &assembly::one::name) != 0) return false;
+  if (those.best() != nullptr && those.best()->said->file.rank() >= witness_->due) return false;
+  say_waiting(witness_->name +
+              " has shown that it has newer data than the nodes in reach, so start it again");
+  return true;
 }
 
 // Giving up the seat is always safe. The patience only spares a group that can go on as it is.
@@ -250,6 +266,7 @@ bool refounding::may_try_again() {
 
 void refounding::note_in_group() {
   failed_plans_ = 0;
+  witness_.reset();
   is_insisting_ = false;
   quorum_seen_ = {};
 }

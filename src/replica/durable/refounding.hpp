@@ -51,6 +51,8 @@ class refounding {
   void note_seat_ended() { seat_ended_at_ = my_.now; }
 
  private:
+  [[nodiscard]] bool waits_for_choice(const std::vector<assembly::one>& rivals);
+  [[nodiscard]] bool waits_for_witness(const file_assembly& those);
   [[nodiscard]] next_step consider_seat(const file_assembly& those);
   [[nodiscard]] bool is_anybody_to_claim() const;
   [[nodiscard]] bool are_members_back(const file_assembly& those);
@@ -67,6 +69,7 @@ class refounding {
   const claims& claims_;
 
   std::optional<plan> plan_;
+  std::optional<file_assembly::witness> witness_;  ///< the last one since this node was in a group
   bool is_insisting_ = false;
   int failed_plans_ = 0;
   time_point quorum_since_{}, quorum_seen_{};  ///< a quorum of keepers has claimed from then to then

@@ -2,6 +2,7 @@
 
 #include <charconv>
 #include <filesystem>
+#include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -80,6 +81,17 @@ bool lacks_position_file(const std::filesystem::path& data) {
   std::error_code unknown;
   return std::filesystem::exists(data / "aria_log_control", unknown) &&
          !std::filesystem::exists(data / "grastate.dat", unknown);
+}
+
+/// The provider writes a nil UUID before a copy touches the tables. These may have the donor's position long
+/// before they are whole.
+bool has_void_data(const std::filesystem::path& data) {
+  std::error_code unknown;
+  if (std::filesystem::exists(data / "hauberk.copying.gvwstate.dat", unknown)) return true;
+  std::ifstream file(data / "grastate.dat");
+  for (std::string word; file >> word;)
+    if (word == "uuid:") return file >> word && parse_uuid(word) == uuid{};
+  return false;
 }
 
 /// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
@@ -164,6 +176,11 @@ int run_position(const position_request& what) {
   const bool is_server = *options->get("node.profile") == "mariadb";
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
   if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options->get("node.state_dir"));
+  if (is_server && has_void_data(*options->get("node.state_dir")))
+    return words.said(
+        bad_material,
+        "this server has no data of the cluster, whatever position its tables name: its SST was interrupted, "
+        "or its data differ from the others', or it has never joined. Choose another server");
   const bool stops_at_change = is_server && lacks_position_file(*options->get("node.state_dir"));
   if (stops_at_change && what.recovered.empty())
     return words.said(bad_material,

@@ -32,6 +32,17 @@ bool stays::can_refill(const found_data& data) const {
 
 std::optional<stays::plan> stays::begin(const found_data& data) {
   stay_ = {.may_found = way_ == way::founding && is_chosen(data)};
+  // Its tables may open and look well, and all other servers would take a copy of them.
+  if (way_ == way::founding && data.file && data.file->is_half_copy) {
+    give_up(
+        std::string(
+            "the bootstrap is refused: an SST to this server was interrupted, so its data may be a mix of "
+            "old and new files, whatever position they name. Bootstrap at another server, and start this one "
+            "as "
+            "usual. Only if no other server and no backup has data, remove ") +
+        copy_mark_name + " from the datadir, bootstrap here again, and check all tables");
+    return std::nullopt;
+  }
   if (comes_from_galera_ && way_ == way::founding && !stay_.may_found) {
     give_up(
         "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its Galera "

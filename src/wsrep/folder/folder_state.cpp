@@ -71,6 +71,7 @@ bool folder_state::save() {
   if (!next.change) next.is_change_of_source = false;
   if (is_copy_ || is_spoiled_) next = {};
   next.is_outvoted = is_spoiled_;
+  next.is_half_copy = is_copy_;
   if (next == written_) return true;
   written_.reset();  // a write that fails may leave anything
   if (!disk_.write(next)) return false;

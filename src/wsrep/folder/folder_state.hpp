@@ -25,6 +25,9 @@ struct aborted_stream {
   bool operator==(const aborted_stream&) const = default;
 };
 
+/// An empty file that is there from the first byte of a copy until the server has joined with that.
+inline constexpr const char* copy_mark_name = "hauberk.copying.gvwstate.dat";
+
 /// What grastate.dat says.
 struct saved_position {
   uuid history;                        ///< nil: the data here are of no use
@@ -47,6 +50,7 @@ struct saved_position {
   bool is_change_of_source = false;       ///< a replica has brought it from a server outside the cluster
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
   bool is_outvoted = false;               ///< why `history` is nil: most servers have other data
+  bool is_half_copy = false;              ///< likewise: a copy has begun to replace them
 
   bool operator==(const saved_position&) const = default;
 };

@@ -155,6 +155,8 @@ std::optional<saved_position> position_file::load() const {
   }
   const bool is_as_written = made.position && made.position == made.tables;  // operators edit `seqno`
   if (is_as_written && last_message) made.position = std::min(made.position, last_message);
+  if (!os::is_missing(copy_mark_))
+    return saved_position{.history = {}, .position = {}, .may_found = made.may_found, .is_half_copy = true};
   if (!has_history) return std::nullopt;
   // With `safe_to_bootstrap: 1` the operator says that the others were wrong.
   if (!made.may_found && !os::is_missing(outvoted_mark_))
@@ -170,8 +172,11 @@ bool position_file::has_only_consent() const {
 
 // In place: what Galera writes fits one sector.
 bool position_file::save(const saved_position& now) const {
-  const bool are_data_replaced = !now.history.is_nil() && !os::is_missing(outvoted_mark_);
-  if (are_data_replaced && !(os::remove_file(outvoted_mark_) && os::sync_volume(folder_))) return false;
+  for (const std::string& mark : {outvoted_mark_, copy_mark_}) {
+    const bool are_data_replaced = !now.history.is_nil() && !os::is_missing(mark);
+    if (are_data_replaced && !(os::remove_file(mark) && os::sync_volume(folder_))) return false;
+  }
+  if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   return os::write_file(path_, text_of(now)) && !lacks_mark;
 }

@@ -15,7 +15,8 @@ class position_file {
   explicit position_file(const std::string& folder)
       : folder_(folder),
         path_(folder + "/grastate.dat"),
-        outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat") {}
+        outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat"),
+        copy_mark_(folder + "/" + copy_mark_name) {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
@@ -29,6 +30,9 @@ class position_file {
   std::string folder_, path_;
   /// Operators write the tables' position into grastate.dat to save a copy, which is wrong for these data.
   std::string outvoted_mark_;
+  /// Half a copy may have the donor's position, and operators remove or rewrite grastate.dat before they
+  /// force.
+  std::string copy_mark_;
 };
 
 }  // namespace hauberk::wsrep

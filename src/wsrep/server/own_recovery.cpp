@@ -45,21 +45,30 @@ bool are_tables_open(const server_exports& names) {
 
 }  // namespace
 
-own_recovery recover_position(abi::log_call log, bool may_have_crashed) {
+own_recovery recover_position(abi::log_call log, bool may_have_crashed,
+                              const std::optional<recovered_position>& given) {
   const server_exports names{os::find_symbol};
   if (!names.is_mariadb || names.sst_method == nullptr) return {};
   const auto say = [log](abi::log_level level, const std::string& text) {
     if (log != nullptr) log(level, text.c_str());
   };
+  const auto conclude = [&](const std::optional<abi::gtid>& found) {
+    if (given && given != (found ? from_abi(*found) : std::nullopt))
+      say(abi::log_warning,
+          "wsrep_start_position is not the position of the tables, and is ignored: remove it from the "
+          "options");
+    return own_recovery{.position = found, .has_none = !found};
+  };
   if (are_tables_open(names)) {
     if (names.position_in_tables == nullptr) return {};
     const abi::gtid read = names.position_in_tables();
-    return from_abi(read) ? own_recovery{read} : own_recovery{.has_none = true};
+    return conclude(from_abi(read) ? std::optional(read) : std::nullopt);
   }
 
   say(abi::log_info,
-      "wsrep_start_position has no position: this server runs itself with --wsrep-recover to read that from "
-      "its tables");
+      given ? "this server runs itself with --wsrep-recover to compare wsrep_start_position with its tables"
+            : "wsrep_start_position has no position: this server runs itself with --wsrep-recover to read "
+              "that from its tables");
   std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
   // Only a crash needs the binary log, and each run with it begins a new file.
   if (!may_have_crashed) arguments.emplace_back("--skip-log-bin");
@@ -69,6 +78,13 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed) {
     os::end_with(0);
   }
   const std::string text = position_in(*output);
+  if (text.empty() && given) {
+    say(abi::log_warning,
+        "this server goes by wsrep_start_position, and cannot check it, because mariadbd --wsrep-recover has "
+        "failed under the server's account: " +
+            first_error_in(*output));
+    return {};
+  }
   if (text.empty()) {
     const std::string failure =
         "the position of its tables is not known, because mariadbd --wsrep-recover has failed under the "
@@ -85,12 +101,12 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed) {
   }
   const std::optional<abi::gtid> found = parse_position(text);
   say(abi::log_info, found ? "the tables are at " + text : "the tables have no position");
-  if (!found) return {.has_none = true};
+  if (!found) return conclude(found);
   // The server has allocated this variable, and frees it at its end.
   if (names.gtids.start_position != nullptr && names.copy_text != nullptr && names.free_text != nullptr)
     names.free_text(std::exchange(*names.gtids.start_position, names.copy_text(0, text.c_str(), 0)));
   if (names.gtids.take_position != nullptr) names.gtids.take_position(text.c_str());
-  return {found};
+  return conclude(found);
 }
 
 }  // namespace hauberk::wsrep

@@ -1,12 +1,13 @@
 // After a crash only the tables know their position. Debian's unit reads it with `mariadbd --wsrep-recover`
 // before each start, and passes it on. Red Hat's does not, and neither do most containers. Without it a
 // cluster that has died could not tell which server has the newest data, and a server would believe a
-// grastate.dat that was written for other tables.
+// grastate.dat or a `wsrep_start_position` that was written for other tables.
 #pragma once
 
 #include <optional>
 #include <string>
 
+#include "hauberk/types.hpp"
 #include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
@@ -18,7 +19,9 @@ struct own_recovery {
 };
 
 /// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything
-/// else reads that. Unless it `may_have_crashed` in a cluster, a failure is only a warning.
-[[nodiscard]] own_recovery recover_position(abi::log_call log, bool may_have_crashed);
+/// else reads that. A failure is only a warning, unless it `may_have_crashed` in a cluster and was `given` no
+/// position.
+[[nodiscard]] own_recovery recover_position(abi::log_call log, bool may_have_crashed,
+                                            const std::optional<recovered_position>& given);
 
 }  // namespace hauberk::wsrep

@@ -54,6 +54,20 @@ def position_file(cluster, given):
         third.start()
         cluster.wait_synced()
         demand("nothing is there twice", count(third) == 5)
+    with step("also if a position from an earlier crash is left in its options"):
+        third.kill()
+        left_over = f"--wsrep_start_position={third.recover()}"
+        third.start(left_over)
+        cluster.wait_synced()
+        first.query("CREATE TABLE hauberk.later (v INT)")
+        first.query("INSERT INTO hauberk.later VALUES (1)")
+        cluster.check_equal()
+        third.query("FLUSH LOCAL ENGINE LOGS")
+        third.kill()
+        third.start(left_over)
+        cluster.wait_synced()
+        cluster.check_equal()
+        demand("a warning names the option", "wsrep_start_position is not the position of the tables" in third.log())
     with step("with other tables, which have no position, it takes a copy"):
         third.stop()
         copies = cluster.full_copies()

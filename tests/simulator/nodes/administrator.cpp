@@ -33,7 +33,9 @@ void administrator::work() {
   if (!group_.is_mariadb && !group_.is_durable && chance_.percent(30)) start_with_halves();
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
+  if (group_.is_mariadb && chance_.percent(20)) force_with_half_copy();
   if (chance_.percent(25)) roll_back_volume();
+  if (group_.is_durable && group_.nodes.size() == 3 && chance_.percent(25)) roll_back_beside_stale_node();
   stop_all_and_bootstrap();
   if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
 }
@@ -209,6 +211,9 @@ start_order administrator::draw_start(node& one) {
   // After a regular stop nothing else shows a grastate.dat or tables that were restored alone.
   how.fails_recovery = omits_recovery_ && is_sound(one) && chance_.percent(20);
   how.bootstraps = how.bootstraps || (how.fails_recovery && chance_.percent(50));
+  // Nothing can show it if the tables cannot be read, or if grastate.dat is of the same time.
+  const bool can_be_checked = !how.fails_recovery && !done_[one.index].has_lost_past;
+  if (can_be_checked && chance_.percent(15)) how.old_position = backups_.at(one.index).data.at;
   if (how.bootstraps) one.reach(moment::bootstrapped_wrongly);
   if (how.forces) one.reach(moment::forced_wrongly);
   const bool bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);

@@ -93,6 +93,7 @@ class administrator {
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void choose_beside_newer_server();
+  void force_with_half_copy();
 
   // last_node.cpp
   void stop_all_and_bootstrap();
@@ -108,13 +109,14 @@ class administrator {
 
   // rollbacks.cpp
   void roll_back_volume();
+  void roll_back_beside_stale_node();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
 
   // advice.cpp
   /// Until all serve the same.
   void bring_up(force may_need = force::allowed);
   [[nodiscard]] bool await_level(duration patience);
-  [[nodiscard]] bool follow_advice(force may_need);
+  [[nodiscard]] bool follow_advice(force may_need, bool has_started_all = false);
   [[nodiscard]] node& newest();
   void start_as_usual(node& at);
   void remove_cause(node& at);

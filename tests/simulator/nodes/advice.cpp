@@ -55,7 +55,7 @@ void administrator::bring_up(force may_need) {
   }
 }
 
-bool administrator::follow_advice(force may_need) {
+bool administrator::follow_advice(force may_need, bool has_started_all) {
   const auto is_split = [](node* one) { return one->serves() && has_said(*one, "split brain: "); };
   if (const auto side = std::ranges::find_if(group_.nodes, is_split); side != group_.nodes.end()) {
     give_up_other_side(**side);
@@ -85,6 +85,14 @@ bool administrator::follow_advice(force may_need) {
       const bool is_needless = may_need == force::needless && one.follow == &administrator::force_newest;
       if (is_needless && std::ranges::all_of(group_.nodes, &node::is_up))
         fail("no_force", "they have all that they need, and ask for force:" + group_.describe());
+      const bool would_force = !is_needless && one.follow == &administrator::force_newest;
+      if (would_force && !has_started_all && !std::ranges::all_of(group_.nodes, &node::is_up)) {
+        // Force is for what is gone for good. So it starts those that have ended, and reads the logs again.
+        for (node* other : group_.nodes) start(*other);
+        group_.run_for(5s);
+        static_cast<void>(follow_advice(may_need, true));
+        return true;
+      }
       at->say("the operator reads \"" + std::string(one.words) + "\"");
       at->reach(at->is_up() ? moment::advice_followed : moment::start_refused);
       if (!is_needless) (this->*one.follow)(*at);  // else what is missing has only ended
@@ -154,8 +162,8 @@ void administrator::bootstrap_first(node& /*at*/) {
 // It knows which nodes it has meddled with.
 node& administrator::newest() {
   const auto merit = [this](node* one) {
-    return std::tuple(!one->is_arbitrator, is_sound(*one), !lacks_state(*one), history_of(*one).rank(),
-                      group_.book.count(one->data()));
+    return std::tuple(!one->is_arbitrator, !one->data().is_mixed, is_sound(*one), !lacks_state(*one),
+                      history_of(*one).rank(), group_.book.count(one->data()));
   };
   return **std::ranges::max_element(group_.nodes, {}, merit);
 }

@@ -94,6 +94,32 @@ void administrator::choose_beside_newer_server() {
   judge(false, false);
 }
 
+// All crash during a copy. Its tables may have the donor's position by then, so it takes the joiner for the
+// newest.
+void administrator::force_with_half_copy() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2 || group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to force after half a copy --");
+  node& joiner = *servers.front();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_in_order(joiner);
+  joiner.replace_data({});
+  start(joiner);
+  const time_point until = group_.time.now() + stop_max;
+  while (!joiner.data().is_mixed && !joiner.serves() && group_.time.now() < until) group_.run_for(2ms);
+  if (!joiner.data().is_mixed) return bring_up();
+  for (node* one : group_.nodes) one->cut_power();
+  if (chance_.percent(30)) joiner.disk.remove("grastate.dat");
+  joiner.reach(moment::forced_wrongly);
+  start(joiner, {.forces = true});
+  group_.run_until([&] { return joiner.serves() || !joiner.is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
 // It removes grastate.dat to get a copy, at a server whose address list is still empty, as on the first day.
 void administrator::ask_for_copy_without_peers() {
   group_.time.say("", "-- the operator begins to start a server with gcomm:// --");

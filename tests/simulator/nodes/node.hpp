@@ -15,13 +15,14 @@ namespace hauberk::simulator::nodes {
 /// What the operator says for one start.
 struct start_order {
   bool bootstraps = false;
-  bool forces = false;          ///< also bootstraps
-  bool is_restored = false;     ///< `pc.restored=yes`, for a service
-  bool lacks_position = false;  ///< MariaDB's unit does not run `--wsrep-recover`
-  bool fails_recovery = false;  ///< and the server cannot do that itself either
-  bool cannot_apply = false;    ///< it may not read the folder of a database
-  bool cannot_open = false;     ///< MariaDB waits for a lock on its files
-  bool lists_no_peers = false;  ///< `wsrep_cluster_address=gcomm://`
+  bool forces = false;                ///< also bootstraps
+  bool is_restored = false;           ///< `pc.restored=yes`, for a service
+  bool lacks_position = false;        ///< MariaDB's unit does not run `--wsrep-recover`
+  bool fails_recovery = false;        ///< and the server cannot do that itself either
+  bool cannot_apply = false;          ///< it may not read the folder of a database
+  bool cannot_open = false;           ///< MariaDB waits for a lock on its files
+  bool lists_no_peers = false;        ///< `wsrep_cluster_address=gcomm://`
+  recovered_position old_position{};  ///< a `wsrep_start_position` that is left in the options; nil: none
 };
 
 /// A grastate.dat, as operators of Galera make it for a backup.

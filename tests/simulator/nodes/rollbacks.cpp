@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulator/nodes/administrator.hpp"
+#include "simulator/nodes/engine_probe.hpp"
 
 namespace hauberk::simulator::nodes {
 
@@ -30,13 +31,19 @@ void administrator::roll_back_volume() {
 
   begin_from_snapshot(last, snapshot, nullptr);
   if (order.size() > 2 && chance_.percent(60)) {
-    stop_under_load(shuffled());
+    std::vector<node*> stopped = shuffled();
+    stop_under_load(stopped);
+    std::erase_if(stopped, [](node* one) { return one->is_arbitrator; });
     begin_from_snapshot(last, snapshot, &other);
     for (node* one : order) one->kill();
     done_.clear();
     done_[other.index].is_rolled_back = true;  // so its line is the wrong one
     for (node* one : order)
       if (one != &other) start(*one);
+    // The one that was stopped last goes on alone unless it reaches them, as the manual says.
+    const auto is_in_reach = [&](node* one) { return one == &other || replica_of(*one) != nullptr; };
+    if (stopped.back() == &other)
+      group_.run_until([&] { return std::ranges::all_of(order, is_in_reach); }, stop_max);
     bring_up(force::needless);
     judge(false, false);
   }
@@ -50,6 +57,45 @@ void administrator::roll_back_volume() {
   bring_up(force::needless);
   write_for(500ms);
   level();
+  judge(false, false);
+}
+
+// Two nodes are a quorum without the newest commits, and only the third shows that. The operator stops it
+// first.
+void administrator::roll_back_beside_stale_node() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  node &stale = *order[0], &restored = *order[1], &witness = *order[2];
+  group_.time.say("", "-- the operator begins to roll a volume back beside a stale node --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : order) one->history_options.names_all_keys = true;
+  level();
+  stop_in_order(restored);
+  const backup snapshot{restored.disk.back_up(), restored.data()};
+  bring_up();
+  level();
+  stop_in_order(stale);
+  const std::uint32_t common = group_.book.acknowledged();
+  write_for(2s);
+  group_.run_for(3s);
+  if (group_.book.acknowledged() == common) return bring_up();
+  for (node* one : order) one->kill();
+  restored.disk.restore(snapshot.files);
+  restored.replace_data(snapshot.data);
+  restored.reach(moment::file_restored);
+  done_[restored.index] = {true, true, true, true};
+  start(witness);
+  group_.run_until([&] { return replica_of(witness) != nullptr; }, stop_max);
+  for (node* one : order) start(*one);
+  const auto runs = [this] { return std::ranges::any_of(group_.nodes, &node::serves); };
+  if (!group_.run_until(runs, 10s)) {
+    stop_in_order(witness);
+    if (group_.run_until(runs, 10s))
+      fail("silent_loss", "they go on without a node that has shown newer data:" + group_.describe());
+  }
+  bring_up();
   judge(false, false);
 }
 

@@ -65,6 +65,13 @@ bool is_quorum(const node& one) {
   return file.can_claim() && file.newest().keepers.has_majority(is_it);
 }
 
+/// The other keepers are a quorum without it.
+bool is_minority(const node& one) {
+  const replica::file_state file = history_of(one);
+  const auto is_other = [&](const replica::keeper& each) { return each.name != one.name; };
+  return !file.can_claim() || file.newest().keepers.agreed(is_other);
+}
+
 bool has_saved_lost(const server& one) {
   return std::ranges::any_of(one.disk.names(),
                              [](const std::string& name) { return name.starts_with("lost-"); });
@@ -174,7 +181,8 @@ class trial {
     if (chance_.percent(20)) site_.ignored_errors = 0;
     // By a dump a server takes its copy while it runs.
     outlasts_history_ = chance_.percent(site_.sst_method == std::string_view("mysqldump") ? 70 : 5);
-    if (outlasts_history_) drawn_.blows.insert(drawn_.blows.end(), 4, blow::partition);
+    if (outlasts_history_ && !drawn_.ignores_split)
+      drawn_.blows.insert(drawn_.blows.end(), 4, blow::partition);
     site_.sizes.index = {pick<position_t>(chance_, {6, 20, 32'768}),
                          pick<std::size_t>(chance_, {7, 10, 1000})};
     site_.sizes.checkpoints.positions = pick<position_t>(chance_, {5, 12, 1000});
@@ -323,9 +331,10 @@ class trial {
     server& one = servers_[whom];
     mariadb* const database = one.database();
     if (whom == bad_disk_) note_keepers(one);
+    const bool may_damage = whom == bad_disk_ && is_minority(one);  // P21
     if (how == blow::kill) one.kill();
     if (how == blow::cut_power) one.cut_power();
-    if (how <= blow::cut_power && whom == bad_disk_ && chance_.percent(50)) damage(one);
+    if (how <= blow::cut_power && may_damage && chance_.percent(50)) damage(one);
     if (how == blow::partition || how == blow::one_way)
       cut(whom, how == blow::partition, chance_.percent(50));
     if (how == blow::pause) {

@@ -55,18 +55,19 @@ mariadb::mariadb(process& in, const start_order& how)
   const bool is_asked = !how.lacks_position && (has_crashed || in.chance.percent(50));
   if (is_asked) start_text_ = "," + store_.data.counter.text();
   start_position_ = start_text_.c_str();
-  in.start_thread([this, is_asked] {
+  const recovered_position given =
+      is_asked && how.old_position.history.is_nil() ? store_.data.at : how.old_position;
+  in.start_thread([this, given] {
     if (is_by_dump(around_)) open_tables();
-    load(is_asked);
+    load(given);
     connect(is_new_cluster_);
     store_.wait([this] { return is_open_ && has_started_ && !hangs_in_start_; });
     source_.load();
   });
 }
 
-void mariadb::load(bool is_asked) {
-  const recovered_position& at = store_.data.at;
-  const abi::gtid recovered = is_asked && !at.history.is_nil() ? wsrep::to_abi(at) : wsrep::nowhere;
+void mariadb::load(const recovered_position& given) {
+  const abi::gtid recovered = given.history.is_nil() ? wsrep::nowhere : wsrep::to_abi(given);
   abi::start from{};
   from.name = home_.name.c_str();
   from.address = home_.address.c_str();

@@ -55,7 +55,7 @@ class mariadb {
  private:
   enum class link : std::uint8_t { disconnected, connected, disconnecting };
 
-  void load(bool is_asked);
+  void load(const recovered_position& given);
   void connect(bool founds);
   void start_applier();
   void disconnect();
