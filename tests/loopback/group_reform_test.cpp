@@ -209,7 +209,7 @@ TEST_F(GroupReform, AfterACleanStopTheLastOneGoesOn) {
   EXPECT_THAT(wrong.error().text, HasSubstr("pc.bootstrap=force"));
   auto right = start("db1", with_folder(0));
   ASSERT_TRUE(right->log().wait_members({"db1"}));
-  EXPECT_EQ((*right)->current_view()->history, history);
+  EXPECT_NE((*right)->current_view()->history, history);
   EXPECT_GT((*right)->current_view()->start, position_t{1});
 }
 

@@ -156,6 +156,28 @@ TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {
   EXPECT_THAT(half.err, HasSubstr("its SST was interrupted"));
 }
 
+TEST_F(HistoryLog, PositionOfAServerInDoubtIsThatOfItsTables) {
+  more_ += "pc.durable=yes\n";
+  write_config(0);
+  start(0, true);
+  nodes_[0]->write("one\ntwo\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 2; })) << nodes_[0]->err();
+  nodes_[0]->send_signal(SIGKILL);
+  (void)nodes_[0]->wait_exit();
+  const auto whole = nlohmann::json::parse(tool({"position", "--json", "--config", config(0)}).out);
+  const auto position_with = [&](const std::string& lines) {
+    std::ofstream(dir_ / "n1/grastate.dat") << lines;
+    const said found = tool({"position", "--json", "--config", config(0), "--options",
+                             "node.profile=mariadb;gcache.name=hauberk.history;node.state_file=hauberk.state",
+                             "--recovered", whole["history"].get<std::string>() + ":1"});
+    EXPECT_EQ(found.code, 0) << found.err;
+    return nlohmann::json::parse(found.out)["position"];
+  };
+  EXPECT_EQ(position_with("seqno:   -1\n"), whole["position"]);
+  EXPECT_EQ(position_with("# in doubt: of these data\n"), 1);
+  EXPECT_EQ(position_with("# in doubt: of these data\n# in the change at: 0\n"), whole["position"]);
+}
+
 TEST_F(HistoryLog, PositionEndsBeforeDamageInTheMiddleOfTheFile) {
   more_ += "pc.durable=yes\n";
   write_config(0);

@@ -144,7 +144,12 @@ std::vector<file_assembly::one> file_assembly::rival_quorum() const {
     std::erase_if(theirs, [&](const one& other) {
       return !other.said->file.can_claim() || !file.newest().continues(other.said->file.end);
     });
-    if (file_assembly(theirs).has_quorum()) return theirs;
+    if (!file_assembly(theirs).has_quorum()) continue;
+    // A file from before the lines parted counts for both, so it names neither.
+    std::erase_if(theirs, [&](const one& other) {
+      return other.process != c.process && line.continues(other.said->file.end);
+    });
+    return theirs;
   }
   return {};
 }

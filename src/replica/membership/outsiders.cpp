@@ -56,12 +56,10 @@ void outsiders::notice_ancestor(const peer& p) {
                                   gone != nullptr, my_.views.committed_at});
 }
 
-// One side of a cut was forced, and the other was, too, or has re-formed. A node that merely brings a state
-// of such a history is soon gone again.
+// Each side of a cut was forced, has re-formed, or was bootstrapped from a copy of a folder. A node that
+// merely brings a state of such a history is soon gone again.
 void outsiders::notice_rival(const peer& p) {
-  if (p.history.is_nil() || p.view_number == 0 ||
-      std::max(p.view_number, my_.views.committed->number) < forced_step / 2)
-    return;
+  if (p.history.is_nil() || p.view_number == 0) return;
   if (rival_ != p.history || my_.now > rival_seen_ + my_.settings.inactive_timeout) rival_since_ = my_.now;
   rival_ = p.history;
   rival_seen_ = my_.now;

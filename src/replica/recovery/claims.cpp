@@ -14,6 +14,7 @@ void claims::handle(const peer& from, const claim& m) {
     return out_.refuse(from.process, "it claims an epoch or a view that nobody can have seen");
   if (m.version < heard_[from]) return;
   heard_[from] = m.version;
+  links_[from].has_withdrawn = !m.is_open;
   links_[from].said = m.is_open ? std::make_unique<const claim>(m) : nullptr;
 }
 

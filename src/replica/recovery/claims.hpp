@@ -36,6 +36,8 @@ class claims {
   [[nodiscard]] claim make() const;
   /// Null if it is in a live group, or says nothing.
   [[nodiscard]] const claim* of(const peer& p) const { return links_[p].said.get(); }
+  /// It is linked, and has taken its claim back.
+  [[nodiscard]] bool has_withdrawn(const peer& p) const { return p.is_up && links_[p].has_withdrawn; }
   /// `own`, and what was said by all who are linked.
   [[nodiscard]] std::vector<assembly::one> all(const claim& own) const;
   [[nodiscard]] assembly gather(const claim& own) const;
@@ -45,6 +47,7 @@ class claims {
  private:
   struct exchange {
     std::unique_ptr<const claim> said;
+    bool has_withdrawn = false;
     std::uint64_t told = 0;  ///< the version of mine that it was sent over this link
   };
 

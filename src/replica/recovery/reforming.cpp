@@ -114,8 +114,11 @@ std::optional<reform_plan> reforming::make_plan() {
   const std::string_view teller = those.told_by();
   const std::string waits = "waits to re-form view " + std::to_string(those.base()->number) +
                             (teller.empty() ? "" : ", which " + std::string(teller) + " knows") + ": ";
-  const auto is_elsewhere = [&](const auto& one) {  // in a live group, or it will say so soon
-    return one.second.is_up && claims_.of(one.second) == nullptr && !one.second.history.is_nil();
+  // In a live group, or it will say so soon. A founder takes its claim back before it names its history, and
+  // a copy of its state file would let the others found a second one meanwhile.
+  const auto is_elsewhere = [&](const auto& one) {
+    const peer& p = one.second;
+    return claims_.has_withdrawn(p) || (p.is_up && claims_.of(p) == nullptr && !p.history.is_nil());
   };
   if (std::ranges::any_of(my_.peers, is_elsewhere)) return std::nullopt;
   if (const std::string why = those.missing(my_.identity.log_reader); !why.empty()) {

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <sstream>
 #include <stdexcept>
 #include <string_view>
 
@@ -21,6 +22,8 @@
 
 namespace hauberk::tool {
 namespace {
+
+enum class replay : std::uint8_t { all, up_to_change, nothing };
 
 struct reach {
   recovered_position at;
@@ -75,36 +78,53 @@ position_t last_before_change(const history::ring& all, position_t tables) {
   }
 }
 
-/// A server then cannot know whether it was in a change of the schema, and applies none from its history
-/// file.
-bool lacks_position_file(const std::filesystem::path& data) {
+bool has_file(const std::filesystem::path& data, const char* name) {
   std::error_code unknown;
-  return std::filesystem::exists(data / "aria_log_control", unknown) &&
-         !std::filesystem::exists(data / "grastate.dat", unknown);
+  return std::filesystem::exists(data / name, unknown);
+}
+
+bool lacks_position_file(const std::filesystem::path& data) {
+  return has_file(data, "aria_log_control") && !has_file(data, "grastate.dat");
+}
+
+/// The rest of the line of grastate.dat that begins with `key`.
+std::optional<std::istringstream> saved_line(const std::filesystem::path& data, std::string_view key) {
+  std::ifstream file(data / "grastate.dat");
+  for (std::string line; std::getline(file, line);)
+    if (line.starts_with(key)) return std::istringstream(line.substr(key.size()));
+  return std::nullopt;
 }
 
 /// The provider writes a nil UUID before a copy touches the tables. These may have the donor's position long
 /// before they are whole.
 bool has_void_data(const std::filesystem::path& data) {
-  std::error_code unknown;
-  if (std::filesystem::exists(data / "hauberk.copying.gvwstate.dat", unknown)) return true;
-  std::ifstream file(data / "grastate.dat");
-  for (std::string word; file >> word;)
-    if (word == "uuid:") return file >> word && parse_uuid(word) == uuid{};
-  return false;
+  std::string history;
+  if (auto line = saved_line(data, "uuid:")) *line >> history;
+  return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat");
+}
+
+/// How much of its history file a server with these tables applies at a bootstrap (src/wsrep/recovery.md).
+replay replay_of_server(const std::filesystem::path& data, position_t tables) {
+  if (lacks_position_file(data)) return replay::up_to_change;  // it may have been in one
+  if (!saved_line(data, "# in doubt")) return replay::all;
+  auto change = saved_line(data, "# in the change at:");
+  position_t at = 0;
+  if (!change || !(*change >> at)) return replay::nothing;
+  return at <= tables ? replay::all : replay::up_to_change;
 }
 
 /// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
 recovered_position end_from(const recovered_position& state, const history::ring& all,
-                            const replica::view* line, bool stops_at_change) {
+                            const replica::view* line, replay applies) {
   const recovered_position end{all.history(), all.last()};
   if (state.history.is_nil()) return end;
-  if (line == nullptr || !line->goes_on_from(state.history)) return state;
+  if (line == nullptr || !line->goes_on_from(state.history) || applies == replay::nothing) return state;
   if (!line->continues(state)) return end;  // it lies beyond a fork, so it was given up
   const position_t last = history::kept_by(*line, end);
   if (all.first() == 0 || state.position + 1 < all.first() || state.position >= last) return state;
-  return {all.history(), std::min(last, stops_at_change ? last_before_change(all, state.position)
-                                                        : all.readable_upto(state.position + 1))};
+  return {all.history(),
+          std::min(last, applies == replay::up_to_change ? last_before_change(all, state.position)
+                                                         : all.readable_upto(state.position + 1))};
 }
 
 /// Of the state file; null if there is none. Errors: bad_file.
@@ -118,7 +138,7 @@ result<replica::view_ptr> decided_view(const config& options) {
 
 result<reach> read_reach(const std::string& path, const std::string& key_file,
                          const recovered_position& state, const replica::view_ptr& decided,
-                         bool trusts_file_alone, bool stops_at_change) {
+                         bool trusts_file_alone, replay applies) {
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -127,8 +147,7 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
   const replica::view_ptr line = !decided && trusts_file_alone ? all.line_after(state.position) : decided;
-  const recovered_position at =
-      end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), stops_at_change);
+  const recovered_position at = end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), applies);
   const bool is_short_of_file = at.position < all.last();
   // The file's era says nothing about such a state: it would rank newer data below those of other nodes.
   const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(state.history);
@@ -148,7 +167,7 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
               << ", and has lost some\n";
   if (found.is_short_of_file && !found.is_unrelated)
     std::cout << "note      the history file has later entries that this node cannot apply: it is damaged, "
-                 "or begins too late, or another file is missing\n";
+                 "or begins too late, or another file is missing, or the server has crashed during DDL\n";
   if (found.is_unrelated)
     std::cout << "note      the history file does not know the history of these data, so they have no era. "
                  "Either the file is older, or they are of another group, or Galera has run on them\n";
@@ -181,22 +200,22 @@ int run_position(const position_request& what) {
         bad_material,
         "this server has no data of the cluster, whatever position its tables name: its SST was interrupted, "
         "or its data differ from the others', or it has never joined. Choose another server");
-  const bool stops_at_change = is_server && lacks_position_file(*options->get("node.state_dir"));
-  if (stops_at_change && what.recovered.empty())
+  const replay applies =
+      is_server ? replay_of_server(*options->get("node.state_dir"), state->position) : replay::all;
+  if (applies != replay::all && what.recovered.empty())
     return words.said(bad_material,
-                      "grastate.dat is missing, so the history file counts only up to the first DDL behind "
-                      "the tables: add --recovered with the position that mariadbd --wsrep-recover prints");
-  if (is_server && !what.recovered.empty() && state->history.is_nil() && stops_at_change)
-    return words.said(
-        bad_material,
-        "neither the tables nor grastate.dat have a position, so this server has no data of the cluster");
+                      "grastate.dat is missing or says that the data are in doubt, as after a crash during "
+                      "DDL, so only a part of the history file counts: add --recovered with the position "
+                      "that mariadbd --wsrep-recover prints");
+  if (is_server && !what.recovered.empty() && state->history.is_nil())
+    return words.said(bad_material, "the tables have no position, so this server has no data of the cluster");
   const auto decided = decided_view(*options);
   if (!decided) return words.said(bad_material, decided.error().text);
   std::error_code unknown;
   const bool is_in_state_dir = std::filesystem::equivalent(folder, *options->get("node.state_dir"), unknown);
   const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
-                 *decided, is_in_state_dir && !is_server, stops_at_change);
+                 *decided, is_in_state_dir && !is_server, applies);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");

@@ -219,7 +219,9 @@ void administrator::stop_wrong_line(node& /*at*/) {
     if (one->is_up() && has_said(*one, "Remove that cause")) remove_cause(*one);
     if (one->is_up() && has_said(*one, "To begin without them, ")) bootstrap_here(*one);
   }
-  group_.run_until(runs, reads_logs_after);
+  if (group_.run_until(runs, reads_logs_after)) return;
+  for (node* one : group_.nodes)
+    if (one->is_up() && has_said(*one, "is gone for good, ")) return force_newest(*one);
 }
 
 // The other one has begun at a node that had lost its files.

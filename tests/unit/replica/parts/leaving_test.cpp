@@ -91,7 +91,7 @@ TEST_F(going, a_removed_member_is_told_only_when_its_vote_is_not_needed) {
   EXPECT_EQ(told[0].what.last, 4U);
 }
 
-TEST_F(going, a_group_says_when_another_was_forced_beside_it) {
+TEST_F(going, a_group_says_when_another_runs_beside_it) {
   peer& other = peer_of('c');
   const auto warning_at = [&](std::uint64_t view_number) {
     for (int i = 0; i < 20; ++i) {
@@ -103,7 +103,7 @@ TEST_F(going, a_group_says_when_another_was_forced_beside_it) {
     return out_.standing_warning();
   };
   EXPECT_EQ(warning_at(0), "") << "it only brings a state";
-  EXPECT_THAT(warning_at(forced_step + 1), testing::StartsWith("split brain"));
+  EXPECT_THAT(warning_at(7), testing::StartsWith("split brain"));
 }
 
 }  // namespace
