@@ -151,6 +151,17 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   if (is_alone && !has_position && (first.said->has_unplaced_state || first.said->known.departures.empty()))
     return {};
 
+  // A departure has only a name, and a copy of that node's files proves nothing under another one.
+  const auto has_new_name = [&](const one& c) {
+    const auto knows_it = [&](const one& other) {
+      return std::ranges::count(other.said->known.departures, c.name, &departure::name) != 0;
+    };
+    return !c.said->known.is_empty() && c.said->needs_copy &&
+           base_->find_name(std::string(c.name)) == nullptr && std::ranges::none_of(insiders, knows_it);
+  };
+  const char* const if_renamed = std::ranges::any_of(all_, has_new_name)
+                                     ? " (if it was only renamed, start it once more under its old name)"
+                                     : "";
   std::set<std::string_view> seen;
   std::string text;
   const auto say = [&](const std::string& words) { (text += text.empty() ? "" : "; ") += words; };
@@ -158,7 +169,7 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
     if (!seen.insert(name).second) return;
     const one* back = find_named(name);
     if (back == nullptr && find_stray(std::string(name)) == nullptr) {
-      say(std::string(name) + " is not back yet, and " + why);
+      say(std::string(name) + " is not back yet, and " + why + if_renamed);
     } else if (back != nullptr && back->said->has_unplaced_state) {
       say(needs_position(name));
     }
