@@ -84,7 +84,7 @@ class Change:
         copies, scripts = self.cluster.full_copies(), self.scripts()
         founder = next(one for one in self.servers if before[one.name]["safe_to_bootstrap"] == "1")
         others = [one for one in self.servers if one is not founder]
-        is_restart = founder.provider == provider
+        is_restart = others[0].provider == provider == self.cluster.provider
         for one in self.servers: one.provider = provider
         start = lambda one, *more: (one.restart if as_service else one.start)(*more)
         if founder_last:
@@ -102,7 +102,7 @@ class Change:
         now.note(f"{self.cluster.check_equal()} things are equal")
 
     def check_history(self, saved, is_restart, now):
-        """Only a change of the provider keeps the UUID."""
+        """A restart with our provider gives the cluster a new UUID."""
         for one in self.servers:
             state = one.status()
             demand(f"{one.name} has the cluster's UUID", state["local_state_uuid"] == state["cluster_state_uuid"])

@@ -180,11 +180,16 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   }
   for (const std::string& name : weightless_)
     await(name, "may have newer data: it was a member without weight" + here);
-  for (const one& c : insiders) {
+  const std::uint64_t founders_view = first.said->known.is_empty() ? 0 : first.said->known.newest()->number;
+  for (const one& c : all_) {
+    // The founder's folder may be restored. An arbitrator that has left is then the only witness.
+    const bool is_insider = find_process(insiders, c.process) != nullptr;
+    const bool knows_more = !c.said->known.is_empty() && c.said->known.newest()->number > founders_view;
+    if (!is_insider && !knows_more) continue;
     for (const departure& gone : c.said->known.departures) {
       const position_t most = gone.may_have(*base_);
       if (most == departure::unbounded) {
-        await(gone.name, "was to found the group with its newer data");
+        if (is_insider) await(gone.name, "was to found the group with its newer data");
       } else if (most > from) {
         await(gone.name, "may have had position " + std::to_string(most) + " when it went" + here);
       }
