@@ -311,6 +311,7 @@
   M(start_forgets_witness, "re-forms from older files once the node that showed it is stopped")             \
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
+  M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

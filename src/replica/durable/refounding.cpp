@@ -189,6 +189,12 @@ bool refounding::lead(const file_assembly& those) {
   std::uint64_t above = those.number_max();
   if (is_insisting_) {
     plan_ = plan_for(those, above + forced_step);
+    // No file has these any more, so no other line would report them.
+    if (const position_t had = my_.file.lost.second; had > plan_->end.position)
+      out_.say(base::level::error,
+               fmt::format("the group goes on without positions {} to {}, which may have been acknowledged: "
+                           "damage has taken them from this node's history file",
+                           plan_->end.position + 1, had));
     return true;
   }
   const std::uint64_t era = my_.file.promised;

@@ -88,8 +88,9 @@ bool lacks_position_file(const std::filesystem::path& data) {
 }
 
 /// The rest of the line of grastate.dat that begins with `key`.
-std::optional<std::istringstream> saved_line(const std::filesystem::path& data, std::string_view key) {
-  std::ifstream file(data / "grastate.dat");
+std::optional<std::istringstream> saved_line(const std::filesystem::path& data, std::string_view key,
+                                             const char* name = "grastate.dat") {
+  std::ifstream file(data / name);
   for (std::string line; std::getline(file, line);)
     if (line.starts_with(key)) return std::istringstream(line.substr(key.size()));
   return std::nullopt;
@@ -106,8 +107,11 @@ bool has_void_data(const std::filesystem::path& data) {
 /// How much of its history file a server with these tables applies at a bootstrap (src/wsrep/recovery.md).
 replay replay_of_server(const std::filesystem::path& data, position_t tables) {
   if (lacks_position_file(data)) return replay::up_to_change;  // it may have been in one
-  if (!saved_line(data, "# in doubt")) return replay::all;
-  auto change = saved_line(data, "# in the change at:");
+  const bool is_by_hand =
+      !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
+  const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
+  if (!saved_line(data, "# in doubt", name)) return replay::all;
+  auto change = saved_line(data, "# in the change at:", name);
   position_t at = 0;
   if (!change || !(*change >> at)) return replay::nothing;
   return at <= tables ? replay::all : replay::up_to_change;
@@ -127,13 +131,13 @@ recovered_position end_from(const recovered_position& state, const history::ring
                                                          : all.readable_upto(state.position + 1))};
 }
 
-/// Of the state file; null if there is none. Errors: bad_file.
-result<replica::view_ptr> decided_view(const config& options) {
+/// Of the state file; empty if there is none. Errors: bad_file.
+result<replica::record> known_record(const config& options) {
   const std::filesystem::path folder = *options.get("node.state_dir");
   const auto saved =
       engine::state_file::look(folder / *options.get("node.state_file"), *options.get("node.name"));
   if (!saved) return saved.error();
-  return saved->value_or(engine::saved_state()).known.decided;
+  return saved->value_or(engine::saved_state()).known;
 }
 
 result<reach> read_reach(const std::string& path, const std::string& key_file,
@@ -209,13 +213,13 @@ int run_position(const position_request& what) {
                       "that mariadbd --wsrep-recover prints");
   if (is_server && !what.recovered.empty() && state->history.is_nil())
     return words.said(bad_material, "the tables have no position, so this server has no data of the cluster");
-  const auto decided = decided_view(*options);
-  if (!decided) return words.said(bad_material, decided.error().text);
+  const auto known = known_record(*options);
+  if (!known) return words.said(bad_material, known.error().text);
   std::error_code unknown;
   const bool is_in_state_dir = std::filesystem::equivalent(folder, *options->get("node.state_dir"), unknown);
   const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
-                 *decided, is_in_state_dir && !is_server, applies);
+                 known->decided, is_in_state_dir && !is_server, applies);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");
@@ -227,6 +231,12 @@ int run_position(const position_request& what) {
               << "\n";
   else
     print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
+  // A bootstrap without a state file knows no earlier view, so its numbers begin again.
+  const std::vector<replica::launch>& launches = known->line.launches;
+  if (!what.json && found->era != 0 && !launches.empty() && launches.front().behind != 0)
+    std::cout << "note      this group was begun from data at position " << launches.front().behind
+              << ", and its era counts from there. A node that has not been in the group since is older, "
+                 "whatever its era\n";
   if (knows_era) return done;
   return words.said(
       bad_material,

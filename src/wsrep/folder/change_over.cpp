@@ -20,7 +20,7 @@ result<void> settle_change_over(const std::string& folder, const galera_cache& c
   drop_outdated_cache(file, cache);
   if (!saved || saved->is_own || !cache.exists()) return {};
   for (const std::string& older :
-       {verdicts, checkpoint_file(folder).path(), folder + "/hauberk.gtid.gvwstate.dat"})
+       {verdicts, file.doubt_path(), checkpoint_file(folder).path(), folder + "/hauberk.gtid.gvwstate.dat"})
     if (!os::remove_file(older))
       return error(errc::bad_file, older + " cannot be removed: " + os::last_cause());
   return {};

@@ -115,7 +115,17 @@ std::vector<uuid> servers_of(std::string_view text) {
 }  // namespace
 
 std::optional<saved_position> position_file::load() const {
-  std::istringstream from(os::read_file(path_).value_or(""));
+  const std::optional<saved_position> found = load(path_);
+  const bool is_by_hand =
+      found && !found->is_own && !found->history.is_nil() && os::is_missing(folder_ + "/galera.cache");
+  std::optional<saved_position> doubt = is_by_hand ? load(doubt_path_) : std::nullopt;
+  if (!doubt || !doubt->is_in_doubt) return found;
+  doubt->may_found = found->may_found;
+  return doubt;
+}
+
+std::optional<saved_position> position_file::load(const std::string& path) const {
+  std::istringstream from(os::read_file(path).value_or(""));
   saved_position made;
   made.is_own = false;
   bool has_history = false;
@@ -178,7 +188,10 @@ bool position_file::save(const saved_position& now) const {
   }
   if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
-  return os::write_file(path_, text_of(now)) && !lacks_mark;
+  const std::string text = text_of(now);
+  if (!os::write_file(path_, text) || lacks_mark) return false;
+  // A doubt that a power cut brings back costs a copy at most, so its removal is not synced.
+  return now.is_in_doubt ? os::write_file(doubt_path_, text) : os::remove_file(doubt_path_);
 }
 
 }  // namespace hauberk::wsrep

@@ -16,7 +16,8 @@ class position_file {
       : folder_(folder),
         path_(folder + "/grastate.dat"),
         outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat"),
-        copy_mark_(folder + "/" + copy_mark_name) {}
+        copy_mark_(folder + "/" + copy_mark_name),
+        doubt_path_(folder + "/hauberk.doubt.gvwstate.dat") {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
   [[nodiscard]] std::optional<saved_position> load() const;
@@ -25,14 +26,20 @@ class position_file {
   /// False where the disk refuses: errno says why.
   [[nodiscard]] bool save(const saved_position& now) const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
+  [[nodiscard]] const std::string& doubt_path() const noexcept { return doubt_path_; }
 
  private:
+  [[nodiscard]] std::optional<saved_position> load(const std::string& path) const;
+
   std::string folder_, path_;
   /// Operators write the tables' position into grastate.dat to save a copy, which is wrong for these data.
   std::string outvoted_mark_;
   /// Half a copy may have the donor's position, and operators remove or rewrite grastate.dat before they
   /// force.
   std::string copy_mark_;
+  /// A second copy of the file while it says "in doubt". After a crash, operators write grastate.dat anew
+  /// with the tables' position, and the server would repeat a change of the schema.
+  std::string doubt_path_;
 };
 
 }  // namespace hauberk::wsrep

@@ -34,6 +34,7 @@ void administrator::work() {
   if (chance_.percent(15)) start_without_history_files();
   if (group_.is_mariadb && chance_.percent(15)) ask_for_copy_without_peers();
   if (group_.is_mariadb && chance_.percent(20)) force_with_half_copy();
+  if (group_.is_mariadb && chance_.percent(25)) rewrite_position_after_crash();
   if (chance_.percent(25)) roll_back_volume();
   if (group_.is_durable && group_.nodes.size() == 3 && chance_.percent(25)) roll_back_beside_stale_node();
   stop_all_and_bootstrap();

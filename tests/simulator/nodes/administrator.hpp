@@ -94,6 +94,7 @@ class administrator {
   void recover_with_wrong_owner();
   void choose_beside_newer_server();
   void force_with_half_copy();
+  void rewrite_position_after_crash();
 
   // last_node.cpp
   void stop_all_and_bootstrap();

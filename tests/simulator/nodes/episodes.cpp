@@ -1,6 +1,7 @@
 // What the operator does besides its rounds. Each episode aims at a rule of src/startup/README.md that random
 // meddling seldom needs, and knows what has to come of it.
 #include <algorithm>
+#include <utility>
 
 #include "simulator/nodes/administrator.hpp"
 #include "simulator/nodes/engine_probe.hpp"
@@ -117,6 +118,26 @@ void administrator::force_with_half_copy() {
   start(joiner, {.forces = true});
   group_.run_until([&] { return joiner.serves() || !joiner.is_up(); }, stop_max);
   bring_up();
+  judge(false, false);
+}
+
+// A server crashes during DDL. As with Galera, it writes what --wsrep-recover prints into a new grastate.dat.
+void administrator::rewrite_position_after_crash() {
+  group_.time.say("", "-- the operator begins to write grastate.dat after a crash --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  group_.spares_schema = false;
+  level();
+  bool has_crashed = false;
+  group_.aim = [&](moment what, std::size_t where) {
+    if (what == moment::change_half_done && where == first.index && !std::exchange(has_crashed, true))
+      group_.time.after(0s, [&first] { first.kill(); });
+  };
+  for (int tries = 0; tries < 20 && !has_crashed; ++tries) write_for(100ms);
+  group_.aim = nullptr;
+  group_.run_for(100ms);
+  if (has_crashed) first.disk.write("grastate.dat", written_by_hand(first.data().at));
+  bring_up(force::needless);
   judge(false, false);
 }
 

@@ -43,16 +43,17 @@ void administrator::stop_all_and_bootstrap() {
   if (group_.is_durable || chance_.percent(50)) return;
 
   // The same once more, with the state file of the first time. It names a position before the node's data.
+  const std::uint32_t acknowledged = group_.book.acknowledged();
   stop_under_load(order);
   write_for(1s);
-  const replica::status before = replica_of(last)->current();
+  const auto forks = replica_of(last)->current_view()->forks;
+  const bool has_more = group_.book.acknowledged() != acknowledged;
   stop_under_load({&last});
   last.disk.write(state_file(), as_it_left.at(state_file()));
   last.reach(moment::file_restored);
   start(last, {.bootstraps = true});
   if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves()) {
-    const replica::status now = replica_of(last)->current();
-    if (now.history == before.history && now.committed < before.committed)
+    if (has_more && replica_of(last)->current_view()->forks.back().position <= forks.back().position)
       fail("one_meaning", "the history goes on from a position that it has passed");
   }
   bootstrap_alone(last);
