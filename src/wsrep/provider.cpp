@@ -66,12 +66,8 @@ abi::start provider::with_position(abi::start from) {
   const std::string folder = from.folder != nullptr ? from.folder : "";
   const auto saved = position_file(folder).load();
   if (saved && saved->history.is_nil()) return from;
-  // A position may be left in the options from an earlier start. It counts unchecked only if the last stop
-  // has noted the same.
-  const bool is_confirmed = given && saved && saved->has_stopped && saved->history == given->history &&
-                            saved->tables == given->position;
-  if (is_confirmed) return from;
-  // Whatever the files say, the tables may have been restored without them.
+  // Whatever the files say, the tables may have been restored without them. And a position that is given may
+  // be left in the options from an earlier start.
   const bool may_have_crashed = saved ? !saved->position : !os::is_missing(folder + "/hauberk.gvwstate.dat");
   found_ = recover_position(from.log, may_have_crashed, given);
   if (found_.position) from.recovered = &*found_.position;
@@ -138,7 +134,12 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   reader_.emplace([this, settings, founds = to.founds, donors = std::move(donors)] {
     for (bool goes_on = true; goes_on;) {
       std::atomic<stage> now{stage::joining};
-      const os::thread watch([&] { watch_for_stop(now); });
+      const os::thread watch([&] {
+        watch_for_stop(now);
+        // Beside that cache, a grastate.dat that is written by hand after a crash would pass for Galera's,
+        // and a second take-over would remove the history file.
+        drop_outdated_cache(node_.folder.file, cache_);
+      });
       goes_on = stay(settings + options_.lasting(), founds, donors, now);
       now = stage::over;
     }

@@ -67,7 +67,7 @@ def position_file(cluster, given):
         third.start(left_over)
         cluster.wait_synced()
         cluster.check_equal()
-        demand("a warning names the option", "wsrep_start_position is not the position of the tables" in third.log())
+        demand("a warning names the option", "wsrep_start_position is not the position" in third.log())
     with step("with other tables, which have no position, it takes a copy"):
         third.stop()
         copies = cluster.full_copies()

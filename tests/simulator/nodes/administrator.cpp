@@ -9,7 +9,8 @@ namespace {
 
 void leave_by_galera(node& one, const tables& with, bool is_last) {
   one.replace_data(with);
-  one.disk.write("galera.cache", "");
+  one.disk.write("galera.cache",
+                 "Version: 2\nGID: " + to_string(with.at.history) + "\n" + std::string(1024, '\0'));
   one.disk.write("grastate.dat",
                  "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(with.at.history) +
                      "\nseqno:   " + std::to_string(with.at.position) +
@@ -212,9 +213,8 @@ start_order administrator::draw_start(node& one) {
   // After a regular stop nothing else shows a grastate.dat or tables that were restored alone.
   how.fails_recovery = omits_recovery_ && is_sound(one) && chance_.percent(20);
   how.bootstraps = how.bootstraps || (how.fails_recovery && chance_.percent(50));
-  // Nothing can show it if the tables cannot be read, or if grastate.dat is of the same time.
-  const bool can_be_checked = !how.fails_recovery && !done_[one.index].has_lost_past;
-  if (can_be_checked && chance_.percent(15)) how.old_position = backups_.at(one.index).data.at;
+  // Nothing can show it if the tables cannot be read.
+  if (!how.fails_recovery && chance_.percent(15)) how.old_position = backups_.at(one.index).data.at;
   if (how.bootstraps) one.reach(moment::bootstrapped_wrongly);
   if (how.forces) one.reach(moment::forced_wrongly);
   const bool bootstraps = how.bootstraps || (keeps_bootstrap_ && one.index == 0);

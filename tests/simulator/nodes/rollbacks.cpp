@@ -38,9 +38,12 @@ void administrator::roll_back_volume() {
     for (node* one : order) one->kill();
     done_.clear();
     done_[other.index].is_rolled_back = true;  // so its line is the wrong one
+    // As the manual says: a quorum of the old line goes on unless it reaches the restored node. The one that
+    // was stopped last is such a quorum by itself.
+    start(last);
+    group_.run_until([&] { return replica_of(last) != nullptr; }, stop_max);
     for (node* one : order)
       if (one != &other) start(*one);
-    // The one that was stopped last goes on alone unless it reaches them, as the manual says.
     const auto is_in_reach = [&](node* one) { return one == &other || replica_of(*one) != nullptr; };
     if (stopped.back() == &other)
       group_.run_until([&] { return std::ranges::all_of(order, is_in_reach); }, stop_max);
