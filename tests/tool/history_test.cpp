@@ -165,10 +165,10 @@ TEST_F(HistoryLog, PositionOfAServerInDoubtIsThatOfItsTables) {
   nodes_[0]->send_signal(SIGKILL);
   (void)nodes_[0]->wait_exit();
   const auto whole = nlohmann::json::parse(tool({"position", "--json", "--config", config(0)}).out);
+  std::filesystem::rename(dir_ / "n1/hauberk.history", dir_ / "n1/hauberk.galera.cache");
   const auto position_with = [&](const std::string& lines) {
     std::ofstream(dir_ / "n1/grastate.dat") << lines;
-    const said found = tool({"position", "--json", "--config", config(0), "--options",
-                             "node.profile=mariadb;gcache.name=hauberk.history;node.state_file=hauberk.state",
+    const said found = tool({"position", "--json", "--config", config(0), "--options", "node.profile=mariadb",
                              "--recovered", whole["history"].get<std::string>() + ":1"});
     EXPECT_EQ(found.code, 0) << found.err;
     return nlohmann::json::parse(found.out)["position"];
