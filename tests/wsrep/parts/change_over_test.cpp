@@ -71,8 +71,13 @@ TEST_F(ChangeOver, galeras_cache_goes_once_the_data_are_ours) {
 TEST_F(ChangeOver, a_start_that_galera_has_refused_after_our_crash_leaves_our_files_and_a_doubt) {
   put_position("-1");
   put_cache("seqno_max: -1\nsynced: 1\n");
-  EXPECT_EQ(settle(), ours);
+  std::set<std::string> with_doubt = ours;
+  with_doubt.insert("hauberk.doubt.gvwstate.dat");
+  EXPECT_EQ(settle(), with_doubt);
   EXPECT_TRUE(saved().is_own && saved().is_in_doubt);
+
+  put_position("40");
+  EXPECT_TRUE(saved().is_in_doubt) << "a position that is written by hand does not end it";
 }
 
 TEST_F(ChangeOver, a_folder_that_never_was_ours_stays_galeras) {
