@@ -115,7 +115,7 @@ std::vector<uuid> servers_of(std::string_view text) {
 }  // namespace
 
 std::optional<saved_position> position_file::load() const {
-  const std::optional<saved_position> found = load(path_);
+  std::optional<saved_position> found = load(path_);
   const bool is_by_hand =
       found && !found->is_own && !found->history.is_nil() && os::is_missing(folder_ + "/galera.cache");
   std::optional<saved_position> doubt = is_by_hand ? load(doubt_path_) : std::nullopt;
