@@ -43,7 +43,7 @@ def check_tools(cluster, rounds=10):
             demand(f"{one.name} has saved {position} or more, not {saved}", int(saved) >= position)
             check_saved_state(one, history, saved, one is second)
     if reason := pacemaker.obstacle(): print(f"left out: Pacemaker's agent, since {reason}")
-    else: check_agent(cluster)
+    else: check_agent(cluster, history)
     with step("a server that joined or came back was never Synced and Primary before it was ready") as now:
         for one in watchers: one.check()
         early = sum(count for one in watchers for state, count in one.seen.items() if state != Watcher.GOOD)
@@ -133,7 +133,7 @@ def check_backup(source, server, history):
     server.cluster.wait_synced()
 
 
-def check_agent(cluster):
+def check_agent(cluster, history):
     """Begins with all stopped, n2 last."""
     first, second, third = cluster.servers
     manager, copies = Pacemaker(cluster), cluster.full_copies()
@@ -143,6 +143,7 @@ def check_agent(cluster):
         demand(f"it chooses n2, not {chosen.name}", chosen is second)
         manager.promote(chosen)
         cluster.wait_synced()
+        demand("the cluster has a new UUID", first.status()["cluster_state_uuid"] != history)
         demand("nobody took a copy", cluster.full_copies() == copies)
         cluster.check_equal()
     with step("Pacemaker's agent finds fault with a server that has no quorum"):
