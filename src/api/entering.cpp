@@ -106,6 +106,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   std::optional<held_engine> guest(std::in_place, std::move(*started));
   const auto patience = std::chrono::ceil<std::chrono::milliseconds>(from.wait_prim_timeout);
   engine::donor_wishes wishes = wishes_of(hooks);
+  bool has_told_loss = false;
   for (int tries = 1;; ++tries) {
     auto source = (*guest)->ask_for_state(wishes, timeout, patience);
     if (!source && source.error().code == errc::timed_out && who.is_refused && tries == 1 &&
@@ -132,9 +133,13 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const std::string what =
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
     const auto told = wire::view_from((*source)->view());
-    if (const std::string why = told ? (*guest)->refusal_of_copy(**told) : ""; !why.empty())
+    if (const std::string why = told ? (*guest)->refusal_of_copy(**told) : ""; !why.empty()) {
+      // Its own group may be in reach, too. Those that have failed are asked last.
+      (*source)->close("the joiner belongs to another group");
+      if (wishes.failed.insert((*source)->peer()).second && tries < tries_max) continue;
       return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
-    if (told && who.has && tries == 1) tell_loss(**told, *who.has, words);
+    }
+    if (told && who.has && !std::exchange(has_told_loss, true)) tell_loss(**told, *who.has, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;
@@ -143,7 +148,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     if (taken && (taken->history != at.history || taken->position < at.position))
       return error(errc::refused, what + " was copied, but host::take_state returned another position: " +
                                       std::to_string(taken->position) + " of " + to_string(taken->history));
-    const bool is_last = tries == tries_max || hooks.stop.stop_requested();
+    const bool is_last = tries >= tries_max || hooks.stop.stop_requested();
     if (taken || !(*source)->has_failed() || is_last) return taken;
     words(base::level::warning, "could not copy " + what + ": " + taken.error().text);
     wishes.failed.insert((*source)->peer());

@@ -19,6 +19,7 @@ inline constexpr std::size_t claims_max =
 inline constexpr std::size_t forks_max = 32;            ///< histories before its own that a view remembers
 inline constexpr std::size_t launches_max = 32;         ///< bootstraps that a view remembers
 inline constexpr std::size_t departures_max = 32;       ///< former members that a state file remembers
+inline constexpr std::size_t rivals_max = 8;            ///< groups beside its own that a state file remembers
 inline constexpr std::size_t bans_max = 64;             ///< names that may not join
 inline constexpr std::size_t ban_text_bytes_max = 255;  ///< why
 inline constexpr std::size_t policy_bytes_max = 16 * 1024;  ///< a group's policy, as written

@@ -80,7 +80,7 @@ class core final : private net::handler {
   /// Why this node must not take a copy from a member in that view; mostly empty.
   [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
     const uuid applied = settings_.guest_has ? settings_.guest_has->history : uuid{};
-    return donor.refusal_for(kept_.begun_with().acceptable(applied, settings_.accepted_history));
+    return donor.refusal_for(kept_.begun_with().terms(applied, settings_.accepted_history));
   }
   /// There is something to do for the strand.
   void wake();

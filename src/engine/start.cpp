@@ -20,6 +20,8 @@ std::uint64_t draw_seed() {
   return static_cast<std::uint64_t>(chance()) << 32U | chance();
 }
 
+bool has_port(const std::string& address) { return !address.ends_with(":0"); }
+
 /// Where revocation lists are kept. Whoever gives the state file a name of its own goes by that one's, too.
 std::string lists_file_of(const settings& how) {
   return how.state_dir + (how.state_file == default_state_file ? "/hauberk.crl" : "/lists." + how.state_file);
@@ -224,6 +226,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .expected = settings_.expected_members,
           .suspect_timeout = replication().suspect_timeout,
           .time_wait = settings_.meshing.retry_max,
+          .has_fixed_port = std::ranges::any_of(settings_.sockets.listen, has_port),
           .is_durable = settings_.common.is_durable,
           .is_guest = settings_.is_guest,
           .is_restored = settings_.is_restored,
@@ -234,6 +237,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .has_filed_message = past_.own.had_message(),
           .on_file = on_file,
           .recovered = settings_.recovered,
+          .takes_copies = settings_.takes_copies,
           .needs_copy = settings_.needs_copy,
           .has_unplaced_state = settings_.has_unplaced_state,
           .last_foreign_message = settings_.last_message};

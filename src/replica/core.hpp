@@ -40,6 +40,7 @@
 #include "replica/membership/membership.hpp"
 #include "replica/membership/outsiders.hpp"
 #include "replica/membership/requests.hpp"
+#include "replica/membership/rivals.hpp"
 #include "replica/membership/rollout.hpp"
 #include "replica/membership/seats.hpp"
 #include "replica/next_step.hpp"
@@ -132,6 +133,10 @@ class core {
   [[nodiscard]] fence_lease lease_on_fences() const { return fences_.lease(); }
   [[nodiscard]] view_ptr current_view() const { return my_.views.committed; }
   [[nodiscard]] view_ptr newest_view() const { return my_.views.newest; }
+  [[nodiscard]] uuid history_of(const uuid& process) const {
+    const peer* p = my_.find_peer(process);
+    return p != nullptr && p->is_up ? p->history : uuid{};
+  }
   void check() const;
 
  private:
@@ -233,6 +238,7 @@ class core {
 
   // Into a group.
   seats seats_;
+  rivals rivals_;
   joining joining_;
   catch_up catch_up_;
   claims claims_;

@@ -104,6 +104,7 @@ void core::take(peer& from, const beat& m, bool is_relayed) {
   seats_.notice_force(from);
   if (pledges_.handle(from, m)) heartbeats_.echo_soon();
   judge_primacy();
+  rivals_.notice(from);
   if (!my_.in_history() || my_.is_joiner()) return;
   if (m.history == my_.history.id) yields_to(from, m.epoch);
   outsiders_.notice(from);

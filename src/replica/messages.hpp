@@ -203,10 +203,10 @@ struct join {
   bool arbitrator = false;        ///< see `member`
   protocols speaks{};
   std::string card{};
-  lineage line{};                  ///< by my state file; empty: I bring only a history and a position
-  bool needs_copy = false;         ///< see `identity`
-  std::uint64_t promised = 0;      ///< see `file_state`
-  std::vector<uuid> acceptable{};  ///< see `record::acceptable`
+  lineage line{};              ///< by my state file; empty: I bring only a history and a position
+  bool needs_copy = false;     ///< see `identity`
+  std::uint64_t promised = 0;  ///< see `file_state`
+  joining_terms terms{};
   bool operator==(const join&) const = default;
 };
 /// Why a `join` cannot be granted now, for a person. `final` ends the attempt.

@@ -128,6 +128,7 @@ const std::optional<farewell_event>& replica::end() const { return core_->end();
 fence_lease replica::lease_on_fences() const { return core_->lease_on_fences(); }
 view_ptr replica::current_view() const { return core_->current_view(); }
 view_ptr replica::newest_view() const { return core_->newest_view(); }
+uuid replica::history_of(const uuid& process) const { return core_->history_of(process); }
 void replica::check() const { core_->check(); }
 
 }  // namespace hauberk::replica

@@ -128,7 +128,7 @@ struct identity {
   bool has_left_last = false;
   file_state file{};        ///< of the owner's history file
   bool can_replay = false;  ///< its application can take entries without the help of other members
-  uuid accepted_history{};  ///< see `record::acceptable`
+  uuid accepted_history{};  ///< see `record::terms`
   reader log_reader = reader::program;
 };
 
@@ -454,6 +454,8 @@ class replica {
   [[nodiscard]] view_ptr current_view() const;
   /// The newest view in the log, committed or not; nothing before the first.
   [[nodiscard]] view_ptr newest_view() const;
+  /// Of the group that a linked process is in; nil if it is in none.
+  [[nodiscard]] uuid history_of(const uuid& process) const;
   /// Aborts with a message if an internal invariant does not hold (tests and the simulator call it often).
   void check() const;
 

@@ -93,15 +93,18 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
-std::string view::refusal_for(const std::vector<uuid>& acceptable) const {
-  if (acceptable.empty() ||
-      std::ranges::any_of(acceptable, [&](const uuid& one) { return goes_on_from(one); }))
-    return {};
+std::string view::refusal_for(const joining_terms& terms) const {
+  const std::string ways =
+      ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
+      "up, start it once with pc.accept_history=";
+  for (const recovered_position& rival : terms.rivals)
+    if (continues(rival))
+      return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
+  const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
+  if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
   return "it has the data of a durable group, and the running group has nothing in common with that one: it "
-         "was begun at a node that was empty, or had other data. To keep the data, stop the running group, "
-         "and "
-         "start the nodes that have them first. To give them up, start it once with pc.accept_history=" +
-         to_string(origin());
+         "was begun at a node that was empty, or had other data" +
+         ways + to_string(origin());
 }
 
 position_t view::shares(const recovered_position& point) const {
@@ -181,6 +184,12 @@ position_t departure::may_have(const view& now) const {
   return is_forced ? 0 : now.shares(upto);
 }
 
+std::vector<std::string> record::departed() const {
+  std::vector<std::string> names;
+  std::ranges::transform(departures, std::back_inserter(names), &departure::name);
+  return names;
+}
+
 std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   std::vector<std::string> names;
   if (is_empty()) return names;
@@ -190,12 +199,15 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   return names;
 }
 
-std::vector<uuid> record::acceptable(const uuid& applied, const uuid& accepted) const {
-  if (is_empty() || !newest()->keepers.is_binding()) return {};
-  std::vector<uuid> all{newest()->root, newest()->history, applied, accepted};
-  for (const recovered_position& fork : newest()->forks) all.push_back(fork.history);
-  std::erase(all, uuid{});
-  return all;
+joining_terms record::terms(const uuid& applied, const uuid& accepted) const {
+  joining_terms made;
+  // A rival that has restarted is there under several names.
+  if (std::ranges::count(rivals, accepted, &recovered_position::history) == 0) made.rivals = rivals;
+  if (is_empty() || !newest()->keepers.is_binding()) return made;
+  made.acceptable = {newest()->root, newest()->history, applied, accepted};
+  for (const recovered_position& fork : newest()->forks) made.acceptable.push_back(fork.history);
+  std::erase(made.acceptable, uuid{});
+  return made;
 }
 
 void record::give_up(position_t upto, position_t shared) {
@@ -259,7 +271,8 @@ bool record::operator==(const record& other) const {
   return seats == other.seats && epoch == other.epoch && same(decided, other.decided) &&
          same(pending, other.pending) && pending_epoch == other.pending_epoch &&
          pending_at == other.pending_at && messages_upto == other.messages_upto &&
-         departures == other.departures && line == other.line && given_up == other.given_up;
+         departures == other.departures && line == other.line && given_up == other.given_up &&
+         rivals == other.rivals;
 }
 
 bool view::has_weighted_data() const {

@@ -108,6 +108,14 @@ struct lineage {
 [[nodiscard]] std::optional<position_t> parting(const std::vector<launch>& a, const std::vector<launch>& b,
                                                 position_t at);
 
+/// For which groups a node gives up its data.
+struct joining_terms {
+  std::vector<uuid> acceptable;            ///< if there are any, the group has to know one of these histories
+  std::vector<recovered_position> rivals;  ///< and it must not continue any of these: see `record::rivals`
+
+  bool operator==(const joining_terms&) const = default;
+};
+
 struct view {
   uuid history;
   uuid root;  ///< the first history of the chain, once that has forked: see `origin`
@@ -149,8 +157,8 @@ struct view {
   }
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
-  /// Why a node must not give up its data for this group; empty if it may. See `record::acceptable`.
-  [[nodiscard]] std::string refusal_for(const std::vector<uuid>& acceptable) const;
+  /// Why a node must not give up its data for this group; empty if it may.
+  [[nodiscard]] std::string refusal_for(const joining_terms& terms) const;
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.
   [[nodiscard]] position_t shares(const recovered_position& point) const;
@@ -203,19 +211,23 @@ struct record {
   epoch_t pending_epoch = 0;   ///< with the position, what tells one pending view from another
   position_t pending_at = 0;
   position_t messages_upto = 0;  ///< the last message before its newest view; 0 = not known
-  /// One for each name, the newest last, at most limits::departures_max. Kept with `identity::needs_copy`.
+  /// One for each name, the newest last, at most limits::departures_max. Kept by nodes that take copies.
   std::vector<departure> departures{};
   lineage line{};
   /// Set once the group has turned out to be on another line: the record then has only `line`, the history
   /// file is void, and a state up to this position is still taken to be of that line. Never sent.
   std::optional<position_t> given_up{};
   position_t shared_upto = 0;  ///< with `given_up`: where the lines part, as far as this process knows
+  /// The histories that have run beside this node's own, each with the first position that it does not share.
+  /// The newest is last, at most limits::rivals_max. Never sent in a claim.
+  std::vector<recovered_position> rivals{};
 
   /// Forgets the group, see `given_up`.
   void give_up(position_t upto, position_t shared);
   /// A member of a durable group gives up its data only for a group that knows one of these histories: its
-  /// own, that of its application, or the one that an operator has `accepted`. Empty for any other node.
-  [[nodiscard]] std::vector<uuid> acceptable(const uuid& applied, const uuid& accepted) const;
+  /// own, that of its application, or the one that an operator has `accepted`. No node does so for a rival,
+  /// unless that is the accepted one.
+  [[nodiscard]] joining_terms terms(const uuid& applied, const uuid& accepted) const;
   /// The application's state is a fresh copy from a member in the view `donor`, which is null if that was not
   /// told. True if the record has changed: it was of another line.
   bool note_copy(const view* donor);
@@ -226,6 +238,8 @@ struct record {
   [[nodiscard]] bool is_launched_apart(const record& other) const;
   /// And that is this one.
   [[nodiscard]] bool is_launched_from(const record& other) const;
+  /// The names in `departures`.
+  [[nodiscard]] std::vector<std::string> departed() const;
   /// The former members that may have more than an application that has recovered `has`.
   [[nodiscard]] std::vector<std::string> ahead_of(const recovered_position& has) const;
   /// A process that has this record proves that this seat is dead.

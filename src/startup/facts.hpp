@@ -43,8 +43,9 @@ struct facts {
   std::vector<std::string> peers;     ///< their addresses
   std::vector<std::string> expected;  ///< `pc.bootstrap_expect`
   base::duration suspect_timeout{}, time_wait{};
-  bool is_durable = false;  ///< by its options
-  bool is_guest = false;    ///< it only stands in for a keeper that needs a copy
+  bool has_fixed_port = false;  ///< so others may know where to find it
+  bool is_durable = false;      ///< by its options
+  bool is_guest = false;        ///< it only stands in for a keeper that needs a copy
 
   bool is_restored = false;  ///< `pc.restored=yes`
 
@@ -61,7 +62,7 @@ struct facts {
   // The application: see `hauberk::host`.
   /// A nil history: the state is the one from before the first message. Nothing: it has not said.
   std::optional<recovered_position> recovered;
-  bool needs_copy = false, has_unplaced_state = false;
+  bool takes_copies = false, needs_copy = false, has_unplaced_state = false;
   std::optional<position_t> last_foreign_message;  ///< `host::last_message`
 
   [[nodiscard]] recovered_position position() const { return recovered.value_or(recovered_position{}); }

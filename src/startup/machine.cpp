@@ -20,6 +20,18 @@ bool is_first_expected(const facts& of) {
   return is_new && !of.is_guest && !of.expected.empty() && of.expected.front() == of.name;
 }
 
+// With no address to ask, as with gcomm://, a node would begin a second group beside one that runs or waits.
+// The members of that one dial it within their `gmcast.time_wait`.
+std::optional<base::duration> time_for_callers(const facts& of) {
+  if (!of.peers.empty()) return std::nullopt;
+  // It would overrule them, so it also allows for the 5 s of Galera's options.
+  if (overrides_files(of) && !former_peers(of.before.known, of.name).empty())
+    return std::max<base::duration>(5s, of.time_wait) + 1s;
+  // It may have been replaced, or restored. Where copies are taken, theirs would replace the group's data.
+  if (of.takes_copies && of.has_fixed_port && !of.was_always_alone()) return of.time_wait + 1s;
+  return std::nullopt;
+}
+
 probe probe_for(const facts& of, base::time_point now) {
   // A waiting peer announces itself after one suspect timeout. If the operator overrides the state file, the
   // others have longer to be reached.
@@ -27,18 +39,13 @@ probe probe_for(const facts& of, base::time_point now) {
   const base::duration patience = std::max<base::duration>(overrides ? 15s : 2s, 2 * of.suspect_timeout);
   const bool is_as_it_left = !of.recovered || of.before.is_all_in(*of.recovered);
   const recovered_position has = is_as_it_left ? of.before.left_at : of.on_file.value_or(of.position());
-  // With no address to ask, as with gcomm://, it would overrule a group that runs. Its former members dial it
-  // within their `gmcast.time_wait`, which is 5 s with Galera's options, or else most likely that of this
-  // node.
-  const std::set<std::string> former = former_peers(of.before.known, of.name);
-  if (overrides && of.peers.empty() && !former.empty())
-    return {now + std::max<base::duration>(5s, of.time_wait) + 1s,
-            {former.begin(), former.end()},
-            of.process,
-            of.before.known,
-            has,
-            of.needs_copy};
-  return {now + patience, of.peers, of.process, of.before.known, has, of.needs_copy && overrides};
+  const bool goes_by_data = of.needs_copy && overrides;
+  if (const auto callers = time_for_callers(of)) {
+    probe made(now + *callers, {}, of.process, of.before.known, has, goes_by_data);
+    made.await_callers();
+    return made;
+  }
+  return {now + patience, of.peers, of.process, of.before.known, has, goes_by_data};
 }
 
 }  // namespace

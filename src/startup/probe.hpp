@@ -38,6 +38,9 @@ class probe {
     for (const std::string& address : addresses) unknown_.insert(address);
   }
 
+  /// It has no address to ask, and takes all its time for those that may dial it.
+  void await_callers() { awaits_callers_ = true; }
+
   void handle_dial(std::uint64_t token, const std::string& address) { dials_[token] = address; }
   void handle_dial_failed(std::uint64_t token) { unknown_.erase(take_dial(token)); }
   /// The dial led to a process, or to this node itself: what that is in, it says over the link.
@@ -78,7 +81,7 @@ class probe {
   [[nodiscard]] verdict decide(base::time_point now, bool ignores_newer = false) const {
     if (!found_.is_nil()) return verdict::join;
     if (better_ && !ignores_newer) return verdict::refuse;
-    const bool is_clear = unknown_.empty() && !is_second() && !is_early(now);
+    const bool is_clear = unknown_.empty() && !awaits_callers_ && !is_second() && !is_early(now);
     if (now < until_) return is_clear ? verdict::bootstrap : verdict::wait;
     return is_second() && now < until_ + grace ? verdict::wait : verdict::bootstrap;
   }
@@ -128,6 +131,7 @@ class probe {
   std::uint64_t number_;
   recovered_position recovered_;
   bool goes_by_data_;
+  bool awaits_callers_ = false;
   std::optional<reason> better_;
   std::set<std::string> unknown_;  // addresses
   std::map<std::uint64_t, std::string> dials_;

@@ -125,7 +125,7 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::data_of_unknown_group:
       return fmt::format(
                  "no running member was found, and no state file in reach knows history {} of this node's "
-                 "data. Start the other nodes",
+                 "data. If other nodes are down, start them",
                  to_string(why.at.history)) +
              replica::last_resort(of.reader);
     case cause::has_earlier_data:

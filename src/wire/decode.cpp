@@ -215,8 +215,10 @@ replica::join take(taker& with, const Join& from) {
           take(with, from.line()),
           from.needs_copy(),
           from.promised(),
-          with.list("the number of acceptable histories", from.acceptable(), limits::forks_max + 4,
-                    [&](const std::string& one) { return with.id(one); })};
+          {with.list("the number of acceptable histories", from.acceptable(), limits::forks_max + 4,
+                     [&](const std::string& one) { return with.id(one); }),
+           with.list("the number of rival histories", from.rivals(), limits::rivals_max,
+                     [&](const Fork& one) { return take(with, one); })}};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {

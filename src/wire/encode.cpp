@@ -201,7 +201,8 @@ void put(Frame& frame, const replica::join& what) {
   if (what.line != replica::lineage()) put(into.mutable_line(), what.line);
   into.set_needs_copy(what.needs_copy);
   into.set_promised(what.promised);
-  for (const uuid& one : what.acceptable) put(into.add_acceptable(), one);
+  for (const uuid& one : what.terms.acceptable) put(into.add_acceptable(), one);
+  for (const recovered_position& one : what.terms.rivals) put(into.add_rivals(), one);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);

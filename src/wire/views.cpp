@@ -169,6 +169,13 @@ replica::removal take(taker& with, const Removal& from) {
   return {with.seat(from.seat()), from.last(), from.view_number()};
 }
 
+void put(Fork* into, const recovered_position& what) {
+  put(into->mutable_history(), what.history);
+  into->set_position(what.position);
+}
+
+recovered_position take(taker& with, const Fork& from) { return {with.id(from.history()), from.position()}; }
+
 void put(View* into, const replica::view& what) {
   HAUBERK_ASSERT(what.members.size() <= limits::members_max && what.joined.size() <= limits::members_max &&
                      what.left.size() <= limits::members_max && what.lost.size() <= limits::members_max &&
@@ -197,11 +204,7 @@ void put(View* into, const replica::view& what) {
   if (what.keepers != replica::keeper_set()) put(into->mutable_keepers(), what.keepers);
   put(into->mutable_root(), what.root);
   put_launches(into, what.launches);
-  for (const auto& fork : what.forks) {
-    auto& made = *into->add_forks();
-    put(made.mutable_history(), fork.history);
-    made.set_position(fork.position);
-  }
+  for (const auto& fork : what.forks) put(into->add_forks(), fork);
 }
 
 replica::view_ptr take(taker& with, const View& from) {
@@ -217,9 +220,8 @@ replica::view_ptr take(taker& with, const View& from) {
                            [&](const Removal& one) { return take(with, one); });
   made.dead = with.seats("the number of proven deaths in a view", from.dead(), limits::members_max);
   made.root = with.id(from.root());
-  made.forks = with.list("the number of forks", from.forks(), limits::forks_max, [&](const Fork& one) {
-    return recovered_position{with.id(one.history()), one.position()};
-  });
+  made.forks = with.list("the number of forks", from.forks(), limits::forks_max,
+                         [&](const Fork& one) { return take(with, one); });
   made.launches = take_launches(with, from);
   made.protocol = from.protocol();
   made.evicted = with.list("the number of evicted members", from.evicted(), limits::members_max, member);

@@ -8,6 +8,8 @@
 namespace hauberk::wire {
 
 void put(Removal* into, const replica::removal& what);
+void put(Fork* into, const recovered_position& what);
+[[nodiscard]] recovered_position take(taker& with, const Fork& from);
 void put(View* into, const replica::view& what);
 [[nodiscard]] replica::removal take(taker& with, const Removal& from);
 [[nodiscard]] replica::view_ptr take(taker& with, const View& from);

@@ -309,6 +309,9 @@
   M(start_keeps_uuid, "keeps the UUID of its history after a stop of all")                                  \
   M(start_hides_rivals, "asks for keepers that are there, and does not name the other line")                \
   M(start_forgets_witness, "re-forms from older files once the node that showed it is stopped")             \
+  M(start_forgets_rival, "joins the other side of a split brain after a restart")                           \
+  M(start_takes_first_answer, "lets the other side of a split brain end its start")                         \
+  M(start_service_goes_on, "a service goes on without a former member that has more")                       \
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \

@@ -301,11 +301,10 @@ section membership_options() {
        .fallback = "",
        .allowed = "the UUID that the error names",
        .apply = set_accepted_history,
-       .meaning =
-           "a member of a durable group may give up its data for the group that began with this history",
-       .manual = "Lets a member of a durable group [give up its "
-                 "data](../durability.md#commits-that-the-group-lacks) "
-                 "for the unrelated group that began with this history."},
+       .meaning = "a node may give up its data for the unrelated or split-off group that has this history",
+       .manual = "Lets a node give up its data for an [unrelated "
+                 "group](../durability.md#commits-that-the-group-lacks), or for the other side of a [split "
+                 "brain](../outage.md#split-brain)."},
       {.key = "pc.recovery",
        .type = option_type::boolean,
        .fallback = "yes",

@@ -138,10 +138,20 @@ void history_transfer::begin_round() {
   ask_all(at_ == begun_at_ ? rather_ : at_);
 }
 
+uuid history_transfer::group_in_reach() const {
+  if (const uuid led = strand_.replica->history_of(leader_); !led.is_nil()) return led;
+  const replica::status now = strand_.replica->current();
+  return now.primary ? now.history : uuid{};
+}
+
 void history_transfer::ask_all(const recovered_position& behind) {
+  const uuid wanted = group_in_reach();
   std::vector<donor> linked;
   for (std::string& name : strand_.mesh->names()) {
     const auto peer = strand_.mesh->find(name);
+    // The file of another group may go on from the same position in another way.
+    const uuid its = peer ? strand_.replica->history_of(peer->process) : uuid{};
+    if (!wanted.is_nil() && !its.is_nil() && its != wanted && copied_from_.empty()) continue;
     const bool is_far =
         peer && strand_.mesh->segment_of(peer->process).value_or(0) != settings_.replication.segment;
     linked.push_back({std::move(name), 0, is_far, peer && peer->process == leader_});

@@ -43,6 +43,8 @@ class history_transfer {
  private:
   void begin_round();
   [[nodiscard]] base::duration patience_for_others() const;
+  /// The history of the group that this node is in, or has asked to join; nil if that is not known.
+  [[nodiscard]] uuid group_in_reach() const;
   void ask_all(const recovered_position& behind);
   [[nodiscard]] bool waits_for_others();
   void ask_next();

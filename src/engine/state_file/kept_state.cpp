@@ -16,6 +16,8 @@ result<void> kept_state::open() {
     auto past = file.past_of(settings_.name, settings_.group, settings_.log);
     if (!past) return past.error();
     saved_ = std::move(past.value());
+    // The provider then refuses only if it has committed something since the split (`half_watch`).
+    if (settings_.ignores_split_brain) saved_.known.rivals.clear();
     if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
       forget_departure();
       if (auto written = file.save(saved_); !written) return written;

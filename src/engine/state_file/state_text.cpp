@@ -214,6 +214,8 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "messages_upto") return from.read(known.messages_upto);
   if (key == "departure") return read_departure(from, known.departures);
   if (key == "launch") return read_launch(from, known.line.launches);
+  if (key == "rival")
+    return known.rivals.size() < base::limits::rivals_max && from.read(known.rivals.emplace_back());
   if (key == "seen") return from.read(known.line.seen);
   if (key == "given_up") return from.read(known.given_up.emplace());
   if (key == "safe_to_bootstrap") return from.read(what.is_safe);
@@ -257,6 +259,7 @@ std::string state_text(const state_slot& from) {
   for (const replica::launch& one : known.line.launches)
     to.line("launch", to_string(one.by) + " " + std::to_string(one.behind));
   if (known.line.seen != recovered_position{}) to.line("seen", known.line.seen);
+  for (const recovered_position& one : known.rivals) to.line("rival", one);
   if (known.given_up) to.line("given_up", *known.given_up);
   to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
   to.line("left_at", from.what.left_at);

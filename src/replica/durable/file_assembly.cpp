@@ -326,7 +326,8 @@ std::string file_assembly::lacking_founder() const {
   const auto unplaced = std::ranges::find_if(all_, [](const one& c) { return c.said->has_unplaced_state; });
   if (further == nullptr)
     return "no node in reach has data from which the history files go on, up to position " + end +
-           (unplaced == all_.end() ? ", so start the other nodes" : ". " + needs_position(unplaced->name));
+           (unplaced == all_.end() ? ". If other nodes are down, start them"
+                                   : ". " + needs_position(unplaced->name));
   return fmt::format(
       "the history files in reach end at position {}, and {} has data up to {}, so a file was "
       "damaged or restored{}",

@@ -53,8 +53,8 @@ std::vector<assembly::one> rivals_of(const record& mine, std::vector<assembly::o
 std::string words_for_rivals(const std::vector<assembly::one>& theirs) {
   std::vector<std::string_view> names(theirs.size());
   std::ranges::transform(theirs, names.begin(), &assembly::one::name);
-  return "waits, since a folder was restored or has lost files, and two lines of this history could go on. "
-         "One of them is at " +
+  return "waits, since a folder was restored or has lost files, or two nodes were forced, and two lines of "
+         "this history could go on. One of them is at " +
          base::join(names, ", ") +
          ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
          "data";

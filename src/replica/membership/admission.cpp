@@ -82,7 +82,7 @@ bool admission::admissible(candidate& c, view& next) {
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
-  if (std::string why = my_.views.newest->refusal_for(asked.acceptable); !why.empty()) {
+  if (std::string why = my_.views.newest->refusal_for(asked.terms); !why.empty()) {
     c.is_refused = true;
     refuse_join(asked.seat, errc::refused, true, std::move(why));
     return false;

@@ -13,6 +13,11 @@ next_step joining::handle(const peer& from, const join_refused& m) {
     return {};
   }
   if (!my_.is_joiner()) return {};
+  if (m.final) refused_by_ = {from.history, static_cast<errc>(m.reason)};
+  if (m.final && prefers_another_group_to(from)) {
+    out_.say_once(from.name + " refuses to admit this node, which looks for its own group first: " + m.text);
+    return {};
+  }
   if (m.final && !m.shared && static_cast<errc>(m.reason) == errc::state_transfer_needed) {
     out_.say(base::level::info, "what this node lacks is not in the memory of " + from.name +
                                     ": it looks for a history file that has it");
@@ -22,6 +27,31 @@ next_step joining::handle(const peer& from, const join_refused& m) {
   if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
   if (m.final) return step::say_farewell{static_cast<errc>(m.reason), from.name + " refused: " + m.text};
   return {};
+}
+
+// Of two groups the wrong one may answer first, and its answer would end this process or replace its state.
+bool joining::prefers_another_group_to(const peer& p) const {
+  const view_ptr& own = recorder_.known().newest();
+  if (!own || p.history == own->history) return false;
+  if (rivals_.is_beside_own_group(p)) return true;
+  if (p.history != refused_by_.history) return false;
+  const auto is_in_third_group = [&](const auto& one) {
+    return one.second.is_up && !one.second.history.is_nil() && one.second.history != p.history;
+  };
+  const bool wants_no_copy = refused_by_.reason == errc::refused;
+  return awaits_former_members() || (wants_no_copy && std::ranges::any_of(my_.peers, is_in_third_group));
+}
+
+// Links come one after the other.
+bool joining::awaits_former_members() const {
+  const auto is_heard = [this](const member& m) {
+    const auto is_it = [&](const auto& one) {
+      return one.second.is_up && one.second.name == m.name && one.second.seat != 0;
+    };
+    return m.name == my_.identity.name || std::ranges::any_of(my_.peers, is_it);
+  };
+  return my_.now < began_at_ + my_.settings.suspect_timeout &&
+         !std::ranges::all_of(recorder_.known().newest()->members, is_heard);
 }
 
 // No history file can mend a state of another line. One from before the lines parted needs no mending.
@@ -75,8 +105,8 @@ void joining::ask() {
   // members of any version understand.
   if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
   if (is_line_known()) ask.line = recorder_.known().line;
-  if (!my_.identity.arbitrator)
-    ask.acceptable = recorder_.known().acceptable(recovered_.history, my_.identity.accepted_history);
+  ask.terms = recorder_.known().terms(recovered_.history, my_.identity.accepted_history);
+  if (my_.identity.arbitrator) ask.terms.acceptable.clear();
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;
@@ -84,7 +114,7 @@ void joining::ask() {
   ask.promised = my_.file.promised;
   ask.needs_copy = my_.identity.needs_copy;
   for (const auto& [process, p] : my_.peers) {
-    if (p.is_up && !p.history.is_nil()) out_.send_to(process, ask);
+    if (p.is_up && !p.history.is_nil() && !prefers_another_group_to(p)) out_.send_to(process, ask);
   }
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "replica/membership/rivals.hpp"
 #include "replica/next_step.hpp"
 #include "replica/ordering/fetching.hpp"
 #include "replica/output.hpp"
@@ -14,8 +15,9 @@ namespace hauberk::replica {
 
 class joining {
  public:
-  joining(const member_state& my, output& out, recorder& recorder, const fetching& fetching)
-      : my_(my), out_(out), recorder_(recorder), fetching_(fetching) {}
+  joining(const member_state& my, output& out, recorder& recorder, const fetching& fetching,
+          const rivals& rivals)
+      : my_(my), out_(out), recorder_(recorder), fetching_(fetching), rivals_(rivals) {}
 
   [[nodiscard]] next_step handle(const peer& from, const join_refused& m);
 
@@ -43,6 +45,8 @@ class joining {
 
  private:
   void ask();
+  [[nodiscard]] bool prefers_another_group_to(const peer& p) const;
+  [[nodiscard]] bool awaits_former_members() const;
   [[nodiscard]] next_step await_admission();
   [[nodiscard]] bool is_line_known() const;
   [[nodiscard]] next_step leave_line(position_t shared, std::string why);
@@ -51,12 +55,18 @@ class joining {
   output& out_;
   recorder& recorder_;
   const fetching& fetching_;
+  const rivals& rivals_;
 
   recovered_position recovered_, on_file_ = my_.identity.on_file;
   /// The seats of processes before this one, which its state file proves dead.
   std::vector<seat_id> succeeds_ = my_.identity.past.seats;
   time_point began_at_{}, next_ = base::never;
   time_point matched_since_{};
+  /// The last group that has refused this node for good, and is not asked while another one may take it.
+  struct {
+    uuid history;
+    errc reason = errc::ok;
+  } refused_by_;
 };
 
 }  // namespace hauberk::replica

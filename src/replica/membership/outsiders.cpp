@@ -1,7 +1,6 @@
 #include "replica/membership/outsiders.hpp"
 
 #include <algorithm>
-#include <string>
 
 namespace hauberk::replica {
 
@@ -47,27 +46,12 @@ void outsiders::notice_ancestor(const peer& p) {
   const auto& forks = my_.views.committed->forks;
   const bool is_ancestor = std::any_of(
       forks.begin(), forks.end(), [&](const recovered_position& fork) { return fork.history == p.history; });
-  if (!is_ancestor) return notice_rival(p);
-  if (p.seat == 0) return;
+  if (!is_ancestor || p.seat == 0) return;
   const seat_id seat{p.process, p.seat};
   const removal* gone = my_.views.committed->find_removal(seat);
   out_.send_to(p.process, removed{my_.history.id,
                                   gone != nullptr ? *gone : removal{seat, 0, my_.views.committed->number},
                                   gone != nullptr, my_.views.committed_at});
-}
-
-// Each side of a cut was forced, has re-formed, or was bootstrapped from a copy of a folder. A node that
-// merely brings a state of such a history is soon gone again.
-void outsiders::notice_rival(const peer& p) {
-  if (p.history.is_nil() || p.view_number == 0) return;
-  if (rival_ != p.history || my_.now > rival_seen_ + my_.settings.inactive_timeout) rival_since_ = my_.now;
-  rival_ = p.history;
-  rival_seen_ = my_.now;
-  if (my_.now < rival_since_ + 2 * my_.settings.suspect_timeout) return;
-  out_.say_often("split brain: both sides of a cut went on, here as history " + to_string(my_.history.id) +
-                 " and at the other side as " + to_string(p.history) +
-                 ". They are two groups now, and neither is merged or overwritten. Send clients to one side "
-                 "only, save what the other has in addition, and let its members take a copy");
 }
 
 }  // namespace hauberk::replica

@@ -1,4 +1,4 @@
-// Tells processes that their seat or their history is over, and people that there are two groups.
+// Tells processes that their seat or their history is over.
 #pragma once
 
 #include <map>
@@ -20,15 +20,12 @@ class outsiders {
  private:
   void notice_stranger(const peer& p);
   void notice_ancestor(const peer& p);
-  void notice_rival(const peer& p);
 
   const member_state& my_;
   output& out_;
   const leaving& leaving_;
 
   std::map<uuid, time_point> strangers_;  ///< of this history, but in no view that I know: since when
-  uuid rival_;                            ///< a forced history of others that does not go on from mine
-  time_point rival_since_{}, rival_seen_{};
 };
 
 }  // namespace hauberk::replica

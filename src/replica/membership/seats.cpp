@@ -11,6 +11,7 @@ next_step seats::handle(const peer& from, const removed& m) {
   if (m.known) removed_at_ = std::max(removed_at_, m.at);
   const std::uint64_t known = my_.views.committed ? my_.views.committed->number : 0;
   if (m.history != my_.history.id) {
+    if (is_being_admitted()) return {};
     // The group was re-formed without this member. Its history is over, unless a quorum of it is still alive;
     // and even then, if an operator forced the other one. The views here may have gone on for a while.
     const bool is_forced = m.what.view_number >= known + forced_step / 2;
@@ -42,11 +43,17 @@ next_step seats::handle(const peer& from, const removed& m) {
   return step::end_seat{m.what.last, m.known};
 }
 
+// Its log is too short to show which of two groups is the later one. Its leader gives way if it has to.
+bool seats::is_being_admitted() const {
+  const peer* leader = my_.is_follower() ? my_.find_peer(my_.leader()) : nullptr;
+  return !my_.seat.is_admitted && leader != nullptr && leader->is_up && leader->history == my_.history.id;
+}
+
 // A durable group may be re-formed twice at once, and then neither history goes on from the other.
 next_step seats::notice(const peer& other) const {
   const bool is_later = !other.history.is_nil() && other.history != my_.history.id && my_.views.newest &&
                         other.view_number > my_.views.newest->number;
-  if (!is_later || !my_.progress.is_durable() || my_.primary.is_primary()) return {};
+  if (!is_later || !my_.progress.is_durable() || my_.primary.is_primary() || is_being_admitted()) return {};
   out_.say(base::level::warning, other.name + " is in the later history " + to_string(other.history) +
                                      ": this member asks to join it");
   return step::end_seat{};

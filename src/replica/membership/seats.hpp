@@ -36,6 +36,8 @@ class seats {
   [[nodiscard]] position_t removed_at() const { return removed_at_; }
 
  private:
+  [[nodiscard]] bool is_being_admitted() const;
+
   const member_state& my_;
   output& out_;
   seat_state& seat_;

@@ -84,7 +84,7 @@ void assembly::void_restored_files() {
 std::string assembly::rivalry(const record& mine) const {
   const auto words_for = [](const one& rival) {
     return std::string(rival.name) +
-           " has followed another line of this history, since a folder was restored, and either could go on. "
+           " has followed another line of this history, after a restore or force, and either could go on. "
            "Stop the nodes of the wrong one, and start them again once the group runs";
   };
   for (const one& c : rivals_) {
@@ -193,7 +193,7 @@ std::string assembly::missing(reader of) const {
   };
   say("not back yet: ", away, "");
   say("back with the state of another group: ", strays, " (" + words_for(advice::forget_here, of) + ")");
-  say("back from another line of this history, since a folder was restored: ", rivals, "");
+  say("back from another line of this history, after a restore or force: ", rivals, "");
   say("back with data of a history that this view does not know, which may be newer: ", elsewhere, "");
   say("back without its state: ", bereft, away.empty() ? ", and the group may have gone on there" : "");
   return base::join(reasons, "; ");

@@ -53,8 +53,8 @@ class assembly {
   [[nodiscard]] bool needs(std::string_view name) const;
   /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
-  /// The former members that this record names, and that do not claim; for people.
-  [[nodiscard]] std::string absent(const record& of) const;
+  /// Those of these that do not claim; for people.
+  [[nodiscard]] std::string absent(std::vector<std::string> names) const;
   /// Nodes of another line of this history could re-form theirs as well, or have begun it from a backup of
   /// `mine`. For people; empty if neither.
   [[nodiscard]] std::string rivalry(const record& mine) const;

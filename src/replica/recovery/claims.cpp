@@ -50,6 +50,7 @@ claim claims::make() const {
                        !recorder_.known().newest()->goes_on_from(joining_.recovered().history);
   if (!is_over) c.known = recorder_.known();
   if (c.known.given_up) c.known = {};
+  c.known.rivals.clear();
   c.number_max = std::max(recorder_.known().is_empty() ? 0 : recorder_.known().newest()->number,
                           my_.views.newest ? my_.views.newest->number : 0);
   c.epoch_max = std::max(recorder_.known().epoch, my_.epoch());

@@ -198,10 +198,8 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   return text.empty() && !has_position ? nobody_has_position : text;
 }
 
-std::string assembly::absent(const record& of) const {
-  std::vector<std::string> names;
-  for (const departure& gone : of.departures)
-    if (find_named(gone.name) == nullptr) names.push_back(gone.name);
+std::string assembly::absent(std::vector<std::string> names) const {
+  std::erase_if(names, [this](const std::string& name) { return find_named(name) != nullptr; });
   return base::join(names, ", ");
 }
 

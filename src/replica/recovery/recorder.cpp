@@ -18,6 +18,8 @@ void recorder::hold_view(position_t at) {
   const view_ptr before = view_before(at);
   known_.line = {v->launches, {v->history, at}};
   known_.given_up.reset();
+  const auto has_joined = [&](const recovered_position& rival) { return v->continues(rival); };
+  if (std::ranges::any_of(known_.rivals, has_joined)) known_.rivals.clear();
   const bool is_founding = at == my_.history.founded_at;  // decided by whoever makes it: nobody else is asked
   known_.decided = is_founding ? outline_of(*v) : before ? outline_of(*before) : nullptr;
   known_.pending = is_founding ? nullptr : outline_of(*v);
@@ -59,7 +61,7 @@ void recorder::give_up(position_t upto, position_t shared) {
 // A member sees every view behind what its application brought. So its record has all departures that its own
 // data do not cover, whichever version the leader had. An arbitrator may be the only witness.
 void recorder::note_departures(position_t at) {
-  if (!my_.identity.needs_copy && !my_.identity.arbitrator) return;
+  if (!my_.identity.needs_copy && !my_.identity.takes_copies && !my_.identity.arbitrator) return;
   const view_ptr v = my_.log.view_at(at), before = view_before(at);
   for (const auto* gone : {&v->left, &v->lost, &v->evicted}) {
     for (const member& m : *gone) {
@@ -81,6 +83,14 @@ bool recorder::keep_founder(const std::string& name, const view& base) {
     amend();
   }
   return !is_writing();
+}
+
+void recorder::keep_rival(const uuid& history) {
+  std::vector<recovered_position>& all = known_.rivals;
+  if (std::ranges::count(all, history, &recovered_position::history) != 0) return;
+  if (all.size() >= base::limits::rivals_max) all.erase(all.begin());
+  all.push_back({history, known_.newest()->shares({history, never}) + 1});
+  amend();
 }
 
 // A member that catches up sees old views again: they replace nothing newer.

@@ -32,6 +32,8 @@ class recorder {
   void note_departure(const std::string& name, std::uint64_t view_number, const uuid& history);
   /// Puts on file that the group is not re-formed from `base` without that node. True once the disk has it.
   [[nodiscard]] bool keep_founder(const std::string& name, const view& base);
+  /// See `record::rivals`.
+  void keep_rival(const uuid& history);
   /// The record with this number is on the disk.
   void handle_recorded(std::uint64_t number);
   /// The disk has been busy with one write for longer than that.

@@ -152,7 +152,8 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;
   }
-  if (const std::string why = obstacle_to_founding(); !why.empty() && those.founder() == my_.self.process) {
+  if (const std::string why = obstacle_to_founding(those);
+      !why.empty() && those.founder() == my_.self.process) {
     out_.say_often(waits + why);
     return std::nullopt;
   }
@@ -163,7 +164,8 @@ std::optional<reform_plan> reforming::make_plan() {
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
-  if (const std::string names = is_unchecked ? those.absent(claims_.mine().known) : ""; !names.empty()) {
+  if (const std::string names = is_unchecked ? those.absent(claims_.mine().known.departed()) : "";
+      !names.empty()) {
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
                    ". To begin without them, " + words_for(advice::bootstrap_here, my_.identity.log_reader));
     return std::nullopt;
@@ -201,12 +203,21 @@ std::optional<reform_plan> reforming::make_plan() {
 }
 
 // What only this node knows, and so no claim says.
-std::string reforming::obstacle_to_founding() const {
+std::string reforming::obstacle_to_founding(const assembly& those) const {
   if (!my_.is_joiner()) return {};
   // No file that can be read has more than this node's state, so its own may be the only one that has.
   if (my_.identity.has_unread_file)
     return std::string("the history file of this node may have the newest commits") + how_to_read_file;
-  // The group would begin again with nothing. A service notes no departures while it has its state.
+  // A service counts on its history file, which is not synced and may be gone. Then a member that left
+  // earlier may be the only one with acknowledged commands.
+  const bool is_service_with_state =
+      my_.identity.takes_copies && !my_.identity.needs_copy && !claims_.reach().history.is_nil();
+  if (const std::string names =
+          is_service_with_state ? those.absent(recorder_.known().ahead_of(claims_.reach())) : "";
+      !names.empty())
+    return "this node has lost a part of its state, and these may have it and are not back yet: " + names +
+           last_resort(my_.identity.log_reader);
+  // The group would begin again with nothing. Its departures do not show that if it was always alone.
   const bool has_nothing = my_.identity.has_lost_state && joining_.recovered().history.is_nil();
   return has_nothing ? nobody_has_position + last_resort(my_.identity.log_reader) : "";
 }

@@ -56,7 +56,7 @@ class reforming {
   [[nodiscard]] bool waits_for_newer_state(const reform_plan& plan);
   [[nodiscard]] bool is_agreed(const reform_plan& plan);
   /// For people; empty if there is none.
-  [[nodiscard]] std::string obstacle_to_founding() const;
+  [[nodiscard]] std::string obstacle_to_founding(const assembly& those) const;
   [[nodiscard]] std::string obstacle_to_following(const assembly& those) const;
   [[nodiscard]] position_t state_of_group(const reform_plan& plan) const;
   /// Of what the application has, as far as it is of that view's history.

@@ -187,7 +187,7 @@ void sequencer::find_way_out() {
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way) == way) return;
     to_.tell_wait(
-        lack + ". This server waits for " + way.whom + ", whose data may be newer: start what is down" +
+        lack + ". This server waits for " + way.whom + ", whose data may be newer: start it if it is down" +
         (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"
                             : "") +
         ". If that is lost for good, stop all servers, write "

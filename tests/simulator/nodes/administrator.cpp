@@ -40,6 +40,7 @@ void administrator::work() {
   if (group_.is_durable && group_.nodes.size() == 3 && chance_.percent(25)) roll_back_beside_stale_node();
   stop_all_and_bootstrap();
   if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
+  if (chance_.percent(40)) replace_first_node();
 }
 
 void administrator::level() {
@@ -125,9 +126,9 @@ void administrator::start_first() {
   bring_up(force::needless);
 }
 
-void administrator::write_for(duration span) {
+void administrator::write_at(const std::vector<node*>& some, duration span) {
   for (const time_point until = group_.time.now() + span; group_.time.now() < until;) {
-    group_.nodes[chance_.below(group_.nodes.size())]->run_client();
+    some[chance_.below(some.size())]->run_client();
     group_.run_for(chance_.below(duration(80ms)));
   }
 }

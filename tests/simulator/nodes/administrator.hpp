@@ -54,7 +54,8 @@ class administrator {
   void expect_members();
   void play_round();
   void level();
-  void write_for(duration span);
+  void write_for(duration span) { write_at(group_.nodes, span); }
+  void write_at(const std::vector<node*>& some, duration span);
   void back_up_all();
   void back_up(node& one, std::size_t keepers) {
     backups_[one.index] = {one.disk.back_up(), one.data(), keepers};
@@ -112,6 +113,11 @@ class administrator {
   void roll_back_volume();
   void roll_back_beside_stale_node();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
+
+  // splits.cpp
+  void replace_first_node();
+  void restart_during_split(node& founder, const std::vector<node*>& others);
+  void give_up_for(node& founder, const std::vector<node*>& others);
 
   // advice.cpp
   /// Until all serve the same.

@@ -31,7 +31,7 @@ namespace hauberk::simulator::nodes {
   /* of the operator */ \
   M(first_start_cut) M(file_deleted) M(file_damaged) M(file_restored) M(renamed) M(readdressed) \
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
-  M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) \
+  M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) M(group_split) \
   /* rare, or only with one kind of program */ \
   M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history)
 // clang-format on

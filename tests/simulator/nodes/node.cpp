@@ -108,8 +108,8 @@ bool node::serves() {
 
 std::string node::options_of_program(const start_order& how) const {
   std::string all = group.options + history_options.text() + ";group.name=" + group.name +
-                    ";node.name=" + name + ";node.address=" + address + ";gmcast.peers=" + group.addresses() +
-                    ";node.state_dir=" + disk.folder();
+                    ";node.name=" + name + ";node.address=" + address + ";node.state_dir=" + disk.folder();
+  if (!how.lists_no_peers) all += ";gmcast.peers=" + group.addresses();
   if (group.has_history_apart) all += ";gcache.dir=" + disk.path_of(volume::other_folder);
   if (how.is_restored) all += ";pc.restored=yes";
   if (how.forces) return all + ";pc.bootstrap=force";

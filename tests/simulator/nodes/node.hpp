@@ -21,7 +21,7 @@ struct start_order {
   bool fails_recovery = false;        ///< and the server cannot do that itself either
   bool cannot_apply = false;          ///< it may not read the folder of a database
   bool cannot_open = false;           ///< MariaDB waits for a lock on its files
-  bool lists_no_peers = false;        ///< `wsrep_cluster_address=gcomm://`
+  bool lists_no_peers = false;        ///< as with `wsrep_cluster_address=gcomm://`
   recovered_position old_position{};  ///< a `wsrep_start_position` that is left in the options; nil: none
 };
 

@@ -247,8 +247,19 @@ class message_maker {
         return made;
       }
       case 10:
-        return replica::join{seat(), name(),     address(), weight(), {id(), number()}, record_seats(),
-                             flag(), versions(), card(),    line(),   flag(),           number()};
+        return replica::join{seat(),
+                             name(),
+                             address(),
+                             weight(),
+                             {id(), number()},
+                             record_seats(),
+                             flag(),
+                             versions(),
+                             card(),
+                             line(),
+                             flag(),
+                             number(),
+                             {{id()}, {{id(), number()}}}};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
                                      flag() ? std::optional(number()) : std::nullopt};

@@ -1,0 +1,117 @@
+// The first node is replaced, and gets the options of the first day again: it bootstraps, and lists no peers.
+#include <algorithm>
+#include <string>
+
+#include "simulator/nodes/administrator.hpp"
+#include "simulator/nodes/engine_probe.hpp"
+
+namespace hauberk::simulator::nodes {
+namespace {
+
+/// The option that the last refusal of this node names; empty if there is none.
+std::string option_to_accept(const node& one) {
+  const std::string key = "pc.accept_history=";
+  for (const std::string& line : one.complaints)
+    if (const std::size_t at = line.find(key); at != std::string::npos)
+      return ";" + line.substr(at, key.size() + to_string(uuid{}).size());
+  return {};
+}
+
+}  // namespace
+
+// The others run, or wait after a crash. If a firewall hides them at first, there are two groups.
+void administrator::replace_first_node() {
+  if (group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to replace the first node --");
+  node& first = *group_.nodes.front();
+  const std::vector<node*> others(group_.nodes.begin() + 1, group_.nodes.end());
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  const backup older{first.disk.back_up(), first.data()};
+  write_for(1s);
+  level();
+  const bool is_hidden = chance_.percent(60), have_crashed = !is_hidden && chance_.percent(50);
+  first.kill();
+  for (node* one : others) {
+    if (have_crashed) one->kill();
+    start(*one);
+  }
+  group_.run_for(5s);
+  wipe(first);
+  if (const auto snapshot = older.files.find(snapshot_file); chance_.percent(50)) {
+    first.replace_data(older.data);
+    if (snapshot != older.files.end()) first.disk.write(snapshot_file, snapshot->second);
+  }
+  for (node* one : is_hidden ? others : std::vector<node*>()) {
+    group_.wires.block(first, *one);
+    group_.wires.block(*one, first);
+  }
+  start(first, {.bootstraps = true, .lists_no_peers = true});
+  group_.run_until([&] { return first.serves() || !first.is_up(); }, 20s);
+  group_.wires.heal();
+  if (is_hidden && first.serves()) return restart_during_split(first, others);
+  bring_up();
+  judge(false, false);
+}
+
+// It hopes that restarts help, before it reads the logs and gives up one of the groups.
+void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
+  founder.reach(moment::group_split);
+  const auto has_noticed = [](node* one) { return one->has_complained_of("split brain: "); };
+  if (!group_.run_until([&] { return std::ranges::all_of(others, has_noticed); }, stop_max))
+    fail("silent_loss", "there are two groups, and a log does not say so:" + group_.describe());
+  const auto has_changed_sides = [&](node* one) {
+    return one->serves() && replica_of(*one)->current().history == replica_of(founder)->current().history;
+  };
+  for (std::uint64_t restarts = chance_.below(5); restarts != 0; --restarts) {
+    write_at(others, 500ms);
+    node& one = *others[chance_.below(others.size())];
+    const bool has_own_group =
+        std::ranges::all_of(others, &node::serves) &&
+        std::ranges::any_of(others, [&](node* other) { return other != &one && !other->is_arbitrator; });
+    stop_in_order(one);
+    start(one);
+    if (!group_.run_until([&] { return one.serves(); }, has_own_group ? stop_max : 5s) && has_own_group)
+      fail("no_person", one.name + " does not find its own group again:" + group_.describe());
+  }
+  if (chance_.percent(50)) {
+    for (node* one : others) stop_in_order(*one);
+    for (node* one : others) start(*one);
+    group_.run_for(10s);
+  }
+  if (std::ranges::any_of(others, has_changed_sides))
+    fail("acknowledged_stays", "a node has given up its group for the other one:" + group_.describe());
+  if (chance_.percent(25)) return give_up_for(founder, others);
+  wipe(founder);
+  bring_up();
+  judge(false, false);
+}
+
+// By the option that their errors name.
+void administrator::give_up_for(node& founder, const std::vector<node*>& others) {
+  const std::string usual = group_.options;
+  const std::uint32_t wanted = founder.data().content;
+  group_.book.excuse_loss();
+  for (node* one : others) stop_in_order(*one);
+  for (node* one : others) {
+    start(*one);
+    if (!group_.run_until([&] { return !option_to_accept(*one).empty(); }, stop_max))
+      fail("advice_works", one->name + " does not say how to give up its data:" + group_.describe());
+    stop_in_order(*one);
+    group_.options = usual + option_to_accept(*one);
+    const auto has_joined = [&] {
+      start(*one);  // one that needs a copy may end first
+      return one->serves();
+    };
+    if (!group_.run_until(has_joined, 2 * stop_max)) fail("advice_works", group_.describe());
+    group_.options = usual;
+  }
+  bring_up(force::needless);
+  judge(true, false);
+  if (founder.data().content != wanted) fail("restore_works", "the wrong group is left:" + group_.describe());
+}
+
+}  // namespace hauberk::simulator::nodes
