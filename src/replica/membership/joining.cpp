@@ -15,7 +15,9 @@ next_step joining::handle(const peer& from, const join_refused& m) {
   if (!my_.is_joiner()) return {};
   if (m.final) refused_by_ = {from.history, static_cast<errc>(m.reason)};
   if (m.final && prefers_another_group_to(from)) {
-    out_.say_once(from.name + " refuses to admit this node, which looks for its own group first: " + m.text);
+    out_.say(base::level::info, from.name +
+                                    " does not admit this node as it is, which first looks whether "
+                                    "its own group runs elsewhere");
     return {};
   }
   if (m.final && !m.shared && static_cast<errc>(m.reason) == errc::state_transfer_needed) {

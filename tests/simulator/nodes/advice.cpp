@@ -172,7 +172,8 @@ node& administrator::newest() {
 void administrator::force_newest(node& at) {
   const bool stops_arbitrators = has_said(at, "stop all nodes") || has_said(at, "and arbitrators");
   // It can see the history files only of nodes that run, where a person asks `hauberk position`.
-  if (!std::ranges::all_of(group_.nodes, &node::is_up)) {
+  // The wait of one node may end while it starts another.
+  for (int looks = 0; looks < 3 && !std::ranges::all_of(group_.nodes, &node::is_up); ++looks) {
     for (node* one : group_.nodes) start(*one);
     group_.run_for(5s);
   }

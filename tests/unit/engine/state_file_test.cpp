@@ -56,6 +56,7 @@ class StateFile : public testing::Test {
     made.known.departures = {{"gone = 1", view - 1, {id(0xcd), view * 90}},
                              {"b", view, {id(0xce), replica::departure::unbounded}}};
     made.known.line = {{{id(0xa1), 0}, {id(0xa2), view}}, {id(0xcd), view * 100}};
+    made.known.rivals = {{id(0xe1), 1}, {id(0xe2), view}};
     if (view % 2 == 0) made.known.given_up = view - 2;
     made.is_safe = view % 3 == 0;
     made.left_at = {id(0xcd), view * 100 + 1};
@@ -451,6 +452,7 @@ TEST_F(StateFile, TakesTheLargestViews) {
   most.known.departures.assign(
       base::limits::departures_max,
       {std::string(base::limits::name_bytes_max, '\t'), 7, {id(1), replica::departure::unbounded}});
+  most.known.rivals.assign(base::limits::rivals_max, {id(2), replica::numbers_end});
   most.anchors.assign(base::limits::anchors_max, most.anchors.front());
   most.dropped = most.anchors;
   {

@@ -148,7 +148,8 @@ class one_member : public testing::Test {
   history_feed feed_{my_};
   trimming trimming_{my_, log_, feed_};
   seats seats_{my_, out_, my_.seat, my_.self};
-  joining joining_{my_, out_, recorder_, fetching_};
+  rivals rivals_{my_, out_, recorder_};
+  joining joining_{my_, out_, recorder_, fetching_, rivals_};
   catch_up catch_up_{my_, out_, log_, commits_, recorder_, joining_};
   claims claims_{my_, out_, recorder_, joining_, catch_up_};
   founding founding_{my_, out_, recorder_, joining_, claims_};
