@@ -252,6 +252,12 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   while (!joined && node_.decide(&stays::fail_to_join, joined.error()))
     joined = join_with_unique_name(settings + no_bootstrap, node_.host, here, hooks, replay);
   if (!joined) return false;
+  // A backup may have been rolled forward with wsrep_on=OFF, which leaves its position as it is. So these
+  // data replace those of all other servers, also of one that has that position.
+  if (plan->may_found && here && is_true(*how.get("pc.restored"))) {
+    index.reset();
+    static_cast<void>(node_.folder.with(&folder_state::distrust));  // the first view writes the file again
+  }
 
   const auto in = std::make_shared<group>(std::move(*joined));
   for_signals_ = in.get();

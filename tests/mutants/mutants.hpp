@@ -312,6 +312,7 @@
   M(start_forgets_rival, "joins the other side of a split brain after a restart")                           \
   M(start_takes_first_answer, "lets the other side of a split brain end its start")                         \
   M(start_service_goes_on, "a service goes on without a former member that has more")                       \
+  M(start_restored_is_same, "takes a restored backup for the data that others have at its position")        \
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \

@@ -186,11 +186,15 @@ void sequencer::find_way_out() {
             (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way) == way) return;
+    const std::string step =
+        is_unjudged
+            ? ". None that runs can, as after a crash if grastate.dat was removed. Start any that is down"
+            : ", whose data may be newer: start it if it is down";
     to_.tell_wait(
-        lack + ". This server waits for " + way.whom + ", whose data may be newer: start it if it is down" +
+        lack + ". This server waits for " + way.whom + step +
         (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"
                             : "") +
-        ". If that is lost for good, stop all servers, write "
+        ". If none can come, stop all servers, write "
         "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "
         "--wsrep-new-cluster");
   } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {

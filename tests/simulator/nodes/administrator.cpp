@@ -41,6 +41,7 @@ void administrator::work() {
   stop_all_and_bootstrap();
   if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
   if (chance_.percent(40)) replace_first_node();
+  if (group_.is_mariadb && chance_.percent(25)) roll_backup_forward();
 }
 
 void administrator::level() {

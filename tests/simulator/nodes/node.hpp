@@ -16,7 +16,7 @@ namespace hauberk::simulator::nodes {
 struct start_order {
   bool bootstraps = false;
   bool forces = false;                ///< also bootstraps
-  bool is_restored = false;           ///< `pc.restored=yes`, for a service
+  bool is_restored = false;           ///< `pc.restored=yes`
   bool lacks_position = false;        ///< MariaDB's unit does not run `--wsrep-recover`
   bool fails_recovery = false;        ///< and the server cannot do that itself either
   bool cannot_apply = false;          ///< it may not read the folder of a database

@@ -102,6 +102,35 @@ void administrator::roll_back_beside_stale_node() {
   judge(false, false);
 }
 
+// docs/durability.md, "Restore a backup", with a point-in-time recovery before the bootstrap. Some servers
+// have been down since the backup.
+void administrator::roll_backup_forward() {
+  group_.time.say("", "-- the operator begins to roll a backup forward --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  for (node* one : shuffled())
+    if (one != &first) stop_in_order(*one);
+  stop_in_order(first);
+  backup cold{first.disk.back_up(), first.data()};
+  if (chance_.percent(50)) {
+    bootstrap_here(first);
+    write_for(5s);
+    stop_in_order(first);
+  }
+  group_.book.excuse_loss();
+  group_.book.commit("", cold.data, group_.book.begin(statement::rows));  // with wsrep_on=OFF
+  first.disk.restore(chance_.percent(50) ? cold.files : volume::image());
+  first.replace_data(cold.data);
+  start(first, {.forces = true, .is_restored = true});
+  if (!group_.run_until([&] { return first.serves(); }, stop_max)) fail("restore_works", group_.describe());
+  bring_up(force::needless);
+  judge(true, false);
+  if (first.data().content != cold.data.content) fail("restore_works", group_.describe());
+}
+
 // All are stopped. The others join, and the group gets further than it was before.
 void administrator::begin_from_snapshot(node& last, const backup& snapshot, node* overlooked) {
   last.say("is set back to its snapshot");

@@ -92,18 +92,27 @@ TEST_F(going, a_removed_member_is_told_only_when_its_vote_is_not_needed) {
 }
 
 TEST_F(going, a_group_says_when_another_runs_beside_it) {
+  recorder_.hold_view(my_.views.committed_at);
   peer& other = peer_of('c');
   const auto warning_at = [&](std::uint64_t view_number) {
     for (int i = 0; i < 20; ++i) {
-      pass(my_.settings.suspect_timeout / 4, "c");
+      pass(my_.settings.suspect_timeout / 4);
       peer_table::note_history(other, process_of('G'));
       other.view_number = view_number;
-      outsiders_.notice(other);
+      rivals_.notice(other);
     }
     return out_.standing_warning();
   };
   EXPECT_EQ(warning_at(0), "") << "it only brings a state";
   EXPECT_THAT(warning_at(7), testing::StartsWith("split brain"));
+
+  view theirs = view_of("c");
+  theirs.history = process_of('G');
+  theirs.fork(process_of('F'), 20);
+  EXPECT_THAT(theirs.refusal_for(recorder_.known().terms(the_history, {})),
+              testing::HasSubstr("split brain"));
+  EXPECT_EQ(theirs.refusal_for(recorder_.known().terms(the_history, process_of('G'))), "");
+  EXPECT_EQ(my_.views.committed->refusal_for(recorder_.known().terms(the_history, {})), "");
 }
 
 }  // namespace

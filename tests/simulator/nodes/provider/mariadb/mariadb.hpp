@@ -100,7 +100,7 @@ class mariadb {
   bool is_told_to_stop_ = false, is_reconnecting_ = false, is_bootstrap_ = false;
 
   // Variables that it exports.
-  bool is_shutting_down_ = false, is_new_cluster_;
+  bool is_shutting_down_ = false, is_new_cluster_, is_restored_;
   const std::string peers_ = "gcomm://" + around_.addresses();
   const char *address_ = peers_.c_str(), *start_position_ = "";
   std::string tables_folder_;
