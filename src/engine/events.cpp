@@ -188,11 +188,12 @@ void core::deliver(replica::change_event& one) {
 
 void core::deliver(replica::farewell_event& one) {
   numbers_.count.group = strand_.replica->current();
-  if (one.reason == errc::ok)
-    if (const auto done = kept_.save_departure(
-            settings_.meshing.self, {numbers_.count.group.history, numbers_.count.group.delivered});
-        !done)
+  if (one.reason == errc::ok) {
+    const recovered_position delivered{numbers_.count.group.history, numbers_.count.group.delivered};
+    const position_t applied = ask_progress_ ? ask_progress_().applied : delivered.position;
+    if (const auto done = kept_.save_departure(settings_.meshing.self, delivered, applied); !done)
       settings_.log(base::level::error, done.error().text);
+  }
   broadcasts_.end();
   // Who was never in hears why from `join`, which may go on with a copy of the state.
   settings_.log(

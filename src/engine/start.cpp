@@ -124,6 +124,10 @@ result<void> core::start() {
   identity.takes_copies = settings_.takes_copies;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
+  // Other programs may rightly come back with less, and a service without a state has advice of its own.
+  const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
+                                     (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
+  if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
   identity.log_reader = settings_.reader;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;

@@ -264,6 +264,7 @@ struct claim {
   file_state file{};        ///< with its newest mark only
   bool can_replay = false;  ///< that file has all that follows `recovered`, and the application can take it
   bool is_committing = false;  ///< its group has a quorum of members, and lacks one of keepers
+  position_t left_with = 0;    ///< see `identity`
 
   bool operator==(const claim&) const = default;
 };

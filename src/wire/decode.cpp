@@ -268,6 +268,7 @@ replica::claim take(taker& with, const Claim& from) {
   if (from.has_damaged_file()) made.file = take(with, from.damaged_file());
   made.can_replay = from.can_replay();
   made.is_committing = from.is_committing();
+  made.left_with = from.left_with();
   return made;
 }
 

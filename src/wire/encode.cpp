@@ -270,6 +270,7 @@ void put(Frame& frame, const replica::claim& what) {
     put(what.file.is_damaged() ? into.mutable_damaged_file() : into.mutable_file(), what.file);
   into.set_can_replay(what.can_replay);
   into.set_is_committing(what.is_committing);
+  into.set_left_with(what.left_with);
 }
 
 void put(Frame& frame, const replica::synced& what) {

@@ -27,6 +27,17 @@ galera_cache settled_cache(const abi::start& from) {
   return cache;
 }
 
+// Of a grastate.dat that does not say where the tables were. Galera counts changes of membership, which need
+// not have reached them. And if they could not be read, a lower position is rather left over in the options.
+bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
+                      const std::optional<recovered_position>& given, const galera_cache& cache) {
+  const auto tables = found.position ? from_abi(*found.position) : given;
+  if (saved.tables || !saved.position || found.has_none || !tables || tables->history != saved.history)
+    return false;
+  const position_t needed = found.position ? cache.last_transaction({saved.history, *saved.position}) : 0;
+  return tables->position >= needed && tables->position < *saved.position;
+}
+
 }  // namespace
 
 provider::provider(const abi::start& from, const certify_sizes& sizes)
@@ -70,11 +81,15 @@ abi::start provider::with_position(abi::start from) {
   // be left in the options from an earlier start.
   const bool may_have_crashed = saved ? !saved->position : !os::is_missing(folder + "/hauberk.gvwstate.dat");
   found_ = recover_position(from.log, may_have_crashed, given);
+  if (saved && is_rightly_ahead(*saved, found_, given, cache_))
+    found_.position = to_abi(recovered_position{saved->history, *saved->position});
   if (found_.position) from.recovered = &*found_.position;
   if (found_.has_none) from.recovered = &nowhere;
-  // The file keeps its UUID, since the right tables may come back.
-  if (found_.has_none && saved && saved->has_stopped) {
+  // The file keeps its UUID, since the right tables may come back. Only this provider erases their position
+  // while the file names one, and it writes `tables` then.
+  if (found_.has_none && saved && saved->position && (saved->has_stopped || !saved->tables)) {
     saved_position crashed = *saved;
+    crashed.is_own = true;
     crashed.position = crashed.tables = std::nullopt;
     crashed.has_stopped = crashed.may_found = false;
     if (!position_file(folder).save(crashed))

@@ -156,7 +156,7 @@ TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {
   EXPECT_THAT(half.err, HasSubstr("its SST was interrupted"));
 }
 
-TEST_F(HistoryLog, PositionOfAServerInDoubtIsThatOfItsTables) {
+TEST_F(HistoryLog, PositionOfAServerInDoubtCountsItsHistoryFile) {
   more_ += "pc.durable=yes\n";
   write_config(0);
   start(0, true);
@@ -174,7 +174,7 @@ TEST_F(HistoryLog, PositionOfAServerInDoubtIsThatOfItsTables) {
     return nlohmann::json::parse(found.out)["position"];
   };
   EXPECT_EQ(position_with("seqno:   -1\n"), whole["position"]);
-  EXPECT_EQ(position_with("# in doubt: of these data\n"), 1);
+  EXPECT_EQ(position_with("# in doubt: of these data\n"), whole["position"]) << "there is no DDL";
   EXPECT_EQ(position_with("# in doubt: of these data\n# in the change at: 0\n"), whole["position"]);
 }
 

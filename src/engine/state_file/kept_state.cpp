@@ -39,7 +39,7 @@ std::optional<position_t> kept_state::history_end() const {
 void kept_state::forget_departure() {
   saved_.is_safe = false;
   saved_.left_at = {};
-  saved_.last_message = 0;
+  saved_.last_message = saved_.applied = 0;
 }
 
 void kept_state::save_views(replica::persist what, const guard& by) {
@@ -89,11 +89,13 @@ void kept_state::save_anchors(const guard& by) {
 
 // After a clean leave the file's own position is worth something; the last one of all with data may start the
 // group anew.
-result<void> kept_state::save_departure(const uuid& process, const recovered_position& delivered) {
+result<void> kept_state::save_departure(const uuid& process, const recovered_position& delivered,
+                                        position_t applied) {
   const replica::record& known = saved_.known;
   if (!writer_ || known.seat().process != process) return {};
   saved_.left_at = delivered;
   saved_.last_message = last_message_;
+  saved_.applied = std::min(applied, last_message_);
   const auto is_ahead = [&](const replica::member& m) {
     return m.seat != known.seat() && !m.arbitrator && m.weight_wanted > 0;
   };

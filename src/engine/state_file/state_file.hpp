@@ -33,6 +33,7 @@ struct saved_state {
   /// Of the last message by then, behind which came only views: an application may keep no more than that.
   /// 0 = not said, as in older files.
   position_t last_message = 0;
+  position_t applied = 0;  ///< the same, of those that its application had applied
   /// Which anchors the fingerprints in the policies mean, without words: so that one that was renewed while
   /// this node was down is known again.
   std::vector<base::anchor_id> anchors{};

@@ -222,6 +222,7 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "restored_option") return from.read(what.had_restored_option);
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
+  if (key == "applied") return from.read(what.applied);
   if (key == "anchor") return read_anchor(from, what.anchors);
   if (key == "dropped_anchor") return read_anchor(from, what.dropped);
   if (constexpr std::string_view of = "keepers.decided"; key.starts_with(of))
@@ -264,6 +265,7 @@ std::string state_text(const state_slot& from) {
   to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
   to.line("left_at", from.what.left_at);
   to.line("last_message", from.what.last_message);
+  if (from.what.applied != 0) to.line("applied", from.what.applied);
   if (from.what.had_restored_option) to.line("restored_option", 1);
   to.anchors("anchor", from.what.anchors);
   to.anchors("dropped_anchor", from.what.dropped);

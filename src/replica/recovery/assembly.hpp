@@ -53,6 +53,8 @@ class assembly {
   [[nodiscard]] bool needs(std::string_view name) const;
   /// Where newer data may be than the founder has, for people; empty if nowhere. For databases only.
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
+  /// For people: the last node to leave had more than all have now. Mostly empty.
+  [[nodiscard]] std::string lost_data() const;
   /// Those of these that do not claim; for people.
   [[nodiscard]] std::string absent(std::vector<std::string> names) const;
   /// Nodes of another line of this history could re-form theirs as well, or have begun it from a backup of

@@ -198,6 +198,20 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   return text.empty() && !has_position ? nobody_has_position : text;
 }
 
+// The others had left before, so its tables or its snapshot were the only ones with the newest commits.
+std::string assembly::lost_data() const {
+  const position_t most = has(*std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); }));
+  for (const one& c : all_) {
+    const bool knows_base = c.said->known.newest() == base_;
+    if (!knows_base || c.said->left_with <= most) continue;
+    return fmt::format(
+        "{0} was stopped last, with position {1}, and now the newest data end at {2}: the data of {0} were "
+        "restored or removed. Put the newest ones back, and restart it",
+        c.name, c.said->left_with, most);
+  }
+  return {};
+}
+
 std::string assembly::absent(std::vector<std::string> names) const {
   std::erase_if(names, [this](const std::string& name) { return find_named(name) != nullptr; });
   return base::join(names, ", ");

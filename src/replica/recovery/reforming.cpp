@@ -161,6 +161,10 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why);
     return std::nullopt;
   }
+  if (const std::string why = those.lost_data(); !why.empty()) {
+    out_.say_often(waits + why + last_resort(my_.identity.log_reader));
+    return std::nullopt;
+  }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;

@@ -23,7 +23,7 @@
 namespace hauberk::tool {
 namespace {
 
-enum class replay : std::uint8_t { all, up_to_change, nothing };
+enum class replay : std::uint8_t { all, up_to_change };
 
 struct reach {
   recovered_position at;
@@ -104,17 +104,28 @@ bool has_void_data(const std::filesystem::path& data) {
   return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat");
 }
 
+/// The tables have less than grastate.dat knows of them, so they were restored without it.
+bool have_gone_back(const std::filesystem::path& data, const recovered_position& tables) {
+  std::string history;
+  std::int64_t seqno = -1;
+  if (auto line = saved_line(data, "uuid:")) *line >> history;
+  if (auto line = saved_line(data, "seqno:")) *line >> seqno;
+  return saved_line(data, "# tables:") && parse_uuid(history) == tables.history &&
+         std::cmp_less(tables.position, seqno);
+}
+
 /// How much of its history file a server with these tables applies at a bootstrap (src/wsrep/recovery.md).
-replay replay_of_server(const std::filesystem::path& data, position_t tables) {
-  if (lacks_position_file(data)) return replay::up_to_change;  // it may have been in one
+replay replay_of_server(const std::filesystem::path& data, const recovered_position& state) {
+  const position_t tables = state.position;
+  if (lacks_position_file(data) || have_gone_back(data, state))
+    return replay::up_to_change;  // it may have been in one
   const bool is_by_hand =
       !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
   const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
   if (!saved_line(data, "# in doubt", name)) return replay::all;
   auto change = saved_line(data, "# in the change at:", name);
   position_t at = 0;
-  if (!change || !(*change >> at)) return replay::nothing;
-  return at <= tables ? replay::all : replay::up_to_change;
+  return change && *change >> at && at <= tables ? replay::all : replay::up_to_change;
 }
 
 /// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
@@ -122,7 +133,7 @@ recovered_position end_from(const recovered_position& state, const history::ring
                             const replica::view* line, replay applies) {
   const recovered_position end{all.history(), all.last()};
   if (state.history.is_nil()) return end;
-  if (line == nullptr || !line->goes_on_from(state.history) || applies == replay::nothing) return state;
+  if (line == nullptr || !line->goes_on_from(state.history)) return state;
   if (!line->continues(state)) return end;  // it lies beyond a fork, so it was given up
   const position_t last = history::kept_by(*line, end);
   if (all.first() == 0 || state.position + 1 < all.first() || state.position >= last) return state;
@@ -204,8 +215,7 @@ int run_position(const position_request& what) {
         bad_material,
         "this server has no data of the cluster, whatever position its tables name: its SST was interrupted, "
         "or its data differ from the others', or it has never joined. Choose another server");
-  const replay applies =
-      is_server ? replay_of_server(*options->get("node.state_dir"), state->position) : replay::all;
+  const replay applies = is_server ? replay_of_server(*options->get("node.state_dir"), *state) : replay::all;
   if (applies != replay::all && what.recovered.empty())
     return words.said(bad_material,
                       "grastate.dat is missing or says that the data are in doubt, as after a crash during "

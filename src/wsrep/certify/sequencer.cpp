@@ -188,7 +188,7 @@ void sequencer::find_way_out() {
     if (std::exchange(awaited_, way) == way) return;
     const std::string step =
         is_unjudged
-            ? ". None that runs can, as after a crash if grastate.dat was removed. Start any that is down"
+            ? ". None that runs can, as after a crash if grastate.dat was replaced. Start any that is down"
             : ", whose data may be newer: start it if it is down";
     to_.tell_wait(
         lack + ". This server waits for " + way.whom + step +

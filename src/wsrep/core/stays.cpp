@@ -76,11 +76,10 @@ bool stays::is_chosen(const found_data& data) {
   return data.is_file_missing;
 }
 
-// Whoever removes grastate.dat asks for a copy, unless the server is to bootstrap: then its data are the
-// best.
+// Data in doubt give way to a copy, unless an operator has chosen them: then they are the best, and what the
+// history file has behind them would be lost.
 bool stays::replays(const found_data& data) const {
-  const bool is_chosen_without_file = stay_.may_found && data.is_file_missing;
-  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change || is_chosen_without_file);
+  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change || stay_.may_found);
 }
 
 bool stays::accept_copy(const recovered_position& at, const found_data& data) {

@@ -39,19 +39,21 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them
 }
 
-// A file without `tables` (an older version's, Galera's, or written by hand) may rightly be ahead of them:
-// they take no note of a refused transaction.
+// The tables count more than the file. One without `tables` was written by hand, by Galera or by an older
+// version. It may be ahead of sound tables, which take no note of a refused transaction, so it raises no
+// doubt.
 void folder_state::compare(const recovered_position& recovered) {
   const recovered_position saved{now_.history, now_.position.value_or(0)};
   const bool is_stale =
       recovered.history != saved.history || recovered.position > now_.tables.value_or(saved.position);
-  const bool has_lost = !is_stale && now_.tables && recovered.position < saved.position;
-  if (!is_stale && !has_lost) return;
-  if (has_lost) {
-    is_apart_ = true;
-    remark_ = "grastate.dat says that the tables were at " + words_for(saved) +
-              ", and wsrep_start_position says " + words_for(recovered) +
-              ". One of them is wrong, so this server takes a copy unless no other has more";
+  const bool is_ahead = !is_stale && recovered.position < saved.position;
+  if (!is_stale && !is_ahead) return;
+  if (is_ahead) {
+    is_apart_ = now_.tables.has_value();
+    remark_ = "grastate.dat says that the tables were at " + words_for(saved) + ", and they are at " +
+              words_for(recovered) +
+              (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
+                         : ". This server goes on from the tables");
   }
   here_ = recovered;
   now_.position.reset();

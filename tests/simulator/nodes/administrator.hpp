@@ -74,6 +74,7 @@ class administrator {
   // meddling.cpp
   void meddle(node& one);
   void meddle_with(node& one, const std::string& file);
+  void type_position(node& one);
   void clone_to(node& one);
   void edit_options(node& one);
   void start_in_vain(node& one);
@@ -102,6 +103,7 @@ class administrator {
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
+  void start_with_older_data(node& last, const backup& older);
   void start_without_last_snapshot(node& last);
   void crash_and_lose_history_file(node& last);
   void crash_with_damaged_file(node& last, const std::vector<node*>& others);

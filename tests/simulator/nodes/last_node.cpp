@@ -32,6 +32,8 @@ void administrator::stop_all_and_bootstrap() {
   if (how == 0 && has_other_data) return start_without_last_snapshot(last);
   if (how == 1 && has_other_data) return bootstrap_alone(*order.back());
   if (how == 2 && has_other_data) return bootstrap_with_older_data(last, older);
+  if (has_other_data && group_.is_mariadb && !group_.is_durable && chance_.percent(60))
+    return start_with_older_data(last, older);
 
   const volume::image as_it_left = last.disk.back_up();
   if (chance_.percent(50)) rename(group_.nodes);
@@ -80,8 +82,8 @@ void administrator::crash_behind_others(node& last, const std::vector<node*>& ot
   bootstrap_alone(last);
 }
 
-// Its other files say that it left last. For MariaDB that is the operator's choice, so commits may be lost.
-// But no position gets a second meaning.
+// Its other files say that it left last. For MariaDB that is the operator's choice, so only a durable history
+// file has to bring the commits back. But no position gets a second meaning.
 void administrator::bootstrap_with_older_data(node& last, const backup& older) {
   last.say("gets its older data, and keeps its other files");
   last.replace_data(older.data);
@@ -91,11 +93,29 @@ void administrator::bootstrap_with_older_data(node& last, const backup& older) {
     return bootstrap_alone(last);
   }
   done_[last.index].has_lost_files = true;
-  group_.book.excuse_loss();
+  if (!group_.is_durable) group_.book.excuse_loss();
   start(last, {.bootstraps = true});
   group_.run_until([&] { return last.serves() || !last.is_up(); }, stop_max);
   bring_up();
-  judge(true, false);
+  judge(!group_.is_durable, false);
+}
+
+// It gets older or empty tables, and all are started as usual. They may go on only if nothing is missing.
+void administrator::start_with_older_data(node& last, const backup& older) {
+  const backup newest_folder{last.disk.back_up(), last.data()};
+  const bool is_emptied = chance_.percent(40);
+  last.replace_data(is_emptied ? tables() : older.data);
+  if (is_emptied) last.disk.remove("grastate.dat");
+  last.reach(moment::data_restored);
+  for (node* one : shuffled()) start(*one);
+  if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
+    if (!last.has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
+    stop_in_order(last);
+    last.replace_data(newest_folder.data);
+    last.disk.write("grastate.dat", newest_folder.files.at("grastate.dat"));
+  }
+  bring_up(force::needless);
+  judge(false, false);
 }
 
 // Only its history file has the last commands, and only the others have a state that they apply to.

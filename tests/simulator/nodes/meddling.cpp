@@ -45,7 +45,6 @@ void administrator::meddle_with(node& one, const std::string& file) {
   meddling& done = done_[one.index];
   done.has_lost_files = true;
   done.has_lost_past = done.has_lost_past || tells_past(file);
-  // A text without a checksum is only cut: another digit in it would be an edit that nothing can show.
   const bool is_text = file == "grastate.dat";
   const std::uint64_t how = chance_.below(4);
   done.has_lost_history = done.has_lost_history || file.ends_with(".history") || file.ends_with(".cache");
@@ -60,13 +59,29 @@ void administrator::meddle_with(node& one, const std::string& file) {
     done.is_rolled_back = done.is_rolled_back || left != 0;  // as if its last writes had not been
     one.disk.write(file, bytes.substr(0, left));
     one.reach(moment::file_damaged);
-  } else if (how == 2 && !is_text) {
+  } else if (how == 2 && is_text) {
+    type_position(one);
+  } else if (how == 2) {
     one.disk.damage(file, chance_);
     one.reach(moment::file_damaged);
   } else {
     one.disk.remove(file);
     one.reach(moment::file_deleted);
   }
+}
+
+// To spare the server a copy, it types the position of another one into grastate.dat, or into a new file.
+void administrator::type_position(node& one) {
+  const recovered_position at = newest().data().at;
+  std::string text = one.disk.read("grastate.dat").value_or("");
+  const std::size_t line = text.find("\nseqno:");
+  if (line != std::string::npos && chance_.percent(50))
+    text.replace(line, text.find('\n', line + 1) - line, "\nseqno: " + std::to_string(at.position));
+  else
+    text = written_by_hand(at);
+  one.disk.write("grastate.dat", text);
+  if (chance_.percent(25)) one.replace_data({});
+  one.reach(moment::file_damaged);
 }
 
 // As when a machine is made from the image of another one.

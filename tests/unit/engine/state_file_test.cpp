@@ -61,6 +61,7 @@ class StateFile : public testing::Test {
     made.is_safe = view % 3 == 0;
     made.left_at = {id(0xcd), view * 100 + 1};
     made.last_message = view * 100;
+    made.applied = view * 99;
     made.anchors = {{std::string(64, 'a'), std::string(64, 'b'), {}},
                     {std::string(64, 'c'), std::string(64, 'd'), {}}};
     if (view % 2 == 0) made.dropped = {made.anchors[1]};

@@ -102,6 +102,12 @@ TEST_F(FolderState, tables_that_have_less_than_at_the_stop_are_in_doubt) {
   EXPECT_THAT(start(19).remark(), testing::HasSubstr(":19"));
 }
 
+TEST_F(FolderState, a_seqno_that_was_typed_counts_less_than_the_tables) {
+  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
+  EXPECT_EQ(start(19).here(), at(19));
+  EXPECT_THAT(start(19).remark(), testing::HasSubstr("goes on from the tables"));
+}
+
 TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {
   EXPECT_EQ(start(7).here(), at(7));
   EXPECT_TRUE(start(7).is_apart());
