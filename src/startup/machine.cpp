@@ -20,8 +20,8 @@ bool is_first_expected(const facts& of) {
   return is_new && !of.is_guest && !of.expected.empty() && of.expected.front() == of.name;
 }
 
-// With no address to ask, as with gcomm://, a node would begin a second group beside one that runs or waits.
-// The members of that one dial it within their `gmcast.time_wait`.
+// START 5. With no address to ask, as with gcomm://, a node would begin a second group beside one that runs
+// or waits. The members of that one dial it within their `gmcast.time_wait`.
 std::optional<base::duration> time_for_callers(const facts& of) {
   if (!of.peers.empty()) return std::nullopt;
   // It would overrule them, so it also allows for the 5 s of Galera's options.

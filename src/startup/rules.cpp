@@ -185,16 +185,12 @@ decision found_group(const facts& of) {
 }
 
 decision join_instead(const facts& of, const uuid& history) {
-  // START 5. After an interrupted first start only its arbitrator is there, which has no state to give.
-  const recovered_position state = state_of(of);
-  const bool is_own_group = of.was_always_alone() && history == of.before.known.newest()->history;
-  if (is_own_group && state.history.is_nil() && overrides_files(of)) return found_group(of);
-
   if (of.is_restored)
     return checked(of, {.what = decision::step::refuse, .why = reason{cause::restored_beside_group}});
 
   // START 4. Arbitrators and observers that it left behind keep no more than it had. So it goes on where it
   // left, as it would without them.
+  const recovered_position state = state_of(of);
   decision made{.from = of.position(), .why = reason{cause::peer_in_group}};
   const bool has_all = of.recovered ? of.before.is_all_in(*of.recovered) : !has_lost_state(of);
   if (has_all && of.before.has_left_last && of.before.left_at.history == history)

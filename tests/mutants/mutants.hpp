@@ -277,7 +277,7 @@
   M(start_forks_foreign, "begins a new history when it takes over from Galera")                             \
   M(start_trusts_file, "believes the seqno of grastate.dat without asking the tables")                      \
   M(start_without_position, "bootstraps although its tables could not be read")                             \
-  M(start_leaves_file_out, "a bootstrap without grastate.dat leaves out its history file")                  \
+  M(start_leaves_file_out, "a bootstrap with data in doubt leaves out its history file")                    \
   M(start_with_empty_tables, "believes grastate.dat beside tables without a position")                      \
   M(start_taken_over_in_memory, "a durable group with Galera's history re-forms as in memory")              \
   M(start_beyond_take_over, "joins with what Galera wrote after the take-over")                             \
@@ -297,7 +297,6 @@
   M(start_hangs_at_term, "lets a server hang that got TERM while it opened its tables")                     \
   M(start_expects_nobody, "begins a group without the expected members")                                    \
   M(start_beside_group, "bootstraps beside a group that lives")                                             \
-  M(start_joins_own_arbitrator, "asks its arbitrator for a copy after an interrupted first start")          \
   M(start_beside_newer_peer, "bootstraps beside a waiting peer that has more")                              \
   M(start_without_state, "bootstraps although its application has lost its state")                          \
   M(start_not_last, "bootstraps although it was not the last to leave")                                     \
@@ -313,6 +312,8 @@
   M(start_takes_first_answer, "lets the other side of a split brain end its start")                         \
   M(start_service_goes_on, "a service goes on without a former member that has more")                       \
   M(start_restored_is_same, "takes a restored backup for the data that others have at its position")        \
+  M(start_trusts_typed_seqno, "believes a seqno that was typed into grastate.dat")                          \
+  M(start_forgets_last_data, "re-forms although the last node to leave has lost data")                      \
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \

@@ -89,8 +89,18 @@ void administrator::bootstrap_with_older_data(node& last, const backup& older) {
   last.replace_data(older.data);
   if (!group_.is_mariadb) {
     const auto snapshot = older.files.find(snapshot_file);
+    const volume::image newest_files = last.disk.back_up();
     if (snapshot != older.files.end()) last.disk.write(snapshot_file, snapshot->second);
-    return bootstrap_alone(last);
+    if (group_.is_durable || chance_.percent(40)) return bootstrap_alone(last);
+    // Without its history file only the state file shows what is missing.
+    last.disk.remove(last.history_file());
+    start(last, {.bootstraps = chance_.percent(60)});
+    if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
+      return bootstrap_alone(last);
+    stop_in_order(last);
+    last.disk.restore(newest_files);
+    bring_up(force::needless);
+    return judge(false, false);
   }
   done_[last.index].has_lost_files = true;
   if (!group_.is_durable) group_.book.excuse_loss();
@@ -155,6 +165,10 @@ void administrator::crash_with_damaged_file(node& last, const std::vector<node*>
   last.cut_power();
   group_.is_durable ? last.disk.damage(last.history_file(), chance_) : last.disk.remove(last.history_file());
   done_[last.index] = {.has_lost_files = true, .has_lost_history = true};
+  if (chance_.percent(50)) {  // the others come late
+    start(last);
+    group_.run_for(10s);
+  }
   bring_up();
   judge(false, true);
 }
