@@ -202,7 +202,8 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
 std::string assembly::lost_data() const {
   const position_t most = has(*std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); }));
   for (const one& c : all_) {
-    const bool knows_base = c.said->known.newest() == base_;
+    const view_ptr& last = c.said->known.newest();
+    const bool knows_base = last && last->history == base_->history && last->number == base_->number;
     if (!knows_base || c.said->left_with <= most) continue;
     return fmt::format(
         "{0} was stopped last, with position {1}, and now the newest data end at {2}: the data of {0} were "
