@@ -227,7 +227,10 @@ void administrator::stop_wrong_line(node& /*at*/) {
 
 // The other one has begun at a node that had lost its files.
 void administrator::keep_newer_group(node& at) {
+  const bool has_nothing_to_keep =
+      lacks_state(at) && std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
   const bool is_running_one_right =
+      has_nothing_to_keep ||
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   std::vector<node*> wrong{&at};
