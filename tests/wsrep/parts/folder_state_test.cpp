@@ -268,7 +268,8 @@ TEST_F(FolderState, files_of_the_first_release_open) {
                                << to_string(line) << "\n";
   };
   put("20");
-  EXPECT_EQ(start(18).here(), at(20));
+  EXPECT_EQ(start({}).here(), at(20));
+  EXPECT_EQ(start(18).here(), at(18)) << "its seqno cannot be told from one that was typed";
   EXPECT_FALSE(start(18).is_apart());
   EXPECT_EQ(start(25).here(), at(25));
   EXPECT_THAT(start({}).servers_with_parts(), testing::ElementsAre(line));
