@@ -109,6 +109,8 @@ void joining::ask() {
   if (is_line_known()) ask.line = recorder_.known().line;
   ask.terms = recorder_.known().terms(recovered_.history, my_.identity.accepted_history);
   if (my_.identity.arbitrator) ask.terms.acceptable.clear();
+  // Another program is told that it needs a copy, and decides about its state itself.
+  if (!my_.identity.takes_copies && !my_.identity.arbitrator) ask.terms.rivals.clear();
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;
