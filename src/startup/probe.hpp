@@ -32,6 +32,7 @@ class probe {
         const replica::record& known = {}, recovered_position recovered = {}, bool goes_by_data = false)
       : until_(until),
         self_(self),
+        known_(known),
         number_(known.is_empty() ? 0 : known.newest()->number),
         recovered_(recovered),
         goes_by_data_(goes_by_data) {
@@ -67,7 +68,7 @@ class probe {
     const bool by_data = goes_by_data_ && is_comparable && !recovered_.history.is_nil();
     const bool has_more =
         (last.number == number_ || by_data) && is_comparable && what.recovered.position > recovered_.position;
-    if ((last.number > number_ && !by_data) || has_more)
+    if ((has_newer_file(what) && !by_data) || has_more)
       better_ = {cause::peer_is_newer,
                  linked_[process].name,
                  last.number,
@@ -108,6 +109,14 @@ class probe {
     bool is_known = false;  ///< what its file says
   };
 
+  /// A group that was begun from a backup without a state file numbers its views anew. It is the later one,
+  /// unless the group before it has data that the backup lacked.
+  [[nodiscard]] bool has_newer_file(const replica::claim& other) const {
+    if (other.known.is_launched_from(known_)) return true;
+    const bool is_superseded =
+        known_.is_launched_from(other.known) && known_.newest()->continues(other.recovered);
+    return !is_superseded && other.known.newest()->number > number_;
+  }
   /// Another one is about to start, too, and comes first.
   [[nodiscard]] bool is_second() const {
     return std::any_of(linked_.begin(), linked_.end(), [&](const auto& one) {
@@ -128,6 +137,7 @@ class probe {
 
   base::time_point until_;
   uuid self_;
+  replica::record known_;
   std::uint64_t number_;
   recovered_position recovered_;
   bool goes_by_data_;

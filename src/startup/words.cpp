@@ -91,6 +91,7 @@ std::string words_for(const reason& why, const setting& of) {
         return refused + cause_of_refusal(why, of) +
                ". If no node has a state any more, restore a backup, or " + then(advice::forget_all);
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
+             (why.is == cause::peer_is_newer ? "stop " + why.names + ". Then " : "") +
              then(advice::force_here) + "; what only the others have is lost then";
     case cause::state_lost:
     case cause::state_only_in_history:

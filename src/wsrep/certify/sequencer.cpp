@@ -114,6 +114,8 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
 }
 
 void sequencer::go_on() {
+  awaits_joiners_ = false;
+  if (is_over_) return;
   const auto handle_one = [this](const auto& what) { return handle(what); };
   while (!kept_.empty() && std::visit(handle_one, kept_.front())) kept_.pop_front();
   if (view_ != 0 && answered_ != stand()) answer();
@@ -172,7 +174,8 @@ void sequencer::find_way_out() {
   const position_t next = last_ + 1;
   way_out way = others_.decide(next, is_apart_);
   std::optional<position_t> from = void_from();
-  if (way.what == way_out::kind::skip && !from && to_.may_skip()) from = next;
+  const bool may_skip_unjudged = to_.is_chosen() || !to_.keeps_history();
+  if (way.what == way_out::kind::skip && !from && may_skip_unjudged) from = next;
   const bool is_unjudged = way.what == way_out::kind::skip && !from;
   if (is_unjudged)
     way = {to_.tries_again() ? way_out::kind::copy : way_out::kind::wait_away,
@@ -197,15 +200,25 @@ void sequencer::find_way_out() {
         ". If none can come, stop all servers, write "
         "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "
         "--wsrep-new-cluster");
-  } else if (std::exchange(skipped_for_, others_.asked()) != others_.asked()) {
-    to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
-    const bool is_forced_to_lose = to_.keeps_history() && to_.may_skip() && holds_transaction_from(*from);
-    if (is_forced_to_lose) to_.save_left_out(*from);
-    wire::Skip& skip = *note_.emplace().mutable_skip();
-    skip.set_from(*from);
-    skip.set_view(others_.asked());
-    skip.set_alone(is_apart_);
+  } else if (skipped_for_ != others_.asked()) {
+    send_skip(*from, lack);
   }
+}
+
+// A chosen server has begun the group at the end of its history file, so no server with newer tables has
+// stopped its bootstrap. It does not wait for those that are down. One that runs would spare the loss.
+void sequencer::send_skip(position_t from, const std::string& lack) {
+  const bool may_be_acknowledged =
+      to_.is_chosen() && (to_.keeps_history() || is_apart_) && holds_transaction_from(from);
+  awaits_joiners_ = may_be_acknowledged && to_.expects_joiners();
+  if (awaits_joiners_) return;
+  skipped_for_ = others_.asked();
+  to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
+  if (may_be_acknowledged) to_.save_left_out(from);
+  wire::Skip& skip = *note_.emplace().mutable_skip();
+  skip.set_from(from);
+  skip.set_view(others_.asked());
+  skip.set_alone(is_apart_);
 }
 
 bool sequencer::holds_transaction_from(position_t first) const {

@@ -62,11 +62,14 @@ class sequence_taker {
   virtual void tell_wait(const std::string& why) {
     if (!why.empty()) warn(why);
   }
-  /// False where a client may have been told OK for a transaction that no server has in its tables.
-  [[nodiscard]] virtual bool may_skip() const { return true; }
+  /// An operator has said that no other server has more.
+  [[nodiscard]] virtual bool is_chosen() const { return false; }
+  /// The group has only just begun: servers that have waited for it may not be in yet.
+  [[nodiscard]] virtual bool expects_joiners() const { return false; }
   /// No member can certify what comes next. True: this server leaves, and comes back with a copy or an index.
   [[nodiscard]] virtual bool tries_again() { return false; }
-  /// The history file keeps all that a replay needs.
+  /// The history file keeps all that a replay needs. A client may then have been told OK for a transaction
+  /// that no server has in its tables.
   [[nodiscard]] virtual bool keeps_history() const { return false; }
 };
 
@@ -112,6 +115,10 @@ class sequencer {
     return std::exchange(checkpoint_, std::nullopt);
   }
 
+  /// It puts off a skip while joiners are expected. No event ends that, so call `go_on` now and then.
+  [[nodiscard]] bool awaits_joiners() const noexcept { return awaits_joiners_; }
+  void go_on();
+
   /// It certifies by itself, and holds nothing back.
   [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
 
@@ -131,9 +138,9 @@ class sequencer {
   [[nodiscard]] wire::Stand stand() const;
   void foresee(const view& now, bool is_own);
   void hear_skip(const ordered& one, const wire::Skip& said);
-  void go_on();
   void answer();
   void find_way_out();
+  void send_skip(position_t from, const std::string& lack);
   [[nodiscard]] bool holds_transaction_from(position_t first) const;
   void end_wait();
   void judge_ahead();
@@ -173,6 +180,7 @@ class sequencer {
   std::map<position_t, position_t> skips_;  // from the first up to the second
   view last_view_;                          // that was handed on, or skipped
   bool is_in_last_view_ = false;
+  bool awaits_joiners_ = false;
   std::optional<position_t> cut_at_;  // see `cut_change`
   std::deque<position_t> untold_;     // with `cut_at_`: transactions whose verdicts it may lack
   std::uint64_t skipped_for_ = 0;     // the view for which this server has sent one

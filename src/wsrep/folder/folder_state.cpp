@@ -23,6 +23,8 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
   if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
     here_.reset();
+  } else if (saved && saved->is_typed && !recovered) {  // nothing shows which of the two numbers is right
+    now_.position = now_.tables = std::nullopt;
   } else if (saved && saved->position) {
     here_ = recovered_position{saved->history, *saved->position};
     if (recovered) compare(*recovered);
@@ -34,6 +36,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   const bool is_file_removed = !saved && here_ && here_->position != 1;
   is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || is_file_removed);
   now_.is_own = true;
+  now_.is_typed = false;
   now_.history = here_ ? here_->history : uuid{};
   if (here_ && now_.position && now_.tables) reached_ = {here_->history, *now_.tables};
   may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them

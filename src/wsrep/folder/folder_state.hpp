@@ -39,6 +39,7 @@ struct saved_position {
   /// What the tables on the disk say themselves; only views lie between `position` and this.
   std::optional<position_t> tables{};
   bool has_stopped = false;  ///< regularly, and has not started since: the tables surely have a position
+  bool is_typed = false;     ///< somebody has replaced the seqno since
   bool is_in_doubt = false;  ///< the data may not be what their position says
   /// Its half went on by `pc.ignore_sb`: all members before that. Empty once most of them have met again.
   weights whole{};

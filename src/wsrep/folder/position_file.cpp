@@ -1,6 +1,7 @@
 #include "wsrep/folder/position_file.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <sstream>
 #include <string_view>
@@ -88,6 +89,17 @@ std::string text_of(const saved_position& from) {
          (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + servers + line_of(from.members);
 }
 
+// An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
+std::string lines_of(std::string text) {
+  constexpr std::string_view order_mark = "\xef\xbb\xbf";
+  if (text.starts_with(order_mark)) text.erase(0, order_mark.size());
+  const std::size_t consent = text.rfind("safe_to_bootstrap");
+  const bool is_appended = consent != text.npos && consent != 0 &&
+                           std::isxdigit(static_cast<unsigned char>(text[consent - 1])) != 0;
+  if (is_appended) text.insert(consent, "\n");
+  return text;
+}
+
 void add_weight(std::string_view text, weights& to) {
   const std::size_t blank = text.find(' ');
   if (blank == text.npos) return;
@@ -125,7 +137,7 @@ std::optional<saved_position> position_file::load() const {
 }
 
 std::optional<saved_position> position_file::load(const std::string& path) const {
-  std::istringstream from(os::read_file(path).value_or(""));
+  std::istringstream from(lines_of(os::read_file(path).value_or("")));
   saved_position made;
   made.is_own = false;
   bool has_history = false;
@@ -163,8 +175,15 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       made.may_found = value == "1";
     }
   }
-  const bool is_as_written = made.position && made.position == made.tables;  // operators edit `seqno`
-  if (is_as_written && last_message) made.position = std::min(made.position, last_message);
+  // Operators edit `seqno`, and older versions wrote the last message there. Then nothing vouches that only
+  // views lie between it and the tables. No older version has written `# stopped`.
+  const bool is_seqno_apart = made.position && made.tables && made.position != made.tables;
+  if (is_seqno_apart) {
+    made.tables = made.position;
+    made.is_typed = made.has_stopped;
+  } else if (made.position && made.tables && last_message) {
+    made.position = std::min(made.position, last_message);
+  }
   if (!os::is_missing(copy_mark_))
     return saved_position{.history = {}, .position = {}, .may_found = made.may_found, .is_half_copy = true};
   if (!has_history) return std::nullopt;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "wsrep/options/live_options.hpp"
 #include "wsrep/stream/applying.hpp"
 
 namespace hauberk::wsrep {
@@ -68,6 +69,7 @@ bool stream_reader::run() {
     os::sleep(10ms);
     of_.turn.acquire();
     if (of_.life().awaits_quorum()) of_.decide(&views::handle_time, look_around(from_));
+    if (order_.awaits_joiners()) order_.go_on();
     pay();
     of_.turn.release();
   }
@@ -88,6 +90,12 @@ reading_duty::found stream_reader::read_next() noexcept {
   of_.turn.release();
   if (from_.closed() || is_owing()) return found::obstacle;
   return one ? found::event : found::nothing;
+}
+
+// A joiner may first spend one such timeout on looking for its own group.
+bool stream_reader::expects_joiners() const {
+  const auto suspect_timeout = duration_of(option_of(from_, "evs.suspect_timeout"));
+  return suspect_timeout && os::now() < began_at_ + 2 * *suspect_timeout;
 }
 
 bool stream_reader::is_owing() const {
@@ -112,6 +120,7 @@ void stream_reader::pay() {
       of_.decide(&views::note_sent);
     }
   }
+  owes = owes || order_.awaits_joiners();
   if (owes != owes_note_) owes_note_ = owes;
   if (of_.life().counts_on_quorum()) of_.voided.pay();
 }

@@ -59,7 +59,8 @@ class stream_reader final : private sequence_taker {
   void save_left_out(position_t first) override {
     static_cast<void>(from_.save_left_out(first));  // it may have left
   }
-  [[nodiscard]] bool may_skip() const override { return is_chosen_ || !keeps_history(); }
+  [[nodiscard]] bool is_chosen() const override { return is_chosen_; }
+  [[nodiscard]] bool expects_joiners() const override;
   [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
   [[nodiscard]] bool keeps_history() const override { return is_true(option_of(from_, "pc.durable")); }
 
@@ -74,14 +75,15 @@ class stream_reader final : private sequence_taker {
   const live_options& options_;
   group& from_;
   const bool is_chosen_;
+  const os::instant began_at_ = os::now();
   sequencer order_;
   received_set got_;
   std::map<std::string, abi::id, std::less<>> servers_;
   position_t last_message_ = 0;
-  std::optional<bool> takes_copy_;  // once the stay is over
-  std::atomic<bool> owes_note_{false};
-  bool awaits_take_over_ = false;  // its data are Galera's, and no event has confirmed them yet
-  bool may_wait_ = true;           // who reads now, while the queue is full
+  std::optional<bool> takes_copy_;      // once the stay is over
+  std::atomic<bool> owes_note_{false};  // or one that is put off
+  bool awaits_take_over_ = false;       // its data are Galera's, and no event has confirmed them yet
+  bool may_wait_ = true;                // who reads now, while the queue is full
 };
 
 }  // namespace hauberk::wsrep

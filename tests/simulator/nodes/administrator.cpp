@@ -42,6 +42,7 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(50)) stop_while_it_opens();
   if (chance_.percent(40)) replace_first_node();
   if (group_.is_mariadb && chance_.percent(25)) roll_backup_forward();
+  if (group_.is_mariadb && chance_.percent(20)) bootstrap_older_tables_beside_others();
 }
 
 void administrator::level() {

@@ -103,6 +103,7 @@ class administrator {
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
+  void bootstrap_older_tables_beside_others();
   void start_with_older_data(node& last, const backup& older);
   void start_without_last_snapshot(node& last);
   void crash_and_lose_history_file(node& last);
@@ -135,6 +136,7 @@ class administrator {
   void give_names_back(node& at);
   void lend_snapshot(node& at);
   void bootstrap_here(node& at);
+  void begin_without_them(node& at);
   void bootstrap_first(node& at);
   void force_newest(node& at);
   void stop_wrong_line(node& at);

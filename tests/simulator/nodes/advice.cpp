@@ -71,7 +71,7 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
       {"or bootstrap at another node", &administrator::start_as_usual},
       {"To keep the data, stop the running group", &administrator::keep_newer_group},
       {"Stop the nodes of the wrong", &administrator::stop_wrong_line},
-      {"To begin without them, ", &administrator::bootstrap_here},
+      {"To begin without them, ", &administrator::begin_without_them},
       {"once more under its old name", &administrator::give_names_back},
       {"put a copy of the hauberk.snapshot of ", &administrator::lend_snapshot},
       {"pc.bootstrap=force", &administrator::force_newest},
@@ -150,6 +150,13 @@ void administrator::lend_snapshot(node& at) {
 void administrator::bootstrap_here(node& at) {
   stop_in_order(at);
   start(at, {.bootstraps = true});
+}
+
+// A node of another line may stand in its way. Then only the end of that refusal leads on.
+void administrator::begin_without_them(node& at) {
+  bootstrap_here(at);
+  group_.run_until([&] { return at.serves() || !at.is_up(); }, reads_logs_after);
+  if (at.has_failed() && has_said(at, "state anyway, stop ")) force_newest(at);
 }
 
 void administrator::bootstrap_first(node& /*at*/) {

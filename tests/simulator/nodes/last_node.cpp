@@ -110,6 +110,33 @@ void administrator::bootstrap_with_older_data(node& last, const backup& older) {
   judge(!group_.is_durable, false);
 }
 
+// The server that was stopped last gets older tables, and its history file has DDL behind them. Those that
+// wait have all commits.
+void administrator::bootstrap_older_tables_beside_others() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  node& last = *order.back();
+  order.pop_back();
+  if (order.empty() || order.back()->is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to bootstrap older tables beside waiting servers --");
+  done_.clear();
+  group_.spares_schema = false;
+  level();
+  const tables older = last.data();
+  write_for(3s);
+  level();
+  for (node* one : order) stop_in_order(*one);
+  stop_in_order(last);
+  last.replace_data(older);
+  done_[last.index].has_lost_files = true;
+  last.reach(moment::data_restored);
+  for (node* one : order) start(*one);
+  group_.run_for(5s);
+  start(last, {.bootstraps = true});
+  bring_up();
+  judge(false, true);
+}
+
 // It gets older or empty tables, and all are started as usual. They may go on only if nothing is missing.
 void administrator::start_with_older_data(node& last, const backup& older) {
   const backup newest_folder{last.disk.back_up(), last.data()};

@@ -71,22 +71,29 @@ TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   9\n"));
 }
 
-TEST_F(FolderState, a_seqno_that_an_operator_has_written_counts) {
+TEST_F(FolderState, a_seqno_that_an_operator_has_edited_counts_only_if_the_tables_have_it) {
   ASSERT_TRUE(run().stop(22, 20, false));
   const std::string written = text();
   std::ofstream(file.path()) << written << "seqno: 21\n";
-  EXPECT_EQ(start({}).here(), at(21));
+  EXPECT_EQ(start(22).here(), at(22)) << "or it would apply a transaction twice";
+  EXPECT_EQ(start(21).here(), at(21)) << "they were restored";
+  EXPECT_FALSE(start(22).is_apart() || start(21).is_apart());
+  EXPECT_TRUE(start({}).is_unplaced());
+  std::ofstream(file.path()) << written << "seqno: 30\n";
+  EXPECT_EQ(start(22).here(), at(22));
+  EXPECT_TRUE(start({}).is_unplaced());
   std::ofstream(file.path()) << written << "seqno: -1\n";
   EXPECT_TRUE(start({}).is_unplaced());
 }
 
-TEST_F(FolderState, a_file_with_the_last_message_as_its_seqno_keeps_its_meaning_and_is_mended) {
+TEST_F(FolderState, a_file_with_the_last_message_as_its_seqno_opens_and_is_mended) {
   std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
                              << "\nseqno:   20\nsafe_to_bootstrap: 0\n# written by Hauberk\n# tables: 22\n";
+  EXPECT_EQ(start({}).here(), at(20));
   folder_state state = start(22);
-  EXPECT_EQ(state.here(), at(20));
+  EXPECT_EQ(state.here(), at(22)) << "its seqno cannot be told from one that was typed";
   EXPECT_FALSE(state.is_apart());
-  ASSERT_TRUE(state.stop(20, 20, false));
+  ASSERT_TRUE(state.stop(22, 20, false));
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n"));
 }
 
@@ -106,6 +113,13 @@ TEST_F(FolderState, a_seqno_that_was_typed_counts_less_than_the_tables) {
   std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
   EXPECT_EQ(start(19).here(), at(19));
   EXPECT_THAT(start(19).remark(), testing::HasSubstr("goes on from the tables"));
+}
+
+TEST_F(FolderState, a_file_that_was_typed_may_have_an_order_mark_and_a_line_appended_to_an_open_one) {
+  std::ofstream(file.path()) << "\xef\xbb\xbfuuid: " << to_string(line)
+                             << "\r\nseqno: 30safe_to_bootstrap: 1\n";
+  EXPECT_EQ(start({}).here(), at(30));
+  EXPECT_TRUE(file.load().value_or(saved_position()).may_found);
 }
 
 TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {

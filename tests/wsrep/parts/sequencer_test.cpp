@@ -33,7 +33,7 @@ class Sequencer : public testing::Test, protected sequence_taker {
   void set_apart(bool is_so) override { taken.emplace_back(is_so ? "apart" : "not apart"); }
   void need_copy(const std::string& /*why*/) override { taken.emplace_back("copy"); }
   void warn(const std::string& /*what*/) override {}
-  [[nodiscard]] bool may_skip() const override { return !is_durable_; }
+  [[nodiscard]] bool keeps_history() const override { return is_durable_; }
 
   void start_cut_in_change(position_t change) {
     is_durable_ = true;
@@ -256,7 +256,6 @@ TEST_F(Checkpoints, need_little_of_the_history_unless_a_server_lags) {
 /// It was cut in a change of the schema, beside "a". Positions 11 to 13 are transactions.
 class CutSequencer : public Sequencer {
  protected:
-  [[nodiscard]] bool may_skip() const override { return false; }
   [[nodiscard]] bool keeps_history() const override { return true; }
   [[nodiscard]] bool tries_again() override { return may_try_again; }
 
@@ -286,6 +285,45 @@ TEST_F(CutSequencer, applies_what_lies_before_the_change_and_skips_the_rest) {
   ASSERT_TRUE(is_enough(9));
   pay();
   EXPECT_THAT(taken, ElementsAre("passed 11", "view 16", "not apart"));
+}
+
+/// An operator has forced it, in a group that is not durable.
+class ChosenSequencer : public CutSequencer {
+ protected:
+  [[nodiscard]] bool keeps_history() const override { return false; }
+  [[nodiscard]] bool is_chosen() const override { return true; }
+  [[nodiscard]] bool expects_joiners() const override { return is_early; }
+  void save_left_out(position_t first) override { taken.push_back("saved from " + std::to_string(first)); }
+
+  bool is_early = true;
+};
+
+TEST_F(ChosenSequencer, gives_others_time_to_join_and_then_saves_what_it_voids) {
+  begin(12, true);
+  EXPECT_EQ(order.note(), nullptr);
+  EXPECT_TRUE(order.awaits_joiners());
+  is_early = false;
+  order.go_on();
+  EXPECT_FALSE(order.awaits_joiners());
+  pay();
+  EXPECT_THAT(taken, ElementsAre("saved from 12", "passed 11", "view 16", "not apart"));
+}
+
+TEST_F(ChosenSequencer, takes_a_copy_of_a_joiner_that_has_what_it_would_void) {
+  begin(12, true);
+  const view both = admit("a", {"a", "me"});
+  order.take(both);
+  pay();
+  wire::Message answer;
+  answer.set_answers(both.number);
+  answer.set_stand(wire::SOUND);
+  send("a", answer);
+  EXPECT_THAT(taken, ElementsAre("copy"));
+}
+
+TEST_F(ChosenSequencer, does_not_wait_if_it_voids_nothing) {
+  begin(10, true);
+  EXPECT_NE(order.note(), nullptr);
 }
 
 TEST_F(CutSequencer, skips_nothing_if_its_tables_have_the_change) {
