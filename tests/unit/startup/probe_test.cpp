@@ -126,5 +126,33 @@ TEST(Probe, ANewerStateFileElsewhereRefusesByName) {
   }
 }
 
+// History 8 was begun from a backup of history 9 at position 100, without a state file.
+TEST(Probe, AGroupFromABackupIsNewerAlthoughItsViewNumbersAreLower) {
+  const auto claim_of = [](const replica::view& last, position_t recovered) {
+    replica::claim made;
+    made.is_open = true;
+    made.known.decided = std::make_shared<const replica::view>(last);
+    made.recovered = {last.history, recovered};
+    return made;
+  };
+  const auto verdict_at = [](const replica::claim& mine, const replica::claim& other) {
+    probe asking(until, {}, peer(1), mine.known, mine.recovered);
+    asking.handle_link(peer(2), "db2", asked_at);
+    asking.handle_answer(peer(2), uuid{}, asked_at);
+    asking.handle_claim(peer(2), other);
+    return asking.decide(asked_at);
+  };
+  replica::view earlier, later;
+  earlier.history = peer(9);
+  earlier.number = 18;
+  later.history = peer(8);
+  later.number = 7;
+  later.forks = {{peer(9), 100}};
+  EXPECT_EQ(verdict_at(claim_of(later, 200), claim_of(earlier, 100)), verdict::bootstrap);
+  EXPECT_EQ(verdict_at(claim_of(earlier, 100), claim_of(later, 200)), verdict::refuse);
+  EXPECT_EQ(verdict_at(claim_of(later, 200), claim_of(earlier, 101)), verdict::refuse)
+      << "the backup lacks that";
+}
+
 }  // namespace
 }  // namespace hauberk::startup
