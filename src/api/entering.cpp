@@ -25,13 +25,28 @@ view view_at(const engine::byte_stream& source) {
   return made;
 }
 
+/// How much of the state `has` the group has, too, at most.
+position_t shared_with(const replica::view& by, const recovered_position& has, const replica::record& file) {
+  // The group may have been forced at a node that never knew this history, or have nothing to do with it.
+  if (!by.goes_on_from(has.history)) return by.forks.empty() ? 0 : by.forks.back().position;
+  if (file.given_up.value_or(0) == 0) return by.shares(has);
+  const position_t parted =
+      by.parts_from(file.line).value_or(by.take_over_before(has).value_or(has.position));
+  return std::min(by.shares(has), parted);
+}
+
 // The history file saves such commits later, but it may be damaged or gone.
-void tell_loss(const replica::view& by, const recovered_position& has, const base::logger& words) {
-  if (by.forks.empty() || has.history.is_nil()) return;
-  // The group may have been forced at a node that never knew this history.
-  const position_t shared = by.goes_on_from(has.history) ? by.shares(has) : by.forks.back().position;
-  if (shared == 0 || shared >= has.position) return;
-  if (!by.keepers.is_on() && !by.may_be_chosen_at(shared)) return;
+void tell_loss(const replica::view& by, const recovered_position& has, const replica::record& file,
+               const base::logger& words) {
+  if (has.history.is_nil() || has.position == 0) return;
+  const position_t shared = shared_with(by, has, file);
+  if (!by.goes_on_from(has.history) && (shared == 0 || shared >= has.position))
+    return words(
+        base::level::error,
+        "the state of this node goes up to position " + std::to_string(has.position) + " of history " +
+            to_string(has.history) +
+            ", which its group does not know. It may have been acknowledged, and a copy now replaces it");
+  if (shared >= has.position || (!by.keepers.is_on() && !by.may_be_chosen_at(shared))) return;
   words(base::level::error, "the state of this node goes up to position " + std::to_string(has.position) +
                                 " of history " + to_string(has.history) +
                                 ", and its group has that at most up to " + std::to_string(shared) +
@@ -133,13 +148,16 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const std::string what =
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
     const auto told = wire::view_from((*source)->view());
-    if (const std::string why = told ? (*guest)->refusal_of_copy(**told) : ""; !why.empty()) {
+    const replica::record& file = (*guest)->begun_with();
+    const replica::joining_terms terms =
+        file.terms(who.has.value_or(recovered_position{}), how.accepted_history, how.common.is_durable);
+    if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
       // Its own group may be in reach, too. Those that have failed are asked last.
       (*source)->close("the joiner belongs to another group");
       if (wishes.failed.insert((*source)->peer()).second && tries < tries_max) continue;
       return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
     }
-    if (told && who.has && !std::exchange(has_told_loss, true)) tell_loss(**told, *who.has, words);
+    if (told && who.has && !std::exchange(has_told_loss, true)) tell_loss(**told, *who.has, file, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;

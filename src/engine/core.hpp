@@ -77,11 +77,8 @@ class core final : private net::handler {
     const bool is_named = past.is_empty() ? has_keepers_file_ : past.newest()->keepers.is_on();
     return is_named && !past.given_up && settings_.weight > 0;
   }
-  /// Why this node must not take a copy from a member in that view; mostly empty.
-  [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
-    const uuid applied = settings_.guest_has ? settings_.guest_has->history : uuid{};
-    return donor.refusal_for(kept_.begun_with().terms(applied, settings_.accepted_history));
-  }
+  /// What the state file said at the start.
+  [[nodiscard]] const replica::record& begun_with() const { return kept_.begun_with(); }
   /// There is something to do for the strand.
   void wake();
   /// The node leaves, once what was broadcast has been ordered.

@@ -86,9 +86,7 @@ class engine {
   [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
   /// By its state file it was a member, and has not left.
   [[nodiscard]] bool has_crashed() const { return core_.has_crashed(); }
-  [[nodiscard]] std::string refusal_of_copy(const replica::view& donor) const {
-    return core_.refusal_of_copy(donor);
-  }
+  [[nodiscard]] const replica::record& begun_with() const { return core_.begun_with(); }
 
   // The same for who must not wait: each returns at once. `then` and `answer` are called once, from this call
   // or from another thread, at the latest when this ends; they must not wait either.

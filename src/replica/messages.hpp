@@ -207,6 +207,7 @@ struct join {
   bool needs_copy = false;     ///< see `identity`
   std::uint64_t promised = 0;  ///< see `file_state`
   joining_terms terms{};
+  bool is_unproven = false;  ///< neither a state file nor a fresh copy shows of which line my state is
   bool operator==(const join&) const = default;
 };
 /// Why a `join` cannot be granted now, for a person. `final` ends the attempt.

@@ -131,6 +131,8 @@ struct identity {
   file_state file{};        ///< of the owner's history file
   bool can_replay = false;  ///< its application can take entries without the help of other members
   uuid accepted_history{};  ///< see `record::terms`
+  /// It would have a state file if it had been a member with its state: see `join::is_unproven`.
+  bool has_to_prove_line = false;
   reader log_reader = reader::program;
 };
 

@@ -93,7 +93,7 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
-std::string view::refusal_for(const joining_terms& terms) const {
+std::string view::refusal_for(const joining_terms& terms, position_t end) const {
   const std::string ways =
       ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
       "up, start it once with pc.accept_history=";
@@ -102,9 +102,19 @@ std::string view::refusal_for(const joining_terms& terms) const {
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
   const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
   if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
-  return "it has the data of a durable group, and the running group has nothing in common with that one: it "
-         "was begun at a node that was empty, or had other data" +
+  if (terms.any_from != 0 && end >= terms.any_from) return {};
+  return std::string("it has the data of a ") + (terms.any_from == 0 ? "durable" : "longer-lived") +
+         " group, and the running group has nothing in common with that one: it was begun at a node that was "
+         "empty, or had other data" +
          ways + to_string(origin());
+}
+
+// Any other first launch begins at 0, or forks.
+std::optional<position_t> view::take_over_before(const recovered_position& state) const {
+  const position_t begin = launches.empty() ? 0 : launches.front().behind;
+  const bool is_behind =
+      begin != 0 && state.history == origin() && state.position > begin && continues(state);
+  return is_behind ? std::optional(begin) : std::nullopt;
 }
 
 position_t view::shares(const recovered_position& point) const {
@@ -199,13 +209,22 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   return names;
 }
 
-joining_terms record::terms(const uuid& applied, const uuid& accepted) const {
+joining_terms record::terms(const recovered_position& applied, const uuid& accepted,
+                            bool wants_durability) const {
   joining_terms made;
   // A rival that has restarted is there under several names.
   if (std::ranges::count(rivals, accepted, &recovered_position::history) == 0) made.rivals = rivals;
-  if (is_empty() || !newest()->keepers.is_binding()) return made;
-  made.acceptable = {newest()->root, newest()->history, applied, accepted};
-  for (const recovered_position& fork : newest()->forks) made.acceptable.push_back(fork.history);
+  const bool was_durable = !is_empty() && newest()->keepers.is_binding();
+  const bool has_data = !applied.history.is_nil() && applied.position != 0 && !given_up;
+  if (!was_durable && !has_data) return made;
+  // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
+  // data.
+  if (!was_durable && !wants_durability) made.any_from = applied.position;
+  made.acceptable = {applied.history, accepted};
+  if (!is_empty()) {
+    made.acceptable.insert(made.acceptable.end(), {newest()->root, newest()->history});
+    for (const recovered_position& fork : newest()->forks) made.acceptable.push_back(fork.history);
+  }
   std::erase(made.acceptable, uuid{});
   return made;
 }

@@ -112,6 +112,7 @@ struct lineage {
 struct joining_terms {
   std::vector<uuid> acceptable;            ///< if there are any, the group has to know one of these histories
   std::vector<recovered_position> rivals;  ///< and it must not continue any of these: see `record::rivals`
+  position_t any_from = 0;  ///< unless 0: a group that has got so far need not know any of the `acceptable`
 
   bool operator==(const joining_terms&) const = default;
 };
@@ -157,8 +158,11 @@ struct view {
   }
   /// True when that history is this one, or one that it is known to go on from; and for a nil one.
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
-  /// Why a node must not give up its data for this group; empty if it may.
-  [[nodiscard]] std::string refusal_for(const joining_terms& terms) const;
+  /// Why a node must not give up its data for this group, whose log ends at `end`; empty if it may.
+  [[nodiscard]] std::string refusal_for(const joining_terms& terms, position_t end) const;
+  /// Set if the group has taken its history over from another system at this position, and that state lies
+  /// behind it. Other nodes may have gone further in that system, under the same name.
+  [[nodiscard]] std::optional<position_t> take_over_before(const recovered_position& state) const;
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.
   [[nodiscard]] position_t shares(const recovered_position& point) const;
@@ -224,10 +228,11 @@ struct record {
 
   /// Forgets the group, see `given_up`.
   void give_up(position_t upto, position_t shared);
-  /// A member of a durable group gives up its data only for a group that knows one of these histories: its
-  /// own, that of its application, or the one that an operator has `accepted`. No node does so for a rival,
-  /// unless that is the accepted one.
-  [[nodiscard]] joining_terms terms(const uuid& applied, const uuid& accepted) const;
+  /// A node gives up its data only for a group that knows one of these histories: its own, that of its
+  /// application, or the one that an operator has `accepted`. If it is not durable, any group will do that
+  /// has got as far as `applied`. No node does so for a rival, unless that is the accepted one.
+  [[nodiscard]] joining_terms terms(const recovered_position& applied, const uuid& accepted,
+                                    bool wants_durability) const;
   /// The application's state is a fresh copy from a member in the view `donor`, which is null if that was not
   /// told. True if the record has changed: it was of another line.
   bool note_copy(const view* donor);

@@ -39,7 +39,8 @@ probe probe_for(const facts& of, base::time_point now) {
   const base::duration patience = std::max<base::duration>(overrides ? 15s : 2s, 2 * of.suspect_timeout);
   const bool is_as_it_left = !of.recovered || of.before.is_all_in(*of.recovered);
   const recovered_position has = is_as_it_left ? of.before.left_at : of.on_file.value_or(of.position());
-  const bool goes_by_data = of.needs_copy && overrides;
+  // A node that takes over has no state file to compare.
+  const bool goes_by_data = of.needs_copy && (overrides || of.last_foreign_message.has_value());
   if (const auto callers = time_for_callers(of)) {
     probe made(now + *callers, {}, of.process, of.before.known, has, goes_by_data);
     made.await_callers();

@@ -218,7 +218,9 @@ replica::join take(taker& with, const Join& from) {
           {with.list("the number of acceptable histories", from.acceptable(), limits::forks_max + 4,
                      [&](const std::string& one) { return with.id(one); }),
            with.list("the number of rival histories", from.rivals(), limits::rivals_max,
-                     [&](const Fork& one) { return take(with, one); })}};
+                     [&](const Fork& one) { return take(with, one); }),
+           from.any_from()},
+          from.is_unproven()};
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {

@@ -203,6 +203,8 @@ void put(Frame& frame, const replica::join& what) {
   into.set_promised(what.promised);
   for (const uuid& one : what.terms.acceptable) put(into.add_acceptable(), one);
   for (const recovered_position& one : what.terms.rivals) put(into.add_rivals(), one);
+  into.set_any_from(what.terms.any_from);
+  into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);
   put_card(into.mutable_card(), what.card);

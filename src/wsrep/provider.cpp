@@ -264,8 +264,11 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   auto joined =
       forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();
   hooks.asks_for_copy = false;
-  while (!joined && node_.decide(&stays::fail_to_join, joined.error()))
-    joined = join_with_unique_name(settings + no_bootstrap, node_.host, here, hooks, replay);
+  while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {
+    // A script has just brought these data from the cluster, which no state file says yet.
+    const std::string of_copy = here ? "pc.accept_history=" + to_string(here->history) + "\n" : "";
+    joined = join_with_unique_name(settings + no_bootstrap + of_copy, node_.host, here, hooks, replay);
+  }
   if (!joined) return false;
   // A backup may have been rolled forward with wsrep_on=OFF, which leaves its position as it is. So these
   // data replace those of all other servers, also of one that has that position.

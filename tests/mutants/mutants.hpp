@@ -317,6 +317,9 @@
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \
+  M(start_unproven_joins, "data from behind a take-over count without a state file")                        \
+  M(start_joins_empty_group, "a node in memory gives up its data for an empty group")                       \
+  M(start_voids_at_once, "a chosen server voids transactions before others can join")                       \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

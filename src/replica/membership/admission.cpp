@@ -82,7 +82,7 @@ bool admission::admissible(candidate& c, view& next) {
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
-  if (std::string why = my_.views.newest->refusal_for(asked.terms); !why.empty()) {
+  if (std::string why = my_.views.newest->refusal_for(asked.terms, my_.log.end()); !why.empty()) {
     c.is_refused = true;
     refuse_join(asked.seat, errc::refused, true, std::move(why));
     return false;
@@ -137,10 +137,22 @@ bool admission::takes_its_name(candidate& c, view& next) {
 
 // History and position do not tell: a restored folder continues its history a second time.
 bool admission::is_of_other_line(candidate& c, const view& next) {
-  const std::optional<position_t> shared = my_.views.newest->parts_from(c.asked.line);
+  const std::optional<position_t> taken_over =
+      c.asked.is_unproven ? my_.views.newest->take_over_before(c.asked.recovered) : std::nullopt;
+  const std::optional<position_t> shared =
+      taken_over ? taken_over : my_.views.newest->parts_from(c.asked.line);
   if (!shared) return false;
   if (!my_.primary.is_backed) return true;  // see `has_state`
   c.is_refused = true;
+  if (taken_over) {
+    refuse_join(c.asked.seat, errc::state_transfer_needed, true,
+                "its data go beyond position " + std::to_string(*shared) +
+                    ", at which the cluster took over from Galera, and no state file shows that the rest is "
+                    "this cluster's: it needs a full state transfer from " +
+                    donor_for(c.asked.seat, next),
+                shared);
+    return true;
+  }
   refuse_join(
       c.asked.seat, errc::state_transfer_needed, true,
       "by its state file it has followed history " + to_string(c.asked.line.seen.history) +

@@ -101,7 +101,10 @@ std::optional<std::istringstream> saved_line(const std::filesystem::path& data, 
 bool has_void_data(const std::filesystem::path& data) {
   std::string history;
   if (auto line = saved_line(data, "uuid:")) *line >> history;
-  return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat");
+  const bool is_of_provider =
+      saved_line(data, "# written by Hauberk") || (!history.empty() && has_file(data, "galera.cache"));
+  return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat") ||
+         (!is_of_provider && has_file(data, "sst_in_progress"));
 }
 
 /// The tables have less than grastate.dat knows of them, so they were restored without it.

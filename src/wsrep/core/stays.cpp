@@ -40,7 +40,8 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
             "old and new files, whatever position they name. Bootstrap at another server, and start this one "
             "as "
             "usual. Only if no other server and no backup has data, remove ") +
-        copy_mark_name + " from the datadir, bootstrap here again, and check all tables");
+        copy_mark_name + " and " + script_mark_name +
+        " from the datadir, bootstrap here again, and check all tables");
     return std::nullopt;
   }
   if (comes_from_galera_ && way_ == way::founding && !stay_.may_found) {

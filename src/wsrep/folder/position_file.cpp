@@ -130,6 +130,9 @@ std::optional<saved_position> position_file::load() const {
   std::optional<saved_position> found = load(path_);
   const bool is_by_hand =
       found && !found->is_own && !found->history.is_nil() && os::is_missing(folder_ + "/galera.cache");
+  if ((!found || is_by_hand) && !os::is_missing(folder_ + "/" + script_mark_name))
+    return saved_position{
+        .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
   std::optional<saved_position> doubt = is_by_hand ? load(doubt_path_) : std::nullopt;
   if (!doubt || !doubt->is_in_doubt) return found;
   doubt->may_found = found->may_found;

@@ -138,7 +138,8 @@ void stream_reader::check_take_over(const event& next) {
   if (is_founder || (first != nullptr && first->number == 1)) return;
   const std::string why =
       "this server has run with Galera beyond the position at which the cluster took over";
-  warn(why + ". It gives up the transactions that only it has");
+  of_.host.log(log_level::error,
+               why + ". It gives up the transactions that only it has, which may have been acknowledged");
   order_.give_up(why);
 }
 

@@ -43,6 +43,7 @@ void administrator::work() {
   if (chance_.percent(40)) replace_first_node();
   if (group_.is_mariadb && chance_.percent(25)) roll_backup_forward();
   if (group_.is_mariadb && chance_.percent(20)) bootstrap_older_tables_beside_others();
+  if (chance_.percent(20)) bootstrap_empty_node();
 }
 
 void administrator::level() {
@@ -87,6 +88,7 @@ void administrator::take_over_from_galera() {
     more.at.position += chance_.between(1, 5);
     group_.book.commit("", more, group_.book.begin(statement::rows));
     leave_by_galera(ahead, more, false);
+    if (chance_.percent(50)) ahead.disk.remove("galera.cache");
   }
   start(first, {.bootstraps = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
@@ -94,11 +96,14 @@ void administrator::take_over_from_galera() {
   bring_up();
   if (first.data().at.history != left.at.history) fail("take_over", "the cluster has got another UUID");
   const auto is_warning = [](const std::string& line) {
-    return line.find("with Galera beyond") != std::string::npos;
+    return line.find("may have been acknowledged") != std::string::npos;
   };
-  for (node* one : group_.nodes)
-    if (!(has_guessed_wrong && one == &ahead) && std::ranges::any_of(one->complaints, is_warning))
-      fail("take_over", one->name + " has all transactions, and takes a copy");
+  for (node* one : group_.nodes) {
+    const bool has_more = has_guessed_wrong && one == &ahead;
+    if (has_more != std::ranges::any_of(one->complaints, is_warning))
+      fail("take_over", one->name + (has_more ? " loses transactions in silence"
+                                              : " has all transactions, and takes a copy"));
+  }
   if (chance_.percent(50)) return;
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();

@@ -120,6 +120,7 @@ class administrator {
 
   // splits.cpp
   void replace_first_node();
+  void bootstrap_empty_node();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);
 

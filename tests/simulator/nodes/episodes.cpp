@@ -114,6 +114,10 @@ void administrator::force_with_half_copy() {
   if (!joiner.data().is_mixed) return bring_up();
   for (node* one : group_.nodes) one->cut_power();
   if (chance_.percent(30)) joiner.disk.remove("grastate.dat");
+  if (joiner.disk.read("sst_in_progress") &&
+      chance_.percent(30))  // Galera's users clear all of a provider's files
+    for (const std::string& file : joiner.disk.names())
+      if (file != "sst_in_progress") joiner.disk.remove(file);
   joiner.reach(moment::forced_wrongly);
   start(joiner, {.forces = true});
   group_.run_until([&] { return joiner.serves() || !joiner.is_up(); }, stop_max);

@@ -57,6 +57,37 @@ void administrator::replace_first_node() {
   judge(false, false);
 }
 
+// All are down when an empty node is bootstrapped. The others have their data, and perhaps none of their
+// files.
+void administrator::bootstrap_empty_node() {
+  node& first = *group_.nodes.front();
+  std::vector<node*> others(group_.nodes.begin() + 1, group_.nodes.end());
+  std::erase_if(others, [](node* one) { return one->is_arbitrator; });
+  if (others.empty()) return;
+  group_.time.say("", "-- the operator begins to bootstrap an empty node --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  write_for(1s);
+  level();
+  stop_in_order(first);
+  for (node* one : shuffled()) stop_in_order(*one);
+  wipe(first);
+  for (node* one : others) {
+    if (chance_.percent(30)) one->disk.remove(state_file());
+    if (group_.is_mariadb && chance_.percent(30)) one->disk.remove(one->history_file());
+  }
+  start(first, {.bootstraps = true});
+  group_.run_until([&] { return first.serves() || !first.is_up(); }, 20s);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  if (std::ranges::any_of(others, &node::serves))
+    fail("silent_loss", "an empty node has replaced the data of the others:" + group_.describe());
+  wipe(first);
+  bring_up();
+  judge(false, false);
+}
+
 // It hopes that restarts help, before it reads the logs and gives up one of the groups.
 void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
   founder.reach(moment::group_split);

@@ -259,7 +259,8 @@ class message_maker {
                              line(),
                              flag(),
                              number(),
-                             {{id()}, {{id(), number()}}}};
+                             {{id()}, {{id(), number()}}, number()},
+                             flag()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
                                      flag() ? std::optional(number()) : std::nullopt};
@@ -276,7 +277,7 @@ class message_maker {
       case 17:
         return replica::claim{number(),         flag(), weight(), record(), number(), number(),
                               {id(), number()}, flag(), number(), number(), number(), flag(),
-                              flag(),           flag(), file(),   flag(),   flag()};
+                              flag(),           flag(), file(),   flag(),   flag(),   number()};
       case 18:
         return replica::promise{list(base::limits::claims_max, [&] {
           return replica::claim_id{id(), number()};

@@ -459,12 +459,14 @@ std::string mariadb::request_copy() {
 void mariadb::take_copy(copy_line& line) {
   while (!line.has_begun && !line.has_ended) process_.sleep(10ms);
   if (line.has_begun) {
+    if (!is_by_dump(around_)) home_.disk.write("sst_in_progress", "");
     store_.data.is_mixed = true;
     home_.innodb.binary_log.clear();
     home_.innodb.sync();
     home_.reach(moment::copy_begun);
   }
   while (!line.copy && !line.has_ended) process_.sleep(10ms);
+  home_.disk.remove("sst_in_progress");
   if (!line.copy) {
     home_.reach(moment::copy_broken);
     if (process_.chance.percent(50) && !is_shutting_down_)
