@@ -123,17 +123,17 @@ result<void> core::start() {
   identity.needs_copy = settings_.needs_copy && !settings_.arbitrator;
   identity.takes_copies = settings_.takes_copies;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
-  identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
-  // Other programs may rightly come back with less, and a service without a state has advice of its own.
-  const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
-                                     (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
-  if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
   identity.log_reader = settings_.reader;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
+  identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
+  // Other programs may rightly come back with less, and a service without a state has advice of its own.
+  const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
+                                     (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
+  if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
   identity.catches_up = *has_file;
   identity.has_unread_file = has_unread_file_;
   // A database goes on through its file only if it says that it can: it may need others for that.
@@ -188,8 +188,10 @@ result<bool> core::open_history_file() {
                      !std::filesystem::is_empty(settings_.history_file, unknown) &&
                      startup::may_have_more(facts_of_file());
   if (known.given_up) past_.own.forget(known.shared_upto);
-  if (!settings_.recovered || known.given_up) return is_open;
-  const startup::file_verdict verdict = startup::judge_history_file(facts_of_file());
+  const bool has_state = settings_.recovered && !known.given_up;
+  const auto verdict = has_state ? startup::judge_history_file(facts_of_file()) : startup::file_verdict::keep;
+  if (verdict == startup::file_verdict::keep && past_.own.is_from_later_run()) kept_.disregard();
+  if (!has_state) return is_open;
   if (verdict == startup::file_verdict::refuse)
     return error(errc::bad_option, founding_.words_for({.is = startup::cause::restored_option_left,
                                                         .at = *settings_.recovered}));

@@ -59,6 +59,25 @@ replica::view_ptr ring::line_after(position_t position) const {
   }
 }
 
+bool ring::has_voter_after(position_t position, const std::string& name) const {
+  if (first() == 0 || position >= last_) return false;
+  for (cursor records = read(std::max(position + 1, first()));;) {
+    const auto one = records.next();
+    if (!one) return false;
+    const std::optional<past>& record = *one;
+    if (!record) return false;
+    position_t at = record->first();
+    for (const replica::order_item& item : record->what.items) {
+      const auto* const view = std::get_if<replica::order_view>(&item);
+      const auto* const run = std::get_if<replica::order_run>(&item);
+      const replica::member* const voter =
+          view != nullptr && at > position ? view->what->find_name(name) : nullptr;
+      if (voter != nullptr && voter->weight > 0) return true;
+      at += run != nullptr ? run->count : 1;
+    }
+  }
+}
+
 position_t ring::first_in_later_segment(position_t position) const {
   const auto later = std::ranges::upper_bound(segments_, position, {}, &segment::first);
   return later == segments_.end() ? 0 : later->first;

@@ -41,7 +41,8 @@ struct reason {
   std::uint64_t view = 0;
   recovered_position at{};
   position_t due = 0;
-  bool has_no_state = false;  ///< so force would not help: a service refuses that, too
+  bool has_peer_data = false;  ///< else it is an arbitrator, or has lost them
+  bool has_no_state = false;   ///< so force would not help: a service refuses that, too
 };
 
 struct decision {

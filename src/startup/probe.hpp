@@ -73,6 +73,8 @@ class probe {
                  linked_[process].name,
                  last.number,
                  {last.history, has_more ? what.recovered.position : 0}};
+    if (better_ && better_->names == linked_[process].name)
+      better_->has_peer_data = !what.recovered.history.is_nil();
   }
   /// The history to join; nil: none was found.
   [[nodiscard]] const uuid& history() const { return found_; }

@@ -27,12 +27,12 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
   const std::string history = to_string(why.at.history);
   if (why.is == cause::peer_is_newer)
     return fmt::format(
-        "this node's state is older than that of {}, which runs and has view {} of history {}{}. {}, or {}: "
-        "after a "
-        "crash the group re-forms by itself once all nodes are back",
+        "this node's state is older than that of {}, which runs and has view {} of history {}{}. {}: "
+        "after a crash the group re-forms by itself once all nodes are back",
         why.names, why.view, history,
         why.at.position == 0 ? "" : fmt::format(" and position {}", why.at.position),
-        now(advice::bootstrap_there), then(advice::start_here));
+        why.has_peer_data ? now(advice::bootstrap_there) + ", or " + then(advice::start_here)
+                          : now(advice::start_here));
   if (why.is == cause::not_last_to_leave)
     return fmt::format(
         "this node was not the last to leave its group. Its state file {} has view {} of history {} with {}, "

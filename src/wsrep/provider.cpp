@@ -63,7 +63,9 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
   if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
-    node_.host.log(log_level::warning, remark);
+    node_.host.log(
+        node_.folder.with(&folder_state::has_foreign_commits) ? log_level::error : log_level::warning,
+        remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
   void* const page = page_.open(path, judged_page::bytes);
   if (page == nullptr)

@@ -45,8 +45,9 @@ class history_file {
       : settings_(settings), strand_(strand), numbers_(numbers), writer_(settings, space) {}
 
   /// Before the replica begins: whether it can be used. `decided`: the newest view that this node knew to be
-  /// committed, if any. What the file has behind `end` is dropped.
+  /// committed, if any. For `end` and the next, see `history_writer::open`.
   [[nodiscard]] bool open(replica::view_ptr decided, std::optional<position_t> end = {});
+  [[nodiscard]] bool is_from_later_run() const { return writer_.is_from_later_run(); }
   /// Any other thread; it waits for the disk. See `change_history_key`.
   result<void> change_key(const std::string& key_file);
   /// Its thread ends, with a little time for what is still to be written. Whoever calls it has ended all

@@ -76,7 +76,11 @@ bool history_writer::open(std::optional<position_t> end) {
                                             (settings_.common.is_durable ? until_mended : ""));
     return false;
   }
-  if (end && !keeper_->has_id() && !ring_->cut(*end)) ring_->clear({});
+  if (end && !keeper_->has_id()) {
+    // A member has weight only after it has written its state file. That view may have left the ring since.
+    is_from_later_run_ = ring_->first() > *end + 1 || ring_->has_voter_after(*end, settings_.name);
+    if (!is_from_later_run_ && !ring_->cut(*end)) ring_->clear({});
+  }
   check_after_state();
   last_ = ring_->last();
   settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +

@@ -40,9 +40,11 @@ class history_writer {
   history_writer(const settings& settings, spool_space& space)
       : settings_(settings), keys_(settings.encryption), spool_(space) {}
 
-  /// Before its thread begins. What a file without an id has behind `end` is dropped. False: there is no
-  /// file.
+  /// Before its thread begins. `end`: where this node has left its group, by its state file. What a file
+  /// without an id has behind it is dropped, unless `is_from_later_run`. False: there is no file.
   [[nodiscard]] bool open(std::optional<position_t> end);
+  /// The file shows that this node has been a member again behind that end.
+  [[nodiscard]] bool is_from_later_run() const { return is_from_later_run_; }
 
   // Any thread.
 
@@ -106,6 +108,7 @@ class history_writer {
   void fail(const error& why);
 
   const settings& settings_;
+  bool is_from_later_run_ = false;
   std::atomic<bool> is_open_{false}, is_damaged_{false}, is_received_{false};
   std::atomic<position_t> first_{0}, last_{0};
   std::atomic<position_t> wanted_from_{0}, saved_{never_saved}, delivered_{0};

@@ -36,6 +36,15 @@ std::optional<position_t> kept_state::history_end() const {
   return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
 }
 
+void kept_state::disregard() {
+  settings_.log(base::level::warning,
+                "the state file " + path() +
+                    " is older than the history file, so it was restored alone. This node goes "
+                    "on as one that has lost its state file");
+  forget_departure();
+  begun_with_ = saved_.known = {};
+}
+
 void kept_state::forget_departure() {
   saved_.is_safe = false;
   saved_.left_at = {};

@@ -44,6 +44,9 @@ class kept_state {
   /// that was restored. Nothing: the state file does not tell.
   [[nodiscard]] std::optional<position_t> history_end() const;
 
+  /// Before the replica begins: the file is an older copy. It proves as little about the group as none.
+  void disregard();
+
   /// The policy as the options have it takes the place of the one that this returns.
   std::string exchange_configured(std::string policy) {
     return std::exchange(saved_.configured, std::move(policy));

@@ -107,24 +107,25 @@ bool has_void_data(const std::filesystem::path& data) {
          (!is_of_provider && has_file(data, "sst_in_progress"));
 }
 
-/// The tables have less than grastate.dat knows of them, so they were restored without it.
-bool have_gone_back(const std::filesystem::path& data, const recovered_position& tables) {
+/// The tables have less than that file knows of them, so they were restored without it.
+bool have_gone_back(const std::filesystem::path& data, const char* name, const recovered_position& tables) {
   std::string history;
   std::int64_t seqno = -1;
-  if (auto line = saved_line(data, "uuid:")) *line >> history;
-  if (auto line = saved_line(data, "seqno:")) *line >> seqno;
-  return saved_line(data, "# tables:") && parse_uuid(history) == tables.history &&
+  if (auto line = saved_line(data, "uuid:", name)) *line >> history;
+  if (auto line = saved_line(data, saved_line(data, "# stopped", name) ? "# tables:" : "seqno:", name))
+    *line >> seqno;
+  return saved_line(data, "# tables:", name) && parse_uuid(history) == tables.history &&
          std::cmp_less(tables.position, seqno);
 }
 
 /// How much of its history file a server with these tables applies at a bootstrap (src/wsrep/recovery.md).
 replay replay_of_server(const std::filesystem::path& data, const recovered_position& state) {
   const position_t tables = state.position;
-  if (lacks_position_file(data) || have_gone_back(data, state))
-    return replay::up_to_change;  // it may have been in one
   const bool is_by_hand =
       !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
   const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
+  if (lacks_position_file(data) || have_gone_back(data, name, state))
+    return replay::up_to_change;  // it may have been in one
   if (!saved_line(data, "# in doubt", name)) return replay::all;
   auto change = saved_line(data, "# in the change at:", name);
   position_t at = 0;

@@ -58,6 +58,15 @@ void folder_state::compare(const recovered_position& recovered) {
               (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
                          : ". This server goes on from the tables");
   }
+  has_foreign_commits_ = is_stale && now_.is_typed;
+  if (has_foreign_commits_) {
+    is_apart_ = true;
+    remark_ = "this server was stopped at " + words_for({now_.history, now_.tables.value_or(0)}) +
+              ", and now its tables are at " + words_for(recovered) +
+              ": they were replaced, or Galera has run on them. It takes a copy unless no other server has "
+              "more. What "
+              "only these tables have is lost then, and may have been acknowledged";
+  }
   here_ = recovered;
   now_.position.reset();
 }

@@ -42,7 +42,7 @@ struct saved_position {
   /// What the tables on the disk say themselves; only views lie between `position` and this.
   std::optional<position_t> tables{};
   bool has_stopped = false;  ///< regularly, and has not started since: the tables surely have a position
-  bool is_typed = false;     ///< somebody has replaced the seqno since
+  bool is_typed = false;     ///< somebody has replaced the seqno or the file since
   bool is_in_doubt = false;  ///< the data may not be what their position says
   /// Its half went on by `pc.ignore_sb`: all members before that. Empty once most of them have met again.
   weights whole{};
@@ -96,6 +96,8 @@ class folder_state {
   }
   /// What was odd at the start, for people; mostly empty.
   [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
+  /// The remark is about transactions that only these tables may have.
+  [[nodiscard]] bool has_foreign_commits() const noexcept { return has_foreign_commits_; }
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
 
@@ -187,6 +189,7 @@ class folder_state {
   std::optional<position_t> change_before_vote_;
   unsigned aftermaths_ = 0;
   bool is_apart_ = false;
+  bool has_foreign_commits_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;
   bool is_copy_ = false;  // and was shown no view since: whose parts of transactions it has is not known

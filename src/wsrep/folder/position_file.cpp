@@ -133,10 +133,11 @@ std::optional<saved_position> position_file::load() const {
   if ((!found || is_by_hand) && !os::is_missing(folder_ + "/" + script_mark_name))
     return saved_position{
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
-  std::optional<saved_position> doubt = is_by_hand ? load(doubt_path_) : std::nullopt;
-  if (!doubt || !doubt->is_in_doubt) return found;
-  doubt->may_found = found->may_found;
-  return doubt;
+  std::optional<saved_position> own = is_by_hand ? load(doubt_path_) : std::nullopt;
+  if (!own || !(own->is_in_doubt || own->has_stopped)) return found;
+  own->may_found = found->may_found;
+  own->is_typed = own->has_stopped;
+  return own;
 }
 
 std::optional<saved_position> position_file::load(const std::string& path) const {
@@ -178,15 +179,15 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       made.may_found = value == "1";
     }
   }
-  // Operators edit `seqno`, and older versions wrote the last message there. Then nothing vouches that only
-  // views lie between it and the tables. No older version has written `# stopped`.
+  // Operators edit `seqno`, and older versions wrote the last message there, without `# stopped`. The two
+  // cannot be told apart, so nothing vouches that only views lie between such a number and the tables.
   const bool is_seqno_apart = made.position && made.tables && made.position != made.tables;
-  if (is_seqno_apart) {
+  made.is_typed = is_seqno_apart && made.has_stopped;
+  if (made.is_typed) made.position = made.tables;
+  if (is_seqno_apart && !made.is_typed)
     made.tables = made.position;
-    made.is_typed = made.has_stopped;
-  } else if (made.position && made.tables && last_message) {
+  else if (made.position && made.tables && last_message)
     made.position = std::min(made.position, last_message);
-  }
   if (!os::is_missing(copy_mark_))
     return saved_position{.history = {}, .position = {}, .may_found = made.may_found, .is_half_copy = true};
   if (!has_history) return std::nullopt;
@@ -213,7 +214,8 @@ bool position_file::save(const saved_position& now) const {
   const std::string text = text_of(now);
   if (!os::write_file(path_, text) || lacks_mark) return false;
   // A doubt that a power cut brings back costs a copy at most, so its removal is not synced.
-  return now.is_in_doubt ? os::write_file(doubt_path_, text) : os::remove_file(doubt_path_);
+  return now.is_in_doubt || now.has_stopped ? os::write_file(doubt_path_, text)
+                                            : os::remove_file(doubt_path_);
 }
 
 }  // namespace hauberk::wsrep

@@ -38,7 +38,8 @@ class position_file {
   /// force.
   std::string copy_mark_;
   /// A second copy of the file while it says "in doubt". After a crash, operators write grastate.dat anew
-  /// with the tables' position, and the server would repeat a change of the schema.
+  /// with the tables' position, and the server would repeat a change of the schema. It is there after a
+  /// regular stop, too: Galera may run on these tables next, and leave no other trace.
   std::string doubt_path_;
 };
 

@@ -44,6 +44,8 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(25)) roll_backup_forward();
   if (group_.is_mariadb && chance_.percent(20)) bootstrap_older_tables_beside_others();
   if (chance_.percent(20)) bootstrap_empty_node();
+  if (group_.is_mariadb && chance_.percent(20)) try_galera();
+  if (!group_.is_durable && chance_.percent(20)) start_with_older_state_files();
 }
 
 void administrator::level() {
@@ -108,6 +110,27 @@ void administrator::take_over_from_galera() {
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();
   bring_up();
+  judge(false, false);
+}
+
+// It tries Galera at one stopped server, which goes on under the cluster's UUID.
+void administrator::try_galera() {
+  node& first = *group_.nodes.front();
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to try Galera at a server --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_in_order(first);
+  tables more = first.data();
+  more.at.position += chance_.between(1, 5);
+  group_.book.commit("", more, group_.book.begin(statement::rows));
+  leave_by_galera(first, more, true);
+  if (chance_.percent(50)) first.disk.remove("galera.cache");
+  write_for(2s);
+  bring_up(force::needless);
+  if (!first.has_complained_of("may have been acknowledged"))
+    fail("silent_loss", first.name + " does not say that it has run with Galera");
   judge(false, false);
 }
 

@@ -51,6 +51,7 @@ class administrator {
   // administrator.cpp
   void start_first();
   void take_over_from_galera();
+  void try_galera();
   void expect_members();
   void play_round();
   void level();
@@ -85,6 +86,7 @@ class administrator {
   void repeat_first_start();
   void found_without_snapshot();
   void start_with_older_history_files();
+  void start_with_older_state_files();
   void start_without_history_files();
   void start_with_halves();
   void stop_while_it_opens();

@@ -74,6 +74,34 @@ void administrator::start_with_older_history_files() {
   judge(false, false);
 }
 
+// After a crash of a group in memory it puts back the state files of an earlier stop, and nothing else.
+void administrator::start_with_older_state_files() {
+  group_.time.say("", "-- the operator begins to start with older state files --");
+  done_.clear();
+  has_crashed_ = false;  // the history files have all
+  group_.spares_schema = true;
+  level();
+  std::map<node*, std::string> older;
+  const bool is_one_by_one = group_.nodes.size() > 2 && chance_.percent(50);
+  for (node* one : shuffled()) {
+    stop_in_order(*one);
+    older[one] = one->disk.read(state_file()).value();
+    if (is_one_by_one) bring_up();
+  }
+  bring_up();
+  write_for(1s);
+  level();
+  for (node* one : group_.nodes) one->kill();
+  for (node* one : group_.nodes) one->disk.write(state_file(), older.at(one));
+  group_.nodes.front()->reach(moment::file_restored);
+  // A MariaDB server applies its file only with a state file. One in another folder has rather missed a
+  // restore.
+  const bool may_lose = group_.is_mariadb || group_.has_history_apart;
+  if (may_lose) group_.book.excuse_loss();
+  bring_up();
+  judge(may_lose, true);
+}
+
 // It writes safe_to_bootstrap: 1 at a server that was stopped earlier. One that waits has to prevent the
 // loss.
 void administrator::choose_beside_newer_server() {

@@ -71,16 +71,16 @@ TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   9\n"));
 }
 
-TEST_F(FolderState, a_seqno_that_an_operator_has_edited_counts_only_if_the_tables_have_it) {
+TEST_F(FolderState, a_seqno_that_an_operator_has_edited_does_not_count) {
   ASSERT_TRUE(run().stop(22, 20, false));
   const std::string written = text();
-  std::ofstream(file.path()) << written << "seqno: 21\n";
-  EXPECT_EQ(start(22).here(), at(22)) << "or it would apply a transaction twice";
-  EXPECT_EQ(start(21).here(), at(21)) << "they were restored";
-  EXPECT_FALSE(start(22).is_apart() || start(21).is_apart());
+  std::ofstream(file.path()) << written << "seqno: 19\n";
+  EXPECT_EQ(start(22).here(), at(20)) << "as after that stop";
+  EXPECT_FALSE(start(22).is_apart());
+  EXPECT_TRUE(start(19).is_apart());
   EXPECT_TRUE(start({}).is_unplaced());
   std::ofstream(file.path()) << written << "seqno: 30\n";
-  EXPECT_EQ(start(22).here(), at(22));
+  EXPECT_EQ(start(22).here(), at(20));
   EXPECT_TRUE(start({}).is_unplaced());
   std::ofstream(file.path()) << written << "seqno: -1\n";
   EXPECT_TRUE(start({}).is_unplaced());
@@ -113,6 +113,21 @@ TEST_F(FolderState, a_seqno_that_was_typed_counts_less_than_the_tables) {
   std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
   EXPECT_EQ(start(19).here(), at(19));
   EXPECT_THAT(start(19).remark(), testing::HasSubstr("goes on from the tables"));
+}
+
+TEST_F(FolderState, tables_that_have_gone_on_under_another_provider_are_in_doubt) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
+  EXPECT_FALSE(start(22).is_apart());
+  EXPECT_EQ(start(30).here(), at(30));
+  EXPECT_TRUE(start(30).is_apart() && start(30).has_foreign_commits());
+}
+
+TEST_F(FolderState, the_mark_of_a_script_counts_only_without_the_file_of_a_provider) {
+  std::ofstream(folder.path() + "/" + script_mark_name) << "";
+  EXPECT_TRUE(file.load().value_or(saved_position()).is_half_copy);
+  ASSERT_TRUE(file.save({line, 5}));
+  EXPECT_EQ(start(5).here(), at(5));
 }
 
 TEST_F(FolderState, a_file_that_was_typed_may_have_an_order_mark_and_a_line_appended_to_an_open_one) {
