@@ -49,7 +49,7 @@ void tell_loss(const replica::view& by, const recovered_position& has, const rep
   if (shared >= has.position || (!by.keepers.is_on() && !by.may_be_chosen_at(shared))) return;
   words(base::level::error, "the state of this node goes up to position " + std::to_string(has.position) +
                                 " of history " + to_string(has.history) +
-                                ", and its group has that at most up to " + std::to_string(shared) +
+                                ", and its group is known to have that only up to " + std::to_string(shared) +
                                 ". The rest may have been acknowledged, and a copy now replaces it");
 }
 
@@ -149,8 +149,9 @@ result<recovered_position> take_state(const config::values& from, const base::lo
         "the state of " + (*source)->peer() + " at position " + std::to_string(at.position);
     const auto told = wire::view_from((*source)->view());
     const replica::record& file = (*guest)->begun_with();
-    const replica::joining_terms terms =
-        file.terms(who.has.value_or(recovered_position{}), how.accepted_history, how.common.is_durable);
+    const recovered_position has = who.has.value_or(recovered_position{});
+    const recovered_position at_stake{has.history, how.guards_state() ? has.position : 0};
+    const replica::joining_terms terms = file.terms(at_stake, how.accepted_history, how.common.is_durable);
     if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
       // Its own group may be in reach, too. Those that have failed are asked last.
       (*source)->close("the joiner belongs to another group");

@@ -71,6 +71,8 @@ struct settings : node_options {
   std::optional<recovered_position> recovered;
   /// Set if that state was just copied: the view that came with it, or null if none did.
   std::optional<replica::view_ptr> copied_in;
+  /// A copy would replace a state that outlives this process, without anybody being asked.
+  [[nodiscard]] bool guards_state() const { return takes_copies && !state_dir.empty(); }
   std::optional<position_t> last_message;  ///< see `host::last_message`
   bool takes_copies = false;               ///< by `host::take_state`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone

@@ -126,6 +126,7 @@ result<void> core::start() {
   identity.log_reader = settings_.reader;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
+  identity.guards_state = settings_.guards_state();
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();

@@ -128,9 +128,10 @@ struct identity {
   bool has_left_last = false;
   /// Its predecessor was the last to leave, and its application had the messages up to here; else 0.
   position_t left_with = 0;
-  file_state file{};        ///< of the owner's history file
-  bool can_replay = false;  ///< its application can take entries without the help of other members
-  uuid accepted_history{};  ///< see `record::terms`
+  file_state file{};          ///< of the owner's history file
+  bool can_replay = false;    ///< its application can take entries without the help of other members
+  uuid accepted_history{};    ///< see `record::terms`
+  bool guards_state = false;  ///< its terms also hold if it was in no durable group
   /// It would have a state file if it had been a member with its state: see `join::is_unproven`.
   bool has_to_prove_line = false;
   reader log_reader = reader::program;

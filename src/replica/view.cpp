@@ -110,11 +110,17 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
 }
 
 // Any other first launch begins at 0, or forks.
+const launch* view::take_over() const {
+  if (launches.empty() || launches.size() >= base::limits::launches_max) return nullptr;
+  const launch& first = launches.front();
+  return first.behind != 0 && continues({origin(), first.behind + 1}) ? &first : nullptr;
+}
+
 std::optional<position_t> view::take_over_before(const recovered_position& state) const {
-  const position_t begin = launches.empty() ? 0 : launches.front().behind;
+  const launch* const first = take_over();
   const bool is_behind =
-      begin != 0 && state.history == origin() && state.position > begin && continues(state);
-  return is_behind ? std::optional(begin) : std::nullopt;
+      first != nullptr && state.history == origin() && state.position > first->behind && continues(state);
+  return is_behind ? std::optional(first->behind) : std::nullopt;
 }
 
 position_t view::shares(const recovered_position& point) const {
@@ -134,6 +140,13 @@ std::optional<position_t> view::parts_from(const lineage& other) const {
   const bool is_forgotten =
       launches.size() >= base::limits::launches_max && launch_of(launches, at) == nullptr;
   if (is_forgotten && launch_of(other.launches, at) != nullptr) return 0;
+  // That node has had this history from Hauberk while the group had it from another system. Nothing shows
+  // which of its positions that one has used for something else.
+  const launch* const first = take_over();
+  const bool has_missed_take_over = first != nullptr && other.seen.history == origin() &&
+                                    !other.launches.empty() &&
+                                    std::ranges::count(other.launches, *first) == 0;
+  if (has_missed_take_over) return std::min(first->behind, other.launches.back().behind);
   return parting(launches, other.launches, at);
 }
 

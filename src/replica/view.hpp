@@ -160,8 +160,10 @@ struct view {
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group, whose log ends at `end`; empty if it may.
   [[nodiscard]] std::string refusal_for(const joining_terms& terms, position_t end) const;
-  /// Set if the group has taken its history over from another system at this position, and that state lies
-  /// behind it. Other nodes may have gone further in that system, under the same name.
+  /// The launch by which the group has taken its history over from another system; mostly null.
+  [[nodiscard]] const launch* take_over() const;
+  /// The position of that, if this state lies behind it. Other nodes may have gone further in that system,
+  /// under the same name.
   [[nodiscard]] std::optional<position_t> take_over_before(const recovered_position& state) const;
   /// How much of that point's history, up to the point, this history has, too; 0 if it does not go on from
   /// it.

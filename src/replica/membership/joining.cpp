@@ -110,11 +110,11 @@ void joining::ask() {
   const bool is_state_known = !recorder_.known().is_empty() && is_line_known();
   ask.is_unproven = my_.identity.has_to_prove_line && !is_state_known &&
                     my_.identity.accepted_history != recovered_.history;
-  // Another program is told that it needs a copy, and decides about its state itself.
-  const recovered_position at_stake{recovered_.history, my_.identity.takes_copies ? recovered_.position : 0};
+  const recovered_position at_stake{recovered_.history, my_.identity.guards_state ? recovered_.position : 0};
   ask.terms = recorder_.known().terms(at_stake, my_.identity.accepted_history,
                                       wants_durability(my_.identity.policy.text));
   if (my_.identity.arbitrator) ask.terms.acceptable.clear();
+  // Another program is told that it needs a copy, and decides about its state itself.
   if (!my_.identity.takes_copies && !my_.identity.arbitrator) ask.terms.rivals.clear();
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;

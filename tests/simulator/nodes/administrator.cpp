@@ -92,6 +92,16 @@ void administrator::take_over_from_galera() {
     leave_by_galera(ahead, more, false);
     if (chance_.percent(50)) ahead.disk.remove("galera.cache");
   }
+  if (has_guessed_wrong && chance_.percent(40)) {  // that one has tried Hauberk alone, while Galera went on
+    start(ahead, {.forces = true});
+    group_.run_until([&] { return ahead.serves(); }, stop_max);
+    write_at({&ahead}, 500ms);
+    stop_in_order(ahead);
+    group_.book.go_on_from(left);
+    left.at.position += 1000;
+    for (node* one : group_.nodes)
+      if (one != &ahead && !one->is_arbitrator) leave_by_galera(*one, left, one == &first);
+  }
   start(first, {.bootstraps = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
   if (has_guessed_wrong) write_for(1s);

@@ -56,7 +56,15 @@ void administrator::bring_up(force may_need) {
 }
 
 bool administrator::follow_advice(force may_need, bool has_started_all) {
-  const auto is_split = [](node* one) { return one->serves() && has_said(*one, "split brain: "); };
+  // A node repeats that line while it lasts. So a person sees when the other side is gone.
+  const auto is_split = [this](node* one) {
+    const auto is_other_side = [one](node* other) {
+      return replica_of(*other) != nullptr &&
+             replica_of(*other)->current().history != replica_of(*one)->current().history;
+    };
+    return one->serves() && has_said(*one, "split brain: ") &&
+           std::ranges::any_of(group_.nodes, is_other_side);
+  };
   if (const auto side = std::ranges::find_if(group_.nodes, is_split); side != group_.nodes.end()) {
     give_up_other_side(**side);
     return true;

@@ -239,6 +239,21 @@ TEST_F(Restored, an_old_folder_does_not_keep_the_others_from_re_forming) {
   EXPECT_TRUE(nodes_[a].runs->current_view()->continues(newest));
 }
 
+TEST(lineage, a_node_that_has_missed_a_take_over_is_of_another_line) {
+  base::random chance(1);
+  view now;
+  now.history = chance.id();
+  now.add_launch({chance.id(), 30});
+  EXPECT_FALSE(now.parts_from({now.launches, {now.history, 40}}));
+  const lineage earlier{{{chance.id(), 20}}, {now.history, 21}};
+  EXPECT_EQ(now.parts_from(earlier), position_t{20});
+  EXPECT_EQ(now.take_over_before({now.history, 31}), position_t{30});
+  EXPECT_FALSE(now.take_over_before({now.history, 30}));
+  now.fork(chance.id(), 30);
+  EXPECT_FALSE(now.parts_from(earlier))
+      << "a bootstrap from a backup knows that its data had those positions";
+}
+
 TEST(lineage, what_a_view_has_forgotten_is_not_taken_to_be_shared) {
   base::random chance(1);
   view now;

@@ -132,6 +132,7 @@ TEST(Probe, AGroupFromABackupIsNewerAlthoughItsViewNumbersAreLower) {
     replica::claim made;
     made.is_open = true;
     made.known.decided = std::make_shared<const replica::view>(last);
+    made.known.line.launches = last.launches;
     made.recovered = {last.history, recovered};
     return made;
   };
@@ -145,9 +146,11 @@ TEST(Probe, AGroupFromABackupIsNewerAlthoughItsViewNumbersAreLower) {
   replica::view earlier, later;
   earlier.history = peer(9);
   earlier.number = 18;
-  later.history = peer(8);
+  earlier.launches = {{peer(3), 0}};
+  later.history = peer(9);
+  later.fork(peer(8), 100);
   later.number = 7;
-  later.forks = {{peer(9), 100}};
+  later.launches = {{peer(4), 100}};
   EXPECT_EQ(verdict_at(claim_of(later, 200), claim_of(earlier, 100)), verdict::bootstrap);
   EXPECT_EQ(verdict_at(claim_of(earlier, 100), claim_of(later, 200)), verdict::refuse);
   EXPECT_EQ(verdict_at(claim_of(later, 200), claim_of(earlier, 101)), verdict::refuse)
