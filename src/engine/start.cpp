@@ -128,6 +128,7 @@ result<void> core::start() {
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
+  identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
@@ -151,8 +152,8 @@ result<void> core::start() {
   identity.has_lost_state = identity.needs_copy && settings_.reader == replica::reader::program &&
                             startup::has_lost_state(facts_of_start(std::nullopt));
   if (identity.has_lost_state) identity.filed_upto = past_.own.last_message();
-  identity.past = kept_.saved().known;
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
+  identity.past = kept_.saved().known;
   if (own_line) identity.past.decided = own_line;  // so the new history knows that of the application's state
   if (const std::string why = obstacle_to_durability();
       !why.empty() && !settings_.is_guest && replica::wants_durability(identity.policy.text))
@@ -223,7 +224,8 @@ startup::file_facts core::facts_of_file() const {
           .state =
               settings_.copied_in ? recovered_position{} : settings_.recovered.value_or(recovered_position{}),
           .end = past_.own.newest().position,
-          .last_delivered = past_.own.last_delivered()};
+          .last_delivered =
+              past_.own.is_from_later_run() ? past_.own.last_message() : past_.own.last_delivered()};
 }
 
 startup::facts core::facts_of_start(const std::optional<recovered_position>& on_file) const {

@@ -62,9 +62,9 @@ file_verdict judge_history_file(const file_facts& of) {
   }
   // START 2. A history file in another folder misses a restore. The state file does not: it is gone then, or
   // says that this node left before those messages. A folder that was saved while the node ran looks like a
-  // power cut.
+  // power cut. A node that only joins may have lost a file instead, and then the group needs those messages.
   const bool has_left = !of.before.left_at.history.is_nil();
-  const bool can_tell = of.is_apart && (has_left || of.before.known.is_empty());
+  const bool can_tell = of.wants != intent::join && of.is_apart && (has_left || of.before.known.is_empty());
   const bool is_file_newer = of.last_delivered > std::max(of.state.position, of.before.left_at.position);
   return can_tell && is_file_newer ? file_verdict::set_aside : file_verdict::keep;
 }
@@ -72,7 +72,7 @@ file_verdict judge_history_file(const file_facts& of) {
 // START 15. A file in another folder has rather missed a restore.
 bool trusts_file_alone(const file_facts& of) {
   const bool has_lost_state_file = of.before.known.is_empty() && !of.before.known.given_up;
-  return has_lost_state_file && of.wants == intent::force && !of.is_apart;
+  return has_lost_state_file && of.wants != intent::join && !of.is_apart;
 }
 
 // In memory the file counts only as the continuation of a state, and not if that is meant to be older.

@@ -145,9 +145,9 @@ void history_file::forget(position_t shared) {
 }
 
 void history_file::forget_behind_backup(position_t backup) {
-  forget_now(backup,
-             "this node's state is a restored backup, and its history file is newer. Unless this is the only "
-             "node that was restored and others run,");
+  forget_now(
+      backup,
+      "this node's state is a restored backup, and its history file is newer. Unless other nodes still run,");
 }
 
 void history_file::save_left_out(position_t first) {

@@ -10,7 +10,7 @@ namespace hauberk::engine {
 
 result<void> policy_steps::begin(replica::identity& who) {
   const std::string configured = guard_.current()->policy_text;
-  const replica::group_policy known = kept_.saved().known.policy();
+  const replica::group_policy known = who.past.policy();
   std::string before = kept_.exchange_configured(without_anchors(configured));
   is_timing_edited_ = !before.empty() && with_timing(before, configured) != before;
   // They are proposed once it has joined: with its own it would have no link, not even to re-form the group.

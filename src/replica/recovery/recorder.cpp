@@ -100,7 +100,10 @@ void recorder::keep(departure what) {
   if (old != all.end()) {
     const view_ptr& last = known_.newest();
     const bool is_behind = last && last->goes_on_from(what.upto.history);
-    if (is_behind && old->view_number > what.view_number) return;
+    // A bootstrap without a state file numbers its views anew, so the position has to say the same.
+    if (is_behind && old->view_number > what.view_number &&
+        last->shares(old->upto) >= last->shares(what.upto))
+      return;
     all.erase(old);
   }
   if (all.size() >= base::limits::departures_max) all.erase(all.begin());
