@@ -39,6 +39,11 @@ position_t shared_with(const replica::view& by, const recovered_position& has, c
 void tell_loss(const replica::view& by, const recovered_position& has, const replica::record& file,
                const base::logger& words) {
   if (has.history.is_nil() || has.position == 0) return;
+  // A view names only its last histories. A member that was away for longer is merely behind.
+  const bool is_forgotten = by.forks.size() >= base::limits::forks_max && by.shares(has) == 0 &&
+                            !file.is_empty() && file.newest()->origin() == by.origin() &&
+                            by.number < file.newest()->number + replica::forced_step / 2;
+  if (is_forgotten) return;
   const position_t shared = shared_with(by, has, file);
   if (!by.goes_on_from(has.history) && (shared == 0 || shared >= has.position))
     return words(

@@ -49,6 +49,13 @@ void founding::note_refused(std::uint64_t dial, const error& why) {
     machine_->handle_dial_failed(dial, why.code == errc::bad_certificate ? unknown : nobody_listens);
 }
 
+// The mesh dials that address again within `retry_max`.
+void founding::note_unlinked_group() {
+  if (machine_) machine_->handle_unlinked_group();
+  const base::duration lasts = 2 * settings_.meshing.retry_max + settings_.replication.suspect_timeout;
+  if (!strand_.is_primary) strand_.replica->handle_unlinked_group(strand_.now, strand_.now + lasts);
+}
+
 void founding::note_failed(std::uint64_t dial, net::dial_failure why) {
   using enum startup::silence;
   if (machine_)

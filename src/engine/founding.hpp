@@ -35,6 +35,8 @@ class founding {
   void note_dial(std::uint64_t dial, const std::string& address);
   void note_up(std::uint64_t dial);
   void note_refused(std::uint64_t dial, const error& why);
+  /// The refusal was for the policy, and came from a member of a group with a quorum.
+  void note_unlinked_group();
   void note_failed(std::uint64_t dial, net::dial_failure why);
   void note_link(const uuid& process, const std::string& name);
   void hear(const uuid& process, const replica::envelope& said);

@@ -248,6 +248,7 @@ void core::handle(link_down& one) {
   if (!is_dialled && end.why.text.ends_with(mesh::words_itself)) return;  // it is among its own peers
   is_of_timing ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
   if (!is_dialled) return;
+  if (end.told.is_member) founding_.note_unlinked_group();
   founding_.note_refused(one.dial, end.why);
   strand_.mesh->handle_dial_failed(strand_.now, one.dial, mesh::failure::rejected, end.why.text);
 }

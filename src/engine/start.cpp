@@ -189,6 +189,16 @@ result<bool> core::open_history_file() {
   has_unread_file_ = !is_open && std::filesystem::is_regular_file(settings_.history_file, unknown) &&
                      !std::filesystem::is_empty(settings_.history_file, unknown) &&
                      startup::may_have_more(facts_of_file());
+  // `gcache.dir` or `gcache.name` was edited, and the file was not moved.
+  const bool is_new = past_.own.newest().position == 0 && !settings_.is_guest;
+  if (const std::string former = is_new ? kept_.former_history_file() : "";
+      !former.empty() && startup::may_have_more(facts_of_file())) {
+    settings_.log(base::level::warning,
+                  "the history file of this node's last run is " + former +
+                      ", which it does not open, since gcache.dir and gcache.name now name " +
+                      settings_.history_file + ". To use it, stop this node, and move it there");
+    has_unread_file_ = true;
+  }
   if (known.given_up) past_.own.forget(known.shared_upto);
   const bool has_state = settings_.recovered && !known.given_up;
   const auto verdict = has_state ? startup::judge_history_file(facts_of_file()) : startup::file_verdict::keep;
@@ -224,8 +234,8 @@ startup::file_facts core::facts_of_file() const {
           .state =
               settings_.copied_in ? recovered_position{} : settings_.recovered.value_or(recovered_position{}),
           .end = past_.own.newest().position,
-          .last_delivered =
-              past_.own.is_from_later_run() ? past_.own.last_message() : past_.own.last_delivered()};
+          .last_delivered = past_.own.last_delivered(),
+          .is_from_later_run = past_.own.is_from_later_run()};
 }
 
 startup::facts core::facts_of_start(const std::optional<recovered_position>& on_file) const {

@@ -83,6 +83,10 @@ void replica::handle_policy_proof(time_point now, std::uint64_t prepared_in, pro
   core_->advance(now);
   core_->handle_policy_proof(prepared_in, state, std::move(text));
 }
+void replica::handle_unlinked_group(time_point now, time_point until) {
+  core_->advance(now);
+  core_->handle_unlinked_group(until);
+}
 bool replica::handle_past(time_point now, const past& what) {
   core_->advance(now);
   return core_->handle_past(what);

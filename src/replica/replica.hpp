@@ -397,6 +397,9 @@ class replica {
   /// The state of this process with the policy that the view `prepared_in` prepared. `proved` and `cannot`
   /// are final. Call it again as long as the policy is undecided.
   void handle_policy_proof(time_point now, std::uint64_t prepared_in, proof state, std::string text);
+  /// A member of a group with a quorum has refused a link for its policy. Until then no group is re-formed
+  /// here.
+  void handle_unlinked_group(time_point now, time_point until);
   /// Answers `bring_history`: entries without a gap, from those that this member has on. What comes twice is
   /// passed over. False: they do not go on from that.
   [[nodiscard]] bool handle_past(time_point now, const past& what);

@@ -111,6 +111,7 @@ std::optional<decision> machine::decide_by_answers(base::time_point now) const {
   if (heard == probe::verdict::wait) return std::nullopt;
   // START 4. No second history begins beside a living one (PROTOCOL 17), not even by force.
   if (heard == probe::verdict::join) return join_instead(of_, probe_.history());
+  if (has_heard_unlinked_group_) return join_instead(of_, {});
   // START 6. A peer that waits has more, and would have to give it up.
   if (heard == probe::verdict::refuse)
     return decision{.what = decision::step::refuse, .why = probe_.better()};

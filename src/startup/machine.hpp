@@ -26,6 +26,8 @@ class machine {
   void handle_dial(std::uint64_t dial, const std::string& address);
   void handle_dial_up(std::uint64_t dial);
   void handle_dial_failed(std::uint64_t dial, silence why);
+  /// A peer is in a group, and has refused the link for its policy.
+  void handle_unlinked_group() { has_heard_unlinked_group_ = true; }
   void handle_link(const uuid& process, const std::string& name, base::time_point now);
   void handle_message(const uuid& process, const replica::envelope& said, const linked_peers& links,
                       base::time_point now);
@@ -50,6 +52,7 @@ class machine {
   expected_members expected_;
   const base::time_point founds_from_;  // by then a live group at gmcast.peers has answered
   bool has_heard_group_ = false;
+  bool has_heard_unlinked_group_ = false;
 };
 
 }  // namespace hauberk::startup

@@ -63,6 +63,11 @@ file_verdict judge_history_file(const file_facts& of) {
   // START 2. A history file in another folder misses a restore. The state file does not: it is gone then, or
   // says that this node left before those messages. A folder that was saved while the node ran looks like a
   // power cut. A node that only joins may have lost a file instead, and then the group needs those messages.
+  // In the same folder only a mere bootstrap goes back. Force is what a node advises whose state file was
+  // restored alone.
+  const bool has_gone_back = of.is_from_later_run && of.state.position <= of.before.left_at.position;
+  if (has_gone_back && (of.wants == intent::bootstrap || (of.is_apart && of.wants != intent::join)))
+    return file_verdict::set_aside;
   const bool has_left = !of.before.left_at.history.is_nil();
   const bool can_tell = of.wants != intent::join && of.is_apart && (has_left || of.before.known.is_empty());
   const bool is_file_newer = of.last_delivered > std::max(of.state.position, of.before.left_at.position);

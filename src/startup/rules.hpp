@@ -15,9 +15,10 @@ struct file_facts {
   bool is_restored = false, was_restored = false;  ///< `pc.restored=yes`: now, and in the last run
   bool is_apart = false;  ///< the history file lies in another folder than the state file
   past before;
-  recovered_position state;       ///< of the application; nil for a copy that has just come
-  position_t end = 0;             ///< of the history file
-  position_t last_delivered = 0;  ///< the last message of it that an application has had
+  recovered_position state;        ///< of the application; nil for a copy that has just come
+  position_t end = 0;              ///< of the history file
+  position_t last_delivered = 0;   ///< the last message of it that an application has had
+  bool is_from_later_run = false;  ///< than the one whose end the state file has
 };
 enum class file_verdict : std::uint8_t {
   keep,

@@ -2,6 +2,7 @@
 #include "engine/state_file/kept_state.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 namespace hauberk::engine {
 
@@ -22,6 +23,9 @@ result<void> kept_state::open() {
       forget_departure();
       if (auto written = file.save(saved_); !written) return written;
     }
+    std::error_code unknown;
+    if (!settings_.history_file.empty())
+      history_file_ = std::filesystem::proximate(settings_.history_file, settings_.state_dir, unknown);
     begun_with_ = saved_.known;
     has_crashed_ = !saved_.known.is_empty() && saved_.left_at.history.is_nil();
     writer_.emplace(std::move(file), strand_.worker, [this](std::uint64_t number, const result<void>& how) {
@@ -34,6 +38,15 @@ result<void> kept_state::open() {
 
 std::optional<position_t> kept_state::history_end() const {
   return saved_.left_at.history.is_nil() ? std::nullopt : std::optional(saved_.left_at.position);
+}
+
+std::string kept_state::former_history_file() const {
+  if (saved_.history_file.empty() || saved_.history_file == history_file_) return {};
+  std::error_code unknown;
+  const std::filesystem::path former = std::filesystem::weakly_canonical(
+      std::filesystem::path(settings_.state_dir) / saved_.history_file, unknown);
+  const bool is_there = std::filesystem::is_regular_file(former, unknown);
+  return is_there && !std::filesystem::equivalent(former, settings_.history_file, unknown) ? former : "";
 }
 
 void kept_state::disregard() {
@@ -54,6 +67,7 @@ void kept_state::forget_departure() {
 void kept_state::save_views(replica::persist what, const guard& by) {
   saved_.known = std::move(what.what);
   saved_.had_restored_option = settings_.is_restored;
+  saved_.history_file = history_file_;
   forget_departure();
   keep_anchors(by);
   newest_ = what.number;

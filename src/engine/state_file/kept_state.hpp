@@ -44,6 +44,8 @@ class kept_state {
   /// that was restored. Nothing: the state file does not tell.
   [[nodiscard]] std::optional<position_t> history_end() const;
 
+  /// The history file of the last run, if it is still there and the options now name another; else empty.
+  [[nodiscard]] std::string former_history_file() const;
   /// Before the replica begins: the file is an older copy. It proves as little about the group as none.
   void disregard();
 
@@ -87,6 +89,7 @@ class kept_state {
   saved_state saved_;  // what the file says
   bool has_crashed_ = false;
   replica::record begun_with_;
+  std::string history_file_;     // as the state file names it
   position_t last_message_ = 0;  // of those that were delivered
 };
 

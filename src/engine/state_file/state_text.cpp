@@ -12,6 +12,8 @@
 namespace hauberk::engine {
 namespace {
 
+constexpr std::size_t history_path_bytes_max = 1024;
+
 constexpr std::string_view first_line = "hauberk state, version 4\n";
 constexpr std::string_view title = first_line.substr(0, first_line.size() - 2);
 
@@ -223,6 +225,7 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
   if (key == "applied") return from.read(what.applied);
+  if (key == "history_file") return from.read(what.history_file, history_path_bytes_max);
   if (key == "anchor") return read_anchor(from, what.anchors);
   if (key == "dropped_anchor") return read_anchor(from, what.dropped);
   if (constexpr std::string_view of = "keepers.decided"; key.starts_with(of))
@@ -267,6 +270,9 @@ std::string state_text(const state_slot& from) {
   to.line("last_message", from.what.last_message);
   if (from.what.applied != 0) to.line("applied", from.what.applied);
   if (from.what.had_restored_option) to.line("restored_option", 1);
+  if (const std::string& path = from.what.history_file;
+      !path.empty() && path.size() <= history_path_bytes_max)
+    to.line("history_file", escaped(path));
   to.anchors("anchor", from.what.anchors);
   to.anchors("dropped_anchor", from.what.dropped);
   return to.text + "sha256=" + tls::sha256_hex(to.text) + "\n";

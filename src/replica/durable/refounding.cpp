@@ -90,6 +90,7 @@ refounding::decision refounding::consider() {
   };
   const bool is_possible = those.has_quorum() || is_insisting_;
   if (std::ranges::any_of(my_.peers, is_in_group)) return {.is_durable = true};
+  if (claims_.waits_for_unlinked_group()) return {.is_durable = true};
   if (auto shown = those.witness_of_loss()) witness_ = std::move(shown);
   if (!is_possible) {
     // The highest file may be of a line that was given up. The other nodes then lack no keeper.

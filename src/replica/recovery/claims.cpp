@@ -34,6 +34,15 @@ bool claims::is_seeking() const {
   return !is_elsewhere && my_.now >= lost_at_ + my_.settings.suspect_timeout;
 }
 
+bool claims::waits_for_unlinked_group() const {
+  if (my_.now >= unlinked_until_) return false;
+  out_.say_often(
+      "does not re-form its group while a configured peer is in one that runs with other options. The line "
+      "\"policy "
+      "differs\" names them: set the same here, or stop that group");
+  return true;
+}
+
 claim claims::make() const {
   claim c;
   c.version = claimed_.version;

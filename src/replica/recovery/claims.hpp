@@ -29,6 +29,10 @@ class claims {
   /// A live group has admitted this node, or it has founded one.
   void note_in_group() { lost_at_ = my_.now; }
   void note_link_down(const peer& p) { links_[p].said.reset(); }
+  /// See `replica::handle_unlinked_group`.
+  void note_unlinked_group(time_point until) { unlinked_until_ = until; }
+  /// Such a group may be this one, gone on from other data. It tells the log.
+  [[nodiscard]] bool waits_for_unlinked_group() const;
 
   /// What I said last.
   [[nodiscard]] const claim& mine() const { return claimed_; }
@@ -62,6 +66,7 @@ class claims {
 
   claim claimed_;
   time_point lost_at_{};  ///< the last time that I was primary
+  time_point unlinked_until_{};
   per_link<exchange> links_;
   per_process<std::uint64_t> heard_;  ///< the newest version that it said, ever
 };

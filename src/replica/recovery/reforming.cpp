@@ -110,7 +110,7 @@ void reforming::repeat_to(const peer& p) {
 
 std::optional<reform_plan> reforming::make_plan() {
   assembly those = claims_.gather(claims_.mine());
-  if (!those.find_base()) return std::nullopt;
+  if (!those.find_base() || claims_.waits_for_unlinked_group()) return std::nullopt;
   const std::string_view teller = those.told_by();
   const std::string waits = "waits to re-form view " + std::to_string(those.base()->number) +
                             (teller.empty() ? "" : ", which " + std::string(teller) + " knows") + ": ";

@@ -86,6 +86,7 @@ class administrator {
   void repeat_first_start();
   void found_without_snapshot();
   void start_with_older_history_files();
+  void leave_history_files_behind();
   void start_with_older_state_files();
   void start_without_history_files();
   void start_with_halves();
@@ -122,6 +123,8 @@ class administrator {
 
   // splits.cpp
   void replace_first_node();
+  void bootstrap_with_other_policy();
+  void force_with_other_policy();
   void bootstrap_empty_node();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);

@@ -74,6 +74,25 @@ void administrator::start_with_older_history_files() {
   judge(false, false);
 }
 
+// After a crash it names another folder for the history files, does not move them, and forces.
+void administrator::leave_history_files_behind() {
+  group_.time.say("", "-- the operator begins to leave the history files behind --");
+  done_.clear();
+  write_for(1s);
+  level();
+  node& chosen = newest();
+  for (node* one : group_.nodes) one->kill();
+  group_.has_history_apart = true;
+  start(chosen, {.forces = true});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  if (chosen.has_complained_of("move it there")) {
+    stop_in_order(chosen);
+    group_.has_history_apart = false;
+  }
+  bring_up();
+  judge(false, false);
+}
+
 // After a crash of a group in memory it puts back the state files of an earlier stop, and nothing else.
 void administrator::start_with_older_state_files() {
   group_.time.say("", "-- the operator begins to start with older state files --");
@@ -94,9 +113,9 @@ void administrator::start_with_older_state_files() {
   for (node* one : group_.nodes) one->kill();
   for (node* one : group_.nodes) one->disk.write(state_file(), older.at(one));
   group_.nodes.front()->reach(moment::file_restored);
-  // A MariaDB server applies its file only with a state file. One in another folder has rather missed a
-  // restore.
-  const bool may_lose = group_.is_mariadb || group_.has_history_apart;
+  // A MariaDB server applies its file only with a state file. A file in another folder, or a bootstrap, makes
+  // it look like a restore.
+  const bool may_lose = group_.is_mariadb || group_.has_history_apart || keeps_bootstrap_;
   if (may_lose) group_.book.excuse_loss();
   bring_up();
   judge(may_lose, true);

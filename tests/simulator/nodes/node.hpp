@@ -34,9 +34,10 @@ inline std::string written_by_hand(const recovered_position& at) {
 struct file_options {
   static constexpr std::uint64_t keys = 2;
 
-  const char* size = nullptr;   ///< null: that of the cluster
-  std::uint64_t key = 0;        ///< from 1; 0: no encryption
-  bool names_all_keys = false;  ///< so the file opens whichever it has
+  const char* size = nullptr;     ///< null: that of the cluster
+  std::uint64_t key = 0;          ///< from 1; 0: no encryption
+  bool names_all_keys = false;    ///< so the file opens whichever it has
+  bool has_other_policy = false;  ///< not of that file: an option that has to be the same at all nodes
 
   /// Begins with a semicolon. The files that it names exist then.
   [[nodiscard]] std::string text() const;

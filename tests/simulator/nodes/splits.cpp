@@ -57,6 +57,47 @@ void administrator::replace_first_node() {
   judge(false, false);
 }
 
+// It edits a shared option at one node, which then gets no link. It bootstraps there while the others run.
+void administrator::bootstrap_with_other_policy() {
+  if (group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to bootstrap with other options --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  level();
+  stop_in_order(first);
+  first.history_options.has_other_policy = true;
+  start(first, {.bootstraps = true, .forces = chance_.percent(70)});
+  if (group_.run_until([&] { return first.serves(); }, 20s))
+    fail("silent_loss", "a second group has begun beside one in reach:" + group_.describe());
+  stop_in_order(first);
+  first.history_options.has_other_policy = false;
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// After a crash it forces one node with an edited option. The others are a quorum, and get no link with it.
+void administrator::force_with_other_policy() {
+  if (group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to force with other options --");
+  node& first = *group_.nodes.front();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  for (node* one : group_.nodes) one->kill();
+  first.history_options.has_other_policy = true;
+  start(first, {.forces = true});
+  group_.run_until([&] { return first.serves(); }, stop_max);
+  for (node* one : shuffled()) start(*one);
+  if (group_.run_until([this] { return std::ranges::count_if(group_.nodes, &node::serves) > 1; }, 20s))
+    fail("silent_loss", "a second group is re-formed beside one in reach:" + group_.describe());
+  for (node* one : group_.nodes) {
+    one->history_options.has_other_policy = true;
+    if (one != &first) stop_in_order(*one);
+  }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // All are down when an empty node is bootstrapped. The others have their data, and perhaps none of their
 // files.
 void administrator::bootstrap_empty_node() {
