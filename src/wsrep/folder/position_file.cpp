@@ -213,9 +213,10 @@ bool position_file::save(const saved_position& now) const {
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
   if (!os::write_file(path_, text) || lacks_mark) return false;
-  // A doubt that a power cut brings back costs a copy at most, so its removal is not synced.
-  return now.is_in_doubt || now.has_stopped ? os::write_file(doubt_path_, text)
-                                            : os::remove_file(doubt_path_);
+  if (now.is_in_doubt) return os::write_file(doubt_path_, text);
+  // A full disk does not spoil a regular stop. And a doubt that a power cut brings back costs a copy at most,
+  // so its removal is not synced.
+  return (now.has_stopped && os::write_file(doubt_path_, text)) || os::remove_file(doubt_path_);
 }
 
 }  // namespace hauberk::wsrep
