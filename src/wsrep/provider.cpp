@@ -268,8 +268,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   hooks.asks_for_copy = false;
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {
     // A script has just brought these data from the cluster, which no state file says yet.
-    const std::string of_copy = here ? "pc.accept_history=" + to_string(here->history) + "\n" : "";
-    joined = join_with_unique_name(settings + no_bootstrap + of_copy, node_.host, here, hooks, replay);
+    std::string again = settings + no_bootstrap;
+    if (here) again.append("pc.accept_history=").append(to_string(here->history)).append("\n");
+    joined = join_with_unique_name(again, node_.host, here, hooks, replay);
   }
   if (!joined) return false;
   // A backup may have been rolled forward with wsrep_on=OFF, which leaves its position as it is. So these

@@ -92,10 +92,12 @@ reading_duty::found stream_reader::read_next() noexcept {
   return one ? found::event : found::nothing;
 }
 
-// A joiner may first spend one such timeout on looking for its own group.
+// A joiner may first look for its own group. And if it asks for the history file before that is ready, it
+// asks again a second later.
 bool stream_reader::expects_joiners() const {
+  using namespace std::chrono_literals;
   const auto suspect_timeout = duration_of(option_of(from_, "evs.suspect_timeout"));
-  return suspect_timeout && os::now() < began_at_ + 2 * *suspect_timeout;
+  return suspect_timeout && os::now() < began_at_ + 2 * *suspect_timeout + 3s;
 }
 
 bool stream_reader::is_owing() const {
