@@ -12,9 +12,10 @@ namespace {
 bool has_no_state(const facts& of) { return of.needs_copy && !of.has_position() && !of.has_unplaced_state; }
 
 /// A first start that was interrupted: the history began with this node's data, and nothing has changed them
-/// since (DURABLE 9).
+/// since (DURABLE 9). Its file may end before the view with which durability began.
 bool is_at_beginning(const facts& of) {
-  return of.needs_copy && !of.has_position() && of.is_keeper() && of.has_only_views && of.was_always_alone();
+  const bool is_unchanged = of.file.can_claim() && of.has_only_views && of.was_always_alone();
+  return of.needs_copy && !of.has_position() && is_unchanged;
 }
 
 bool has_had_messages(const facts& of) {
