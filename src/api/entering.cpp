@@ -37,8 +37,14 @@ position_t shared_with(const replica::view& by, const recovered_position& has, c
 
 // The history file saves such commits later, but it may be damaged or gone.
 void tell_loss(const replica::view& by, const recovered_position& has, const replica::record& file,
-               const base::logger& words) {
+               bool is_foreign, const base::logger& words) {
   if (has.history.is_nil() || has.position == 0) return;
+  // Of what Galera has committed, the group has only what came before it took over.
+  if (is_foreign && (has.history != by.origin() || by.shares(has) < has.position || by.take_over_before(has)))
+    return words(
+        base::level::error,
+        "a copy now replaces the tables of this server, on which Galera may have run up to position " +
+            std::to_string(has.position) + ". What only they have may have been acknowledged");
   // A view names only its last histories. A member that was away for longer is merely behind.
   const bool is_forgotten = by.forks.size() >= base::limits::forks_max && by.shares(has) == 0 &&
                             !file.is_empty() && file.newest()->origin() == by.origin() &&
@@ -90,6 +96,8 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.takes_copies = hooks.take_state != nullptr;
   made.needs_copy = hooks.needs_copy;
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
+  // A server says so beside a position if that does not tell what its tables have.
+  made.has_foreign_state = hooks.has_unplaced_state && recovered && from.is_server;
   if (hooks.may_found && made.intent == startup::intent::bootstrap) made.intent = startup::intent::chosen;
   if (from.is_server) made.reader = replica::reader::mariadb;
   made.card = hooks.card;
@@ -163,7 +171,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
       if (wishes.failed.insert((*source)->peer()).second && tries < tries_max) continue;
       return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
     }
-    if (told && who.has && !std::exchange(has_told_loss, true)) tell_loss(**told, *who.has, file, words);
+    if (told && who.has && !std::exchange(has_told_loss, true))
+      tell_loss(**told, *who.has, file, from.is_server && hooks.has_unplaced_state, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;

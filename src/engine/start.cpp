@@ -128,6 +128,7 @@ result<void> core::start() {
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
+  identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
   identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();

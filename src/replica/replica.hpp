@@ -134,6 +134,8 @@ struct identity {
   bool guards_state = false;  ///< its terms also hold if it was in no durable group
   /// It would have a state file if it had been a member with its state: see `join::is_unproven`.
   bool has_to_prove_line = false;
+  /// Another replication system has moved its position, which may thus be the highest and lack commits.
+  bool has_foreign_state = false;
   reader log_reader = reader::program;
 };
 

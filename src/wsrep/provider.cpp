@@ -59,7 +59,6 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
                    "the tables have no position, so they are not those that grastate.dat was written for. "
                    "This server counts as one without data, and takes a copy");
   }
-  node_.decide(&stays::load, saved, cache_.exists());
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
   if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
@@ -72,6 +71,9 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
     node_.host.log(log_level::warning, path + " cannot be written: " + os::last_cause() +
                                            ". After a crash of all servers some may need a full copy");
   node_.out.refusals.keep_in(page);
+  judged_page earlier;
+  earlier.use(page);
+  node_.decide(&stays::load, saved, cache_.exists(), earlier.load().has_value());
 }
 
 abi::start provider::with_position(abi::start from) {
@@ -266,6 +268,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   auto joined =
       forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();
   hooks.asks_for_copy = false;
+  if (here != found.here) hooks.has_unplaced_state = false;
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {
     // A script has just brought these data from the cluster, which no state file says yet.
     std::string again = settings + no_bootstrap;

@@ -110,8 +110,12 @@ refounding::decision refounding::consider() {
     return {.is_durable = true};
   const file_assembly::one* founder = those.founder();
   if (founder == nullptr) say_waiting(those.lacking_founder());
-  if (founder != nullptr && founder->process == my_.self.process)
-    return {.is_durable = true, .founds = lead(those)};
+  const bool is_mine = founder != nullptr && founder->process == my_.self.process;
+  if (is_mine && my_.has_foreign_state()) {
+    out_.say_often("does not re-form its durable group: " + needs_choice_of_data());
+    return {.is_durable = true};
+  }
+  if (is_mine) return {.is_durable = true, .founds = lead(those)};
   follow(those);
   return {.is_durable = true};
 }

@@ -85,6 +85,12 @@ std::string needs_position(std::string_view node) {
       node);
 }
 
+std::string needs_choice_of_data() {
+  return "this server has the highest position, but Galera has run on its tables, or they were replaced. So "
+         "they may lack transactions that the others have. Decide which data are the newest, then " +
+         words_for(advice::force_newest, reader::mariadb);
+}
+
 std::string last_resort(reader of) {
   return ". If what is missing is gone for good, " + words_for(advice::force_newest, of) +
          "; what only the others have is lost then";

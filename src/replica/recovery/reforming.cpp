@@ -209,6 +209,7 @@ std::optional<reform_plan> reforming::make_plan() {
 // What only this node knows, and so no claim says.
 std::string reforming::obstacle_to_founding(const assembly& those) const {
   if (!my_.is_joiner()) return {};
+  if (my_.has_foreign_state()) return needs_choice_of_data();
   // No file that can be read has more than this node's state, so its own may be the only one that has.
   if (my_.identity.has_unread_file)
     return std::string("the history file of this node may have the newest commits") + how_to_read_file;

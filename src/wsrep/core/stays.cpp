@@ -63,7 +63,25 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
     common_.say(log_level::info, "takes over from Galera at position " + std::to_string(data.here->position) +
                                      " of " + to_string(data.here->history));
   const bool is_by_copy = way_ == way::by_copy;
-  return plan{!is_by_copy, stay_.may_found, is_by_copy, data.is_unplaced, comes_from_galera_};
+  // Galera may have run on these tables, and left no other trace. Whoever has chosen them vouches for them.
+  const bool is_unchosen = data.here && !stay_.may_found;
+  if (has_replaced_file_ && is_unchosen) {
+    common_.say(log_level::warning,
+                "grastate.dat was replaced after a crash, by hand or by Galera. So this server takes a copy, "
+                "unless you bootstrap here. What Galera has committed only here is lost then, and may have "
+                "been acknowledged");
+    common_.add(effect::keep{[](folder_state& folder) {
+      folder.suspect_foreign_commits();
+      return true;
+    }});
+  }
+  const bool is_foreign =
+      (comes_from_galera_ && data.here) || (is_unchosen && (has_replaced_file_ || data.has_foreign_commits));
+  return plan{.may_bootstrap = !is_by_copy,
+              .may_found = stay_.may_found,
+              .asks_for_copy = is_by_copy,
+              .has_unplaced_state = data.is_unplaced || is_foreign,
+              .takes_over = comes_from_galera_};
 }
 
 // Operators and their tools decide that nobody has more: they write the 1 into grastate.dat, or delete it.
@@ -165,7 +183,7 @@ bool stays::enter(const std::optional<recovered_position>& here, bool may_have_p
                   std::vector<std::string> members) {
   HAUBERK_ASSERT(stay_.why.empty(), "a server joins without the copy that it needs");
   const bool is_copy = stay_.has != copy::none;
-  comes_from_galera_ = false;
+  comes_from_galera_ = has_replaced_file_ = false;
   has_been_in_ = true;
   views_.start({here, is_copy, may_have_parts, std::move(members)});
   if (common_.life().has_failed()) common_.add(effect::order::leave_group);  // then it was in none

@@ -21,6 +21,7 @@ struct found_data {
   std::optional<saved_position> file{};  ///< grastate.dat
   bool is_file_missing = false;
   std::string sst_method{};
+  bool has_foreign_commits = false;
 };
 
 class stays {
@@ -28,9 +29,11 @@ class stays {
   stays(common& shared, failures& failed, votes& errors, views& shown, std::string position_path)
       : common_(shared), failures_(failed), votes_(errors), views_(shown), path_(std::move(position_path)) {}
 
-  /// The server has loaded the provider. `file`: grastate.dat.
-  void load(const std::optional<saved_position>& file, bool has_galera_cache) {
-    comes_from_galera_ = file && !file->is_own && has_galera_cache;
+  /// The server has loaded the provider. `file`: grastate.dat. `was_member`: with this provider and folder.
+  void load(const std::optional<saved_position>& file, bool has_galera_cache, bool was_member = false) {
+    const bool is_of_other_writer = file && !file->is_own;
+    comes_from_galera_ = is_of_other_writer && has_galera_cache;
+    has_replaced_file_ = is_of_other_writer && !has_galera_cache && was_member;
   }
   /// It waits in `connect`. `founds`: --wsrep-new-cluster.
   void connect(bool founds);
@@ -112,7 +115,8 @@ class stays {
   bool is_connecting_ = false;
   bool has_been_in_ = false, has_tried_again_ = false;
   bool comes_from_galera_ = false;
-  bool has_dump_ = false;  // the server has taken one, and has had no last view since
+  bool has_replaced_file_ = false;  // grastate.dat after a crash: by hand, or by Galera
+  bool has_dump_ = false;           // the server has taken one, and has had no last view since
 };
 
 }  // namespace hauberk::wsrep

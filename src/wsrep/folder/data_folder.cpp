@@ -13,7 +13,7 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
       checkpoints(host.folder),
       host_(host),
       fail_(std::move(fail)),
-      state_(*this, file.load(), host.recovered) {}
+      state_(*this, file.load(), host.recovered, file.load_of_stop()) {}
 
 bool data_folder::is_usable() const {
   if (os::is_usable(file.path())) return true;

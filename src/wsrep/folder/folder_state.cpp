@@ -10,6 +10,10 @@ std::string words_for(const recovered_position& at) {
   return to_string(at.history) + ":" + std::to_string(at.position);
 }
 
+bool has_gone_on(const saved_position& from, const recovered_position& tables) {
+  return tables.history != from.history || tables.position > from.tables.value_or(from.position.value_or(0));
+}
+
 }  // namespace
 
 bool has_most(const weights& present, const weights& whole) {
@@ -19,7 +23,8 @@ bool has_most(const weights& present, const weights& whole) {
 }
 
 folder_state::folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
-                           const std::optional<recovered_position>& recovered)
+                           const std::optional<recovered_position>& recovered,
+                           const std::optional<saved_position>& at_stop)
     : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
   if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
     here_.reset();
@@ -28,6 +33,8 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   } else if (saved && saved->position) {
     here_ = recovered_position{saved->history, *saved->position};
     if (recovered) compare(*recovered);
+  } else if (!saved && at_stop && recovered && has_gone_on(*at_stop, *recovered)) {
+    note_foreign_commits(*at_stop, *recovered);
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
@@ -47,8 +54,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
 // doubt.
 void folder_state::compare(const recovered_position& recovered) {
   const recovered_position saved{now_.history, now_.position.value_or(0)};
-  const bool is_stale =
-      recovered.history != saved.history || recovered.position > now_.tables.value_or(saved.position);
+  const bool is_stale = has_gone_on(now_, recovered);
   const bool is_ahead = !is_stale && recovered.position < saved.position;
   if (!is_stale && !is_ahead) return;
   if (is_ahead) {
@@ -58,17 +64,17 @@ void folder_state::compare(const recovered_position& recovered) {
               (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
                          : ". This server goes on from the tables");
   }
-  has_foreign_commits_ = is_stale && now_.is_typed;
-  if (has_foreign_commits_) {
-    is_apart_ = true;
-    remark_ = "this server was stopped at " + words_for({now_.history, now_.tables.value_or(0)}) +
-              ", and now its tables are at " + words_for(recovered) +
-              ": they were replaced, or Galera has run on them. It takes a copy unless no other server has "
-              "more. What "
-              "only these tables have is lost then, and may have been acknowledged";
-  }
+  if (is_stale && now_.is_typed) note_foreign_commits(now_, recovered);
   here_ = recovered;
   now_.position.reset();
+}
+
+void folder_state::note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered) {
+  has_foreign_commits_ = is_apart_ = true;
+  remark_ = "this server was stopped at " + words_for({at_stop.history, at_stop.tables.value_or(0)}) +
+            ", and now its tables are at " + words_for(recovered) +
+            ": they were replaced, or Galera has run on them. It takes a copy unless you bootstrap here. "
+            "What only these tables have is lost then, and may have been acknowledged";
 }
 
 std::optional<cut_change> folder_state::cut_in() const {
@@ -95,7 +101,7 @@ bool folder_state::save() {
 
 bool folder_state::begin_copy() {
   is_copy_ = true;
-  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = false;
+  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = has_foreign_commits_ = false;
   may_have_earlier_parts_ = true;
   now_ = {};
   reached_ = {};
@@ -236,6 +242,7 @@ bool folder_state::set_apart(bool is_so) {
     now_.is_change_of_source = false;
   }
   is_apart_ = is_so;
+  has_foreign_commits_ = has_foreign_commits_ && is_so;
   return save();
 }
 

@@ -78,9 +78,11 @@ class folder_disk {
 /// A call that returns false has found that the disk refuses: what it stands before must not happen.
 class folder_state {
  public:
-  /// `recovered`: what the server has read out of its tables, if it was asked to.
+  /// `recovered`: what the server has read out of its tables, if it was asked to. `at_stop`: what the file
+  /// said at a regular stop, if that was the last it said.
   folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
-               const std::optional<recovered_position>& recovered);
+               const std::optional<recovered_position>& recovered,
+               const std::optional<saved_position>& at_stop = std::nullopt);
 
   /// What the server joins with. Nothing: it needs a copy, or begins a group.
   [[nodiscard]] const std::optional<recovered_position>& here() const noexcept { return here_; }
@@ -96,8 +98,10 @@ class folder_state {
   }
   /// What was odd at the start, for people; mostly empty.
   [[nodiscard]] const std::string& remark() const noexcept { return remark_; }
-  /// The remark is about transactions that only these tables may have.
+  /// Galera may have run on these tables, and committed what only they have. They are apart then.
   [[nodiscard]] bool has_foreign_commits() const noexcept { return has_foreign_commits_; }
+  /// Before the server joins. The file says so only once it is in, so that it can still be chosen.
+  void suspect_foreign_commits() noexcept { has_foreign_commits_ = is_apart_ = true; }
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
 
@@ -173,6 +177,7 @@ class folder_state {
   void lose_track();
 
  private:
+  void note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered);
   void compare(const recovered_position& recovered);
   bool save();
 

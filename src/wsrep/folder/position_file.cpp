@@ -197,6 +197,11 @@ std::optional<saved_position> position_file::load(const std::string& path) const
   return made;
 }
 
+std::optional<saved_position> position_file::load_of_stop() const {
+  const std::optional<saved_position> copy = load(doubt_path_);
+  return copy && copy->has_stopped ? copy : std::nullopt;
+}
+
 bool position_file::has_only_consent() const {
   std::string text = os::read_file(path_).value_or("");
   std::erase_if(text, [](char one) { return one == ' ' || one == '\t'; });

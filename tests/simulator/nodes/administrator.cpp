@@ -126,7 +126,7 @@ void administrator::take_over_from_galera() {
   judge(false, false);
 }
 
-// It tries Galera at one stopped server, which goes on under the cluster's UUID.
+// It tries Galera at one server that is down, which goes on under the cluster's UUID. Then it may tidy up.
 void administrator::try_galera() {
   node& first = *group_.nodes.front();
   if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
@@ -134,15 +134,34 @@ void administrator::try_galera() {
   done_.clear();
   group_.spares_schema = true;
   level();
-  stop_in_order(first);
+  const bool has_crashed = chance_.percent(25);
+  has_crashed ? first.kill() : stop_in_order(first);
+  write_for(2s);
+  // The others may be down by the time it returns, with lower positions than Galera has reached.
+  const bool comes_first = !has_crashed && chance_.percent(60);
   tables more = first.data();
-  more.at.position += chance_.between(1, 5);
+  more.at.position += chance_.between(1, 5) + (comes_first ? 1000 : 0);
   group_.book.commit("", more, group_.book.begin(statement::rows));
   leave_by_galera(first, more, true);
-  if (chance_.percent(50)) first.disk.remove("galera.cache");
-  write_for(2s);
-  bring_up(force::needless);
-  if (!first.has_complained_of("may have been acknowledged"))
+  if (chance_.percent(50)) {
+    first.disk.remove("galera.cache");
+    if (chance_.percent(30)) first.disk.remove("grastate.dat");
+  }
+  const bool has_asked_for_copy = has_crashed && !first.disk.read("grastate.dat");
+  if (comes_first) {
+    group_.run_for(3s);
+    const bool is_crash = chance_.percent(50);
+    for (node* one : shuffled()) is_crash ? one->kill() : stop_in_order(*one);
+  }
+  if (comes_first && chance_.percent(50)) {
+    start(first);
+    group_.run_for(5s);
+    stop_in_order(first);
+  }
+  for (node* one : shuffled()) start(*one);
+  const bool is_needed = has_crashed && group_.nodes.size() == 2;  // with a history file that is out of date
+  bring_up(comes_first || is_needed ? force::allowed : force::needless);
+  if (!has_asked_for_copy && !first.has_complained_of("may have been acknowledged"))
     fail("silent_loss", first.name + " does not say that it has run with Galera");
   judge(false, false);
 }
