@@ -6,6 +6,7 @@
 
 #include "wsrep/calls/health.hpp"
 #include "wsrep/folder/change_over.hpp"
+#include "wsrep/node/undo_watch.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
@@ -253,6 +254,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   host hooks = make_hooks(*plan, here);
   hooks.before_copy = [this, &now](const view& group, const std::string& /*own_id*/) {
     now = stage::copying;
+    node_.folder.expect_other_tables();
     state.expect(group);
   };
   state.choose_donors(donors, how, hooks);
@@ -293,7 +295,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
   events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
+  std::optional<undo_watch> undo(node_);
   const bool needs_copy = events.run();
+  undo.reset();
   for_signals_ = nullptr;
   if (!needs_copy) return false;
   // Tables that are open have a position again once the appliers are done. And the port has to be free.

@@ -13,7 +13,30 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
       checkpoints(host.folder),
       host_(host),
       fail_(std::move(fail)),
-      state_(*this, file.load(), host.recovered, file.load_of_stop()) {}
+      state_(*this, file.load(), host.recovered, file.load_of_stop()) {
+  // With some SST methods the server has opened its tables already, and holds their lock.
+  const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
+  if (!are_tables_open) stamp_ = stamp_of_tables();
+}
+
+// Options may put the first two elsewhere.
+std::string data_folder::stamp_of_tables() const {
+  std::string all;
+  for (const char* name : {"/ibdata1", "/ib_logfile0", "/mysql/wsrep_cluster.ibd"})
+    all += os::stamp_of(tables_folder() + name) + ";";
+  return all;
+}
+
+bool data_folder::were_tables_replaced() {
+  const std::lock_guard hold(mutex_);
+  const std::optional<std::string> at_start = std::exchange(stamp_, std::nullopt);
+  return at_start && *at_start != stamp_of_tables();
+}
+
+void data_folder::expect_other_tables() {
+  const std::lock_guard hold(mutex_);
+  stamp_.reset();
+}
 
 bool data_folder::is_usable() const {
   if (os::is_usable(file.path())) return true;
@@ -96,6 +119,10 @@ bool data_folder::sync_tables() {
 
 bool data_folder::sync() {
   return note_sync(os::sync_volume(tables_folder()), tables_folder()) && sync_tables();
+}
+
+void data_folder::sync_tables_or_fail() {
+  if (!sync_tables()) fail_();
 }
 
 void data_folder::sync_or_fail() {

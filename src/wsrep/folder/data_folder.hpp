@@ -49,6 +49,12 @@ class data_folder final : private folder_disk {
   void await_threads();
   /// All that the server has written.
   void sync_or_fail();
+  /// Only its commits, and their position.
+  void sync_tables_or_fail();
+  /// Before the server opens its tables: InnoDB's files are no longer those whose position was read.
+  [[nodiscard]] bool were_tables_replaced();
+  /// By a copy, which brings its own position.
+  void expect_other_tables();
 
   const position_file file;
   const checkpoint_file checkpoints;
@@ -59,6 +65,7 @@ class data_folder final : private folder_disk {
   bool sync_tables() override;
   bool note_sync(bool is_done, const std::string& what);
   [[nodiscard]] std::string tables_folder() const;
+  [[nodiscard]] std::string stamp_of_tables() const;
   void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;
@@ -66,6 +73,7 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
+  std::optional<std::string> stamp_;  // of the tables, from the start until they are opened or copied
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves
   os::mutex doubts_mutex_;

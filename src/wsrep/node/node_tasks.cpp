@@ -5,6 +5,8 @@
 #include <chrono>
 #include <vector>
 
+#include "wsrep/os/process.hpp"
+
 namespace hauberk::wsrep {
 
 // If the mark moved on first, the server would write its position again, with a GTID domain that is a guess.
@@ -18,6 +20,14 @@ void node::carry_out(const effect::introduce& what) {
 }
 
 void node::introduce(const recovered_position& here, void* applier) {
+  // A server that waits for its cluster has no socket and no lock, so people take it for stopped.
+  if (folder.were_tables_replaced()) {
+    host.log(
+        log_level::error,
+        "InnoDB's files have changed while this server waited for its cluster, as by a restore. It ends, "
+        "and reads their position at its next start");
+    os::end_for_restart();
+  }
   if (!keep(&folder_state::open)) return;
   view_image image{.at = here, .members = {host.card}};
   decide(&server_life::catch_up);

@@ -21,6 +21,8 @@ namespace hauberk::wsrep::os {
 /// True also if it was not there.
 bool remove_file(const std::string& path);
 [[nodiscard]] bool is_missing(const std::string& path);
+/// Differs once the file was written or replaced. Empty if there is none.
+[[nodiscard]] std::string stamp_of(const std::string& path);
 /// Changes nothing. Whether it could be read and written, or made.
 [[nodiscard]] bool is_usable(const std::string& path);
 

@@ -3,6 +3,7 @@ import os
 import re
 import shutil
 import signal
+import subprocess
 import threading
 import time
 
@@ -76,6 +77,75 @@ def position_file(cluster, given):
         third.start()
         cluster.wait_synced(120)
         demand("it has the rows", count(third) == 5 and cluster.full_copies() == copies + 1)
+
+
+@fault("restore-in-wait", "older tables are restored at a server that waits for the others: it gets all rows")
+def restore_in_wait(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    count(third)
+    third.stop()
+    data, backup = third.folder / "data", third.folder / "backup"
+    subprocess.run(["cp", "-a", data, backup], check=True)
+    for own in [backup / "grastate.dat", *backup.glob("hauberk.*")]:
+        own.unlink()
+    third.start()
+    cluster.wait_synced()
+    first.query("INSERT INTO hauberk.plain VALUES (1)")
+    with step("all are killed, and n3 waits"):
+        for one in cluster.servers:
+            count(one)
+            one.query("FLUSH LOCAL ENGINE LOGS")
+        for one in cluster.servers:
+            one.freeze()
+        for one in cluster.servers:
+            one.kill()
+        waits = third.log().count("waits ")
+        third.start()
+        wait("it says so", lambda: third.log().count("waits ") > waits)
+    with step("it gets the older tables, and ends when the others come"):
+        subprocess.run(["cp", "-a", f"{backup}/.", data], check=True)
+        for one in cluster.servers[:2]:
+            one.start()
+        third.wait_end()
+        demand("its log has the cause", "InnoDB's files have changed" in third.log())
+    with step("at its next start it gets the row"):
+        third.start()
+        cluster.wait_synced(120)
+        demand("it has it", count(third) == 1)
+
+
+@fault("undo-truncation", "a server is killed after InnoDB has truncated its undo log: nothing is applied twice")
+def undo_truncation(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v VARCHAR(2000))")
+    first.query("INSERT INTO hauberk.wide SELECT seq, REPEAT('a', 2000) FROM hauberk.seq_1_to_7000")
+    count(third)
+    third.query("SET GLOBAL innodb_fast_shutdown=0")  # else it cannot make the tablespaces
+    third.stop()
+    for turn, letter in enumerate("bc"):
+        is_on_from_start = turn == 0
+        option = "ON" if is_on_from_start else "OFF"
+        third.restart("--innodb-undo-tablespaces=2", f"--innodb-undo-log-truncate={option}")
+        cluster.wait_synced()
+        with step(f"one transaction fills a tablespace, with the option {option}; InnoDB truncates it"):
+            truncations = third.log().count("Truncated ")
+            with first.connect(database="hauberk") as client:
+                client.query("BEGIN")
+                client.query(f"UPDATE wide SET v = REPEAT('{letter}', 2000)")
+                client.query("INSERT INTO plain VALUES (1)")
+                client.query("COMMIT")
+            count(third)
+            third.query("SET GLOBAL innodb_undo_log_truncate=ON")
+            wait("its log says so", lambda: third.log().count("Truncated ") > truncations)
+        with step("n3 is killed, and its tables have the position of that transaction"):
+            last = int(third.status()["last_committed"])
+            third.kill()
+            demand("they name it", int(third.recover().split(":")[1].split(",")[0]) >= last)
+    third.restart("--innodb-undo-tablespaces=2")
+    cluster.wait_synced()
+    demand("each row is there once", count(third) == 2)
 
 
 @fault(

@@ -45,6 +45,7 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(20)) bootstrap_older_tables_beside_others();
   if (chance_.percent(20)) bootstrap_empty_node();
   if (group_.is_mariadb && chance_.percent(20)) try_galera();
+  if (group_.is_mariadb && chance_.percent(10)) restore_while_it_waits();
   if (!group_.is_durable && chance_.percent(20)) start_with_older_state_files();
   if (chance_.percent(10)) bootstrap_with_other_policy();
   if (!group_.is_mariadb && !group_.has_history_apart && chance_.percent(20)) leave_history_files_behind();
@@ -161,7 +162,8 @@ void administrator::try_galera() {
   for (node* one : shuffled()) start(*one);
   const bool is_needed = has_crashed && group_.nodes.size() == 2;  // with a history file that is out of date
   bring_up(comes_first || is_needed ? force::allowed : force::needless);
-  if (!has_asked_for_copy && !first.has_complained_of("may have been acknowledged"))
+  const bool was_chosen = first.data().content == more.content;
+  if (!was_chosen && !has_asked_for_copy && !first.has_complained_of("may have been acknowledged"))
     fail("silent_loss", first.name + " does not say that it has run with Galera");
   judge(false, false);
 }

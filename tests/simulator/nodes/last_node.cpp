@@ -137,6 +137,31 @@ void administrator::bootstrap_older_tables_beside_others() {
   judge(false, true);
 }
 
+// It takes a server that waits for the others for stopped, and restores its tables.
+void administrator::restore_while_it_waits() {
+  node& waiter = *group_.nodes.front();
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to restore a server that waits --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  const tables older = waiter.data();
+  write_for(1s);
+  level();
+  for (node* one : group_.nodes) one->kill();
+  waiter.disk.write("ibdata1", "new");
+  start(waiter);
+  group_.run_for(5s);
+  if (waiter.serves()) stop_in_order(waiter);  // it has a quorum by itself
+  waiter.replace_data(older);
+  waiter.disk.write("ibdata1", "restored");
+  done_[waiter.index].has_lost_files = true;
+  waiter.reach(moment::data_restored);
+  bring_up();
+  waiter.disk.remove("ibdata1");
+  judge(false, true);
+}
+
 // It gets older or empty tables, and all are started as usual. They may go on only if nothing is missing.
 void administrator::start_with_older_data(node& last, const backup& older) {
   const backup newest_folder{last.disk.back_up(), last.data()};

@@ -143,8 +143,9 @@ void* mariadb::find_symbol(const std::string& name) {
       {"COND_wsrep_server_state", this},  // only its address is used
       {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},
       {"_Z19intern_find_sys_varPKcm", address_of(+[](const char* text, std::size_t size) -> const void* {
-         const void* const found = self().source_.find_variable({text, size});
-         return found != nullptr ? found : &self().store_.flush_setting;
+         const std::string_view name(text, size);
+         if (name == "innodb_flush_log_at_trx_commit") return &self().store_.flush_setting;
+         return self().source_.find_variable(name);
        })},
       {"_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string",
        address_of(+[](const void* variable, void* session, int /*scope*/,
