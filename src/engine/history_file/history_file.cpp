@@ -5,6 +5,7 @@
 #include <future>
 #include <utility>
 
+#include "base/limits.hpp"
 #include "engine/history_file/history_opening.hpp"
 #include "replica/state/log.hpp"
 
@@ -138,10 +139,15 @@ std::uint64_t history_file::delivered_bytes() const {
   return numbers_.count.delivered_bytes + numbers_.count.delivered_messages * replica::log::entry_bytes;
 }
 
+// A group remembers only its last bootstraps, so with nothing in common this node may merely be behind.
 void history_file::forget(position_t shared) {
-  forget_now(shared,
-             "this node has followed another history than its group, which was begun from a backup or from "
-             "other data:");
+  const std::string parted =
+      "this node has followed another history than its group, which was begun from a backup or from other "
+      "data";
+  const std::string forgotten = ". Or that was bootstrapped more than " +
+                                std::to_string(base::limits::launches_max) +
+                                " times while this node was away, and lacks nothing. If not,";
+  forget_now(shared, parted + (shared == 0 ? forgotten : ":"));
 }
 
 void history_file::forget_behind_backup(position_t backup) {
