@@ -124,20 +124,17 @@ def undo_truncation(cluster, given):
     count(third)
     third.query("SET GLOBAL innodb_fast_shutdown=0")  # else it cannot make the tablespaces
     third.stop()
-    for turn, letter in enumerate("bc"):
-        is_on_from_start = turn == 0
-        option = "ON" if is_on_from_start else "OFF"
+    for option, letter in (("ON", "b"), ("OFF", "c")):
         third.restart("--innodb-undo-tablespaces=2", f"--innodb-undo-log-truncate={option}")
         cluster.wait_synced()
-        with step(f"one transaction fills a tablespace, with the option {option}; InnoDB truncates it"):
+        with step(f"n3 has started with {option}; a transaction fills a tablespace, and InnoDB truncates it"):
+            third.query("SET GLOBAL innodb_undo_log_truncate=ON")
             truncations = third.log().count("Truncated ")
             with first.connect(database="hauberk") as client:
                 client.query("BEGIN")
                 client.query(f"UPDATE wide SET v = REPEAT('{letter}', 2000)")
                 client.query("INSERT INTO plain VALUES (1)")
                 client.query("COMMIT")
-            count(third)
-            third.query("SET GLOBAL innodb_undo_log_truncate=ON")
             wait("its log says so", lambda: third.log().count("Truncated ") > truncations)
         with step("n3 is killed, and its tables have the position of that transaction"):
             last = int(third.status()["last_committed"])
