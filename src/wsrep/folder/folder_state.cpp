@@ -175,6 +175,12 @@ bool folder_state::forget_earlier_parts() {
   return save();
 }
 
+// Galera's file stays until the data are taken over.
+bool folder_state::meet_other_server() {
+  if (!std::exchange(now_.may_found, false)) return true;
+  return (written_ && !written_->is_own) || save();
+}
+
 bool folder_state::set_members(std::vector<std::string> servers) {
   now_.members = std::move(servers);
   return now_.history.is_nil() || save();

@@ -132,6 +132,8 @@ class folder_state {
   /// The tables have no parts but those of `part_senders`.
   [[nodiscard]] bool forget_earlier_parts();
 
+  /// Another server is a member, too, and may go on without this one: it is no longer safe to bootstrap.
+  [[nodiscard]] bool meet_other_server();
   /// Before a view is shown. `servers`: see `saved_position::members`; none unless the group is durable.
   [[nodiscard]] bool set_members(std::vector<std::string> servers);
   [[nodiscard]] const std::vector<std::string>& members() const noexcept { return now_.members; }

@@ -149,7 +149,7 @@ void stream_reader::take(event& one) {
   if (awaits_take_over_) check_take_over(one);
   if (const auto* got = std::get_if<message>(&one)) take(*got);
   if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
-  if (const auto* now = std::get_if<view>(&one)) order_.take(*now);
+  if (const auto* now = std::get_if<view>(&one)) take(*now);
   if (const auto* step = std::get_if<policy>(&one)) order_.take(filler{step->position});
   if (const auto* none = std::get_if<filler>(&one)) order_.take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) of_.out.lose(mine->cookie, mine->result);
@@ -158,6 +158,12 @@ void stream_reader::take(event& one) {
     if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose())))
       copies_.give(std::move(*asked));
   pay();
+}
+
+// The server may never be shown this view, as when an unknown option ends it while it opens its tables.
+void stream_reader::take(const view& now) {
+  if (servers_of(now).size() > 1) of_.keep(&folder_state::meet_other_server);
+  order_.take(now);
 }
 
 void stream_reader::take(const message& one) {

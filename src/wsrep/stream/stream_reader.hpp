@@ -40,6 +40,7 @@ class stream_reader final : private sequence_taker {
   reading_duty::found read_next() noexcept;
   void take(event& one);
   void check_take_over(const event& next);
+  void take(const view& now);
   void take(const message& one);
   void end(const farewell& last);
   /// What this server has to tell the others.

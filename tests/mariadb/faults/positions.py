@@ -115,7 +115,7 @@ def restore_in_wait(cluster, given):
         demand("it has it", count(third) == 1)
 
 
-@fault("undo-truncation", "a server is killed after InnoDB has truncated its undo log: nothing is applied twice")
+@fault("undo-truncation", "a server is killed after InnoDB has truncated its undo log: nothing is repeated")
 def undo_truncation(cluster, given):
     first, _, third = cluster.servers
     first.query("CREATE TABLE hauberk.plain (v INT)")
@@ -127,7 +127,7 @@ def undo_truncation(cluster, given):
     for option, letter in (("ON", "b"), ("OFF", "c")):
         third.restart("--innodb-undo-tablespaces=2", f"--innodb-undo-log-truncate={option}")
         cluster.wait_synced()
-        with step(f"n3 has started with {option}; a transaction fills a tablespace, and InnoDB truncates it"):
+        with step(f"started with {option}: a transaction fills a tablespace, and InnoDB truncates it"):
             third.query("SET GLOBAL innodb_undo_log_truncate=ON")
             truncations = third.log().count("Truncated ")
             with first.connect(database="hauberk") as client:

@@ -107,6 +107,7 @@ class administrator {
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
   void bootstrap_older_tables_beside_others();
+  void bootstrap_after_failed_start();
   void restore_while_it_waits();
   void start_with_older_data(node& last, const backup& older);
   void start_without_last_snapshot(node& last);

@@ -137,6 +137,29 @@ void administrator::bootstrap_older_tables_beside_others() {
   judge(false, true);
 }
 
+// The server that was stopped last lets the others in, and ends before it has opened its tables. They go on.
+void administrator::bootstrap_after_failed_start() {
+  if (group_.nodes.size() < 3 || std::ranges::any_of(group_.nodes, &node::is_arbitrator)) return;
+  group_.time.say("", "-- the operator begins to bootstrap at a server whose start has failed --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  std::vector<node*> others = shuffled();
+  for (node* one : others) stop_in_order(*one);
+  node& failing = *others.back();
+  others.pop_back();
+  start(failing, {.bootstraps = chance_.percent(50), .cannot_open = true});
+  for (node* one : others) start(*one);
+  group_.run_until([&] { return std::ranges::all_of(others, &node::serves); }, stop_max);
+  failing.kill();
+  write_at(others, 3s);
+  for (node* one : others) stop_in_order(*one);
+  start(failing, {.bootstraps = true});
+  group_.run_until([&] { return failing.serves() || !failing.is_up(); }, stop_max);
+  bring_up();
+  judge(false, false);
+}
+
 // It takes a server that waits for the others for stopped, and restores its tables.
 void administrator::restore_while_it_waits() {
   node& waiter = *group_.nodes.front();
