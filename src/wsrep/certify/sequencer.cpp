@@ -210,7 +210,9 @@ void sequencer::find_way_out() {
 void sequencer::send_skip(position_t from, const std::string& lack) {
   const bool may_be_acknowledged =
       to_.is_chosen() && (to_.keeps_history() || is_apart_) && holds_transaction_from(from);
-  awaits_joiners_ = may_be_acknowledged && to_.expects_joiners();
+  // A server in doubt may also have re-formed the group, with no more than those whose data are sound.
+  const bool may_replace_sound_data = is_apart_ && !to_.is_chosen() && !to_.keeps_history();
+  awaits_joiners_ = (may_be_acknowledged || may_replace_sound_data) && to_.expects_joiners();
   if (awaits_joiners_) return;
   skipped_for_ = others_.asked();
   to_.warn(lack + ", and no server has newer data: the cluster goes on from these");

@@ -35,12 +35,15 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     if (recovered) compare(*recovered);
   } else if (!saved && at_stop && recovered && has_gone_on(*at_stop, *recovered)) {
     note_foreign_commits(*at_stop, *recovered);
+  } else if (!saved && at_stop && recovered && recovered->position == at_stop->tables) {
+    // The others claim their last message. With the views behind it these data would seem to be newer.
+    here_ = recovered_position{recovered->history, at_stop->position.value_or(recovered->position)};
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
   // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
   // view.
-  const bool is_file_removed = !saved && here_ && here_->position != 1;
+  const bool is_file_removed = !saved && recovered && recovered->position != 1;
   is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || is_file_removed);
   now_.is_own = true;
   now_.is_typed = false;

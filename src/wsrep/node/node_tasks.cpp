@@ -40,7 +40,9 @@ void node::introduce(const recovered_position& here, void* applier) {
     image.members.push_back(server_card::unknown());
   }
   if (!is_connected || !host.show(image, applier))
-    return fail("the server did not accept the position that it was recovered to");
+    return fail(
+        "the server did not accept the position that it was recovered to. If its start has failed, an "
+        "earlier error has the cause");
   bool is_last = false;
   for (const aborted_stream& one : folder.with(&folder_state::take_aborted))
     if (!drop_parts(one, here, applier, is_last))

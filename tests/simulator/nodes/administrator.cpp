@@ -46,6 +46,7 @@ void administrator::work() {
   if (chance_.percent(20)) bootstrap_empty_node();
   if (group_.is_mariadb && chance_.percent(20)) try_galera();
   if (group_.is_mariadb && chance_.percent(10)) restore_while_it_waits();
+  if (group_.is_mariadb && chance_.percent(15)) repair_in_stopped_group();
   if (group_.is_mariadb && chance_.percent(15)) bootstrap_after_failed_start();
   if (!group_.is_durable && chance_.percent(20)) start_with_older_state_files();
   if (chance_.percent(10)) bootstrap_with_other_policy();

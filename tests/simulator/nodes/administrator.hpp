@@ -108,6 +108,7 @@ class administrator {
   void bootstrap_with_older_data(node& last, const backup& older);
   void bootstrap_older_tables_beside_others();
   void bootstrap_after_failed_start();
+  void repair_in_stopped_group();
   void restore_while_it_waits();
   void start_with_older_data(node& last, const backup& older);
   void start_without_last_snapshot(node& last);

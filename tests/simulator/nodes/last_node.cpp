@@ -160,6 +160,33 @@ void administrator::bootstrap_after_failed_start() {
   judge(false, false);
 }
 
+// docs/crashes.md: a server that differs gets a copy once its grastate.dat is removed. But all are down.
+void administrator::repair_in_stopped_group() {
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to repair a server while all are down --");
+  done_.clear();
+  group_.spares_schema = true;
+  write_for(1s);
+  level();
+  const bool is_crash = chance_.percent(30);
+  if (is_crash)
+    for (node* one : group_.nodes) one->sync_volume();
+  for (node* one : shuffled()) is_crash ? one->kill() : stop_in_order(*one);
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  node& differing = *servers.front();
+  tables other = differing.data();
+  group_.book.commit("", other, group_.book.begin(statement::rows));
+  differing.replace_data(other);
+  differing.disk.remove("grastate.dat");
+  done_[differing.index].has_lost_files = true;
+  for (node* one : shuffled()) start(*one);
+  bring_up();
+  if (differing.data().content == other.content)
+    fail("synced_is_equal", differing.name + " has spread its data");
+  judge(false, false);
+}
+
 // It takes a server that waits for the others for stopped, and restores its tables.
 void administrator::restore_while_it_waits() {
   node& waiter = *group_.nodes.front();
