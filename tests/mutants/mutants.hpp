@@ -324,6 +324,7 @@
   M(start_beside_other_policy, "bootstraps beside a group that refuses its options")                        \
   M(start_foreign_founds, "a server on which Galera has run re-forms the group")                            \
   M(start_trusts_waiting, "does not notice tables that are restored while it waits")                        \
+  M(start_doubt_spreads, "a server in doubt goes on before those with sound data can join")                 \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \
