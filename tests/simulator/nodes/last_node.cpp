@@ -181,6 +181,12 @@ void administrator::repair_in_stopped_group() {
   differing.disk.remove("grastate.dat");
   done_[differing.index].has_lost_files = true;
   for (node* one : shuffled()) start(*one);
+  if (!await_level(60s)) {  // whichever server advises a bootstrap, it knows where not to do that
+    for (node* one : shuffled()) stop_in_order(*one);
+    node& sound = *servers.back();
+    start(sound, {.forces = true});
+    group_.run_until([&] { return sound.serves() || !sound.is_up(); }, stop_max);
+  }
   bring_up();
   if (differing.data().content == other.content)
     fail("synced_is_equal", differing.name + " has spread its data");
