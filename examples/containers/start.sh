@@ -27,7 +27,7 @@ rm -f $data/wsrep_sst.pid $data/rsync_sst.pid
 
 # A nil UUID means that the server needs an SST in any case. After an interrupted SST, its tables may not even open.
 if grep -qs '^uuid:.*[1-9a-f]' $data/grastate.dat; then
-  log=$(mariadbd "$@" --wsrep-recover --skip-networking --skip-log-error 2>&1) || { echo "$log" >&2; exit 1; }
+  log=$(mariadbd "$@" --wsrep-recover --skip-networking --skip-log-error --skip-silent-startup 2>&1) || { echo "$log" >&2; exit 1; }
   position=$(sed -n 's/.*WSREP: Recovered position: *//p' <<<"$log")
   [ -n "$position" ] || { echo "$log" >&2; say "mariadbd --wsrep-recover has printed no position"; exit 1; }
   say "the tables are at $position"

@@ -111,7 +111,8 @@ refounding::decision refounding::consider() {
   const file_assembly::one* founder = those.founder();
   if (founder == nullptr) say_waiting(those.lacking_founder());
   const bool is_mine = founder != nullptr && founder->process == my_.self.process;
-  if (is_mine && my_.has_foreign_state()) {
+  // Up to their end the files lead the others on, and such a founder takes a copy from them.
+  if (is_mine && my_.has_foreign_state() && those.ahead() != nullptr) {
     out_.say_often("does not re-form its durable group: " + needs_choice_of_data());
     return {.is_durable = true};
   }

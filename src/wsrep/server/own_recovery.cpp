@@ -70,6 +70,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
             : "wsrep_start_position has no position: this server runs itself with --wsrep-recover to read "
               "that from its tables");
   std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
+  arguments.emplace_back("--loose-skip-silent-startup");           // which would hide the position
   arguments.emplace_back("--loose-innodb-undo-log-truncate=OFF");  // see undo_watch.hpp
   // Only a crash needs the binary log, and each run with it begins a new file.
   if (!may_have_crashed) arguments.emplace_back("--skip-log-bin");

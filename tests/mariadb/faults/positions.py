@@ -196,9 +196,9 @@ def no_recovery(cluster, given):
         wait("it has found its position", lambda: "the tables are at" in first.log())
         first.process.send_signal(signal.SIGTERM)
         first.wait_end(20)
-    with step("all come back by themselves"):
+    with step("all come back by themselves, also with an option that hides the position"):
         for one in cluster.servers:
-            one.start()
+            one.start("--silent-startup")
         cluster.wait_synced()
         rows.check(cluster.servers)
         cluster.check_equal()
