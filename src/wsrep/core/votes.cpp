@@ -109,13 +109,17 @@ votes::tally votes::conclude(position_t at, change kind) {
   // A transaction has succeeded where it was made, and its client may have been told so. Only the servers of
   // that time could have given it up.
   const bool is_unjudged = !one.is_by_voters && one.first_ballots == 0;
-  if (end == tally::failed && is_unjudged && kind != change::of_schema) end = tally::unknown;
+  const bool is_of_schema = kind == change::of_schema || kind == change::of_schema_among_streams;
+  if (end == tally::failed && is_unjudged && !is_of_schema) end = tally::unknown;
   // Later a client's thread could write a position into the tables at any moment.
   const bool is_before_clients = admitted_at_ == 0 || at < admitted_at_;
-  if (end == tally::unknown && kind == change::of_rows && is_before_clients && !common_.life().has_failed()) {
+  // If the cause is not in the data, the tables must not keep the position of a change that they lack.
+  const bool may_succeed_later =
+      kind == change::of_rows || (kind == change::of_schema && own.is_unlike_all());
+  if (end == tally::unknown && may_succeed_later && is_before_clients && !common_.life().has_failed()) {
     failures_.fail_and_restart(
-        "the transaction at position " + std::to_string(at) + " was committed, and fails here with error " +
-        std::to_string(ballot::error_of(own.code)) +
+        "the transaction at position " + std::to_string(at) + (is_of_schema ? " may have been" : " was") +
+        " committed, and fails here with error " + std::to_string(ballot::error_of(own.code)) +
         ". This server ends. Remove that cause, such as files of another user, and start it again. If no "
         "server can apply it, a bootstrap with pc.restored=yes gives up that transaction and all later ones");
     return tally::unapplied;
@@ -125,7 +129,7 @@ votes::tally votes::conclude(position_t at, change kind) {
     common_.say(log_level::warning,
                 "the change at position " + std::to_string(at) + " failed here with error " +
                     std::to_string(ballot::error_of(own.code)) + ", and at most servers with error " +
-                    std::to_string(one.majority.front().code) +
+                    std::to_string(ballot::error_of(one.majority.front().code)) +
                     ". It has had no effect, so this server stays" +
                     (own.is_unlike_all() ? "" : ". Its tables may have differed before: compare them"));
   if (end != tally::unknown || common_.life().has_failed()) return end;

@@ -27,7 +27,7 @@ class votes {
     failed_otherwise,  ///< at most servers in one way, which is not this server's
     succeeded,         ///< at enough servers
     unknown,           ///< those who applied it first are gone, or this server stops
-    unapplied,         ///< the same for a transaction that it catches up on, so its tables can be set back
+    unapplied,         ///< the same for a change that it catches up on, so its tables can be set back
   };
   /// This server has failed there, and one of its threads waits until that `is_decided`.
   void cast(position_t at, const ballot& own);
@@ -37,6 +37,7 @@ class votes {
   void say_who_is_awaited(position_t at);
   enum class change {
     of_schema,
+    of_schema_among_streams,
     of_rows,        ///< its failure has left nothing in the tables
     among_streams,  ///< of rows, and its failure may have ended a transaction that is sent in parts
   };

@@ -192,6 +192,7 @@ bool folder_state::set_members(std::vector<std::string> servers) {
 // What lies before the change should not have to be applied again over half of it.
 bool folder_state::begin_change(position_t at, bool is_of_source) {
   if (!now_.members.empty() && !disk_.sync_tables()) return false;
+  change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (!is_apart_ || now_.change) now_.change = at;
   now_.is_change_of_source = is_of_source || (aftermaths_ != 0 && now_.is_change_of_source);
   is_changing_ = true;
@@ -199,7 +200,7 @@ bool folder_state::begin_change(position_t at, bool is_of_source) {
 }
 
 bool folder_state::begin_vote(position_t at) {
-  change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
+  if (!is_changing_) change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (now_.change != at) now_.change.reset();
   is_changing_ = true;
   return save();

@@ -189,9 +189,9 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
     await_vote(at, os::never);
   }
   const bool may_have_parts = !folder.with(&folder_state::servers_with_parts).empty();
-  const votes::change kind = schema.is_changing() ? votes::change::of_schema
-                             : may_have_parts     ? votes::change::among_streams
-                                                  : votes::change::of_rows;
+  using enum votes::change;
+  const votes::change kind = schema.is_changing() ? (may_have_parts ? of_schema_among_streams : of_schema)
+                                                  : (may_have_parts ? among_streams : of_rows);
   const votes::tally end = decide(&votes::conclude, at, kind);
   if (end == votes::tally::unapplied) unapplied_ = at;
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.

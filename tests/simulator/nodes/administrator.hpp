@@ -97,6 +97,7 @@ class administrator {
   void ask_for_copy_without_peers();
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
+  void recover_without_room();
   void choose_beside_newer_server();
   void force_with_half_copy();
   void rewrite_position_after_crash();

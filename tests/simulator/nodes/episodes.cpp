@@ -356,6 +356,37 @@ void administrator::recover_with_wrong_owner() {
   judge(false, false);
 }
 
+// Only the arbitrator's file has what a server has missed, and at first that server cannot run the DDL in it.
+void administrator::recover_without_room() {
+  std::vector<node*> all = shuffled();
+  std::ranges::stable_partition(all, &node::is_arbitrator);
+  if (all.size() != 3 || std::ranges::count_if(all, &node::is_arbitrator) != 1) return;
+  node &arbitrator = *all[0], &behind = *all[1], &lost = *all[2];
+  group_.time.say("", "-- the operator begins to recover without room for DDL --");
+  done_.clear();
+  group_.spares_schema = group_.spares_streams = true;
+  for (node* one : shuffled()) stop_in_order(*one);  // then no tables have parts of transactions
+  bring_up();
+  level();
+  behind.kill();
+  group_.spares_schema = false;
+  write_at({&lost}, 3s);
+  group_.run_for(5s);
+  lost.kill();
+  arbitrator.kill();
+  start(arbitrator);
+  for (std::uint64_t tries = chance_.between(1, 2); tries != 0; --tries) {
+    start(behind, {.cannot_alter = true});
+    group_.run_for(8s);
+    stop_in_order(behind);
+  }
+  wipe(lost);
+  done_[lost.index].has_lost_files = true;
+  for (node* one : shuffled()) start(*one);
+  bring_up();
+  judge(false, false);
+}
+
 // docs/durability.md, "Restore a backup".
 void administrator::take_service_back() {
   group_.time.say("", "-- the operator begins to take the group back --");

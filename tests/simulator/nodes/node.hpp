@@ -19,6 +19,7 @@ struct start_order {
   bool is_restored = false;           ///< `pc.restored=yes`
   bool lacks_position = false;        ///< MariaDB's unit does not run `--wsrep-recover`
   bool fails_recovery = false;        ///< and the server cannot do that itself either
+  bool cannot_alter = false;          ///< it has no room to rebuild a table
   bool cannot_apply = false;          ///< it may not read the folder of a database
   bool cannot_open = false;           ///< MariaDB waits for a lock on its files
   bool lists_no_peers = false;        ///< as with `wsrep_cluster_address=gcomm://`

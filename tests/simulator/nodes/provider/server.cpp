@@ -20,6 +20,7 @@ void server::start_program(process& in, const start_order& how) {
   taking = nullptr;
   fails_recovery = how.fails_recovery;
   cannot_open = how.cannot_open;
+  cannot_alter = how.cannot_alter;
   cannot_apply = how.cannot_apply;
   innodb.fails_a_sync = false;
   databases_.emplace_back(in, how);

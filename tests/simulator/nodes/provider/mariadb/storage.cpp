@@ -156,7 +156,7 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
     ++counter.number;
     if (next_mishap != mishap::lone_success) error.code = table_exists;
     if (error.code == 0) next_mishap = mishap::none;
-  } else if (one.kind == statement::alter && next_mishap == mishap::cannot_alter) {
+  } else if (one.kind == statement::alter && (next_mishap == mishap::cannot_alter || home.cannot_alter)) {
     ++counter.number;
     error.code = no_room_to_sort;
     next_mishap = mishap::none;
