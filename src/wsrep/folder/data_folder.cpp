@@ -1,5 +1,6 @@
 #include "wsrep/folder/data_folder.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "wsrep/certify/checkpoints.hpp"
@@ -100,6 +101,13 @@ std::string data_folder::tables_folder() const {
 }
 
 bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
+
+bool data_folder::has_unreadable_database() const {
+  const auto may_be_database = [](const std::string& name) {
+    return name != "lost+found" && !name.starts_with('.');
+  };
+  return std::ranges::any_of(os::unreadable_folders_in(tables_folder()), may_be_database);
+}
 
 bool data_folder::note_sync(bool is_done, const std::string& what) {
   if (!is_done && !has_sync_failed_.exchange(true))

@@ -32,6 +32,8 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool is_usable() const;
 
   [[nodiscard]] bool is_full() const;
+  /// As after a copy that root has made.
+  [[nodiscard]] bool has_unreadable_database() const;
   /// The tables on the disk may not be what the system shows.
   [[nodiscard]] bool has_sync_failed() const { return has_sync_failed_; }
 

@@ -171,6 +171,7 @@ application_progress node::progress() const noexcept {
 bool node::is_shared(position_t at, const abi::buffer* words) {
   std::optional<apply_error> failed = ddl.error_at(at, words);
   if (!failed) return true;
+  failed->has_unreadable_database = folder.has_unreadable_database();
   if (const auto meaning = failed->weigh(); meaning != apply_error::meaning::voted) {
     const bool is_harmless = meaning == apply_error::meaning::harmless;
     if (is_harmless) decide(&votes::pass_over, at, failed->error.code);

@@ -84,6 +84,18 @@ bool is_usable(const std::string& path) {
          (errno == ENOENT && ::faccessat(AT_FDCWD, folder_of(path).c_str(), W_OK, AT_EACCESS) == 0);
 }
 
+std::vector<std::string> unreadable_folders_in(const std::string& folder) {
+  std::vector<std::string> names;
+  std::error_code failure;
+  for (std::filesystem::directory_iterator one(folder, failure), end; !failure && one != end;
+       one.increment(failure)) {
+    std::error_code unknown;
+    const bool is_readable = ::faccessat(AT_FDCWD, one->path().c_str(), R_OK | X_OK, AT_EACCESS) == 0;
+    if (!is_readable && one->is_directory(unknown)) names.push_back(one->path().filename());
+  }
+  return names;
+}
+
 bool sync_volume(const std::string& folder) {
   return with_file(folder, O_RDONLY | O_DIRECTORY, [](int file) { return ::syncfs(file) == 0; });
 }

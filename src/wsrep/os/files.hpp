@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hauberk::wsrep::os {
 
@@ -25,6 +26,9 @@ bool remove_file(const std::string& path);
 [[nodiscard]] std::string stamp_of(const std::string& path);
 /// Changes nothing. Whether it could be read and written, or made.
 [[nodiscard]] bool is_usable(const std::string& path);
+
+/// The names of those that this process may not list or enter.
+[[nodiscard]] std::vector<std::string> unreadable_folders_in(const std::string& folder);
 
 /// All that was written to the volume of that folder.
 [[nodiscard]] bool sync_volume(const std::string& folder);

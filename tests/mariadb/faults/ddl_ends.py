@@ -293,3 +293,25 @@ def filtered(cluster, _):
     all_stay(cluster)
     demand("the log says what that costs",
            "has replication filters" in first.log())
+
+
+@fault("ddl-unreadable", "a server cannot read the folder of a database, and says that a table is not there")
+def ddl_unreadable(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE DATABASE hidden")
+    first.query("CREATE TABLE hidden.a (id INT PRIMARY KEY)")
+    third.query("FLUSH LOCAL TABLES", sync=True)
+    folder = third.folder / "data/hidden"
+    folder.chmod(0)
+    with step("a table that no server has is dropped, and all stay"):
+        with contextlib.suppress(SqlError):
+            first.query("DROP TABLE hauberk.nothing")
+        first.query("CREATE TABLE hauberk.after (id INT PRIMARY KEY)")
+        third.query("SELECT * FROM hauberk.after", sync=True)
+        cluster.wait_synced()
+    with step("a table in that folder is renamed"):
+        first.query("RENAME TABLE hidden.a TO hidden.b")
+        wait("n3 has noticed it", lambda: "Inconsistency detected" in third.log())
+    folder.chmod(0o700)
+    leaves_and_returns(cluster, third)
+    third.query("SELECT * FROM hidden.b")

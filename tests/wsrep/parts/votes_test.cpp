@@ -14,6 +14,7 @@ using testing::HasSubstr;
 
 view three() {
   view made;
+  made.start = 1;
   for (const char* name : {"a", "b", "c"}) {
     member one;
     one.name = name;
@@ -158,6 +159,18 @@ TEST_F(VotesWithoutOne, StopIfATransactionMayRelyOnItsSuccess) {
   one.hear_set(5);
   fail_and_lose_a();
   EXPECT_EQ(one.conclude(5), votes::tally::unknown);
+}
+
+TEST_F(Votes, DdlThatFailsInARecoveryForLackOfRoomIsRunAgain) {
+  one.begin(three(), false);
+  view alone = three();
+  alone.members.resize(1);
+  alone.joined = {"a"};
+  alone.start = 9;
+  one.begin(alone, true);
+  const ballot full = ballot{1114}.unlike_all(1);
+  one.count("a", 5, full, 4);
+  EXPECT_EQ(ask(5, full), votes::tally::unapplied);
 }
 
 TEST_F(Votes, AServerThatLeavesAfterAllHaveFailedCastsNoDoubtOnWhoCatchesUp) {
