@@ -359,7 +359,7 @@ void administrator::recover_with_wrong_owner() {
 // Only the arbitrator's file has what a server has missed, and at first that server cannot run the DDL in it.
 void administrator::recover_without_room() {
   std::vector<node*> all = shuffled();
-  std::ranges::stable_partition(all, &node::is_arbitrator);
+  std::stable_partition(all.begin(), all.end(), [](node* one) { return one->is_arbitrator; });
   if (all.size() != 3 || std::ranges::count_if(all, &node::is_arbitrator) != 1) return;
   node &arbitrator = *all[0], &behind = *all[1], &lost = *all[2];
   group_.time.say("", "-- the operator begins to recover without room for DDL --");
