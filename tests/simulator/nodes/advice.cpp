@@ -86,6 +86,7 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
       {"safe_to_bootstrap: 1", &administrator::force_newest},
       {"If that is a restored backup, ", &administrator::force_newest},
       {"start its first ", &administrator::bootstrap_first},
+      {"(pc.wait_prim_timeout)", &administrator::start_as_usual},  // its group may have come a moment later
   });
   for (const advice& one : known) {
     for (node* at : shuffled()) {
