@@ -19,12 +19,15 @@ constexpr auto refused_wait_max = 30s;
 
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
 
-void seal(transaction& one, const uuid& server, counters& counted) {
+void seal(transaction& one, const server& host, counters& counted) {
+  const uuid& id = host.card.server;
   wire::Message about;
-  if (is_part(one.flags)) about.set_server(server.bytes.data(), server.bytes.size());
+  if (is_part(one.flags)) about.set_server(id.bytes.data(), id.bytes.size());
   about.set_flags(one.flags);
   about.set_creates_table(one.creates_table);
   about.set_is_compared(one.is_compared);
+  const bool changes_schema = one.creates_table || (one.flags & abi::isolated) != 0;
+  if (changes_schema && host.names.name_case != nullptr) about.set_name_case(*host.names.name_case);
   if (one.source && (one.flags & abi::ends) != 0) {
     about.mutable_source()->set_domain(one.source->origin.domain);
     about.mutable_source()->set_server(one.source->origin.server);
@@ -144,7 +147,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
     one->is_last_part = (flags & abi::ends) != 0;
     one->has_parts = true;
   }
-  seal(*one, of_.host.card.server, of_.counted);
+  seal(*one, of_.host, of_.counted);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.
@@ -352,7 +355,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   one->is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
   for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
-  seal(*one, of_.host.card.server, of_.counted);
+  seal(*one, of_.host, of_.counted);
   of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;

@@ -106,7 +106,13 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
   if (!said.alone()) cut_at_.reset();  // it would apply what the others have given up
   if (said.alone() ? one.is_mine : !is_apart_ && last_ < said.from()) {
     skips_[said.from()] = one.at;
-  } else if (!std::exchange(is_apart_, true)) {
+    return;
+  }
+  if (!one.is_mine && last_ >= said.from())
+    to_.warn("the tables here go up to position " + std::to_string(last_) + ", and " +
+             std::string(one.sender) + " has given up all from position " + std::to_string(said.from()) +
+             " on while this server was away. Its log says whether it has saved transactions from there");
+  if (!std::exchange(is_apart_, true)) {
     skips_.clear();
     to_.set_apart(true);
     to_.take_view({});
@@ -186,7 +192,8 @@ void sequencer::find_way_out() {
                                            std::to_string(next) + " was refused";
   if (way.what == way_out::kind::copy) {
     give_up(lack + ", and " +
-            (is_unjudged ? "no member can certify what follows" : way.whom + " has got at least as far"));
+            (is_unjudged ? "no member can certify what follows"
+                         : "the cluster goes on from the data of " + way.whom));
   } else if (way.what == way_out::kind::wait_away) {
     if (std::exchange(awaited_, way) == way) return;
     const std::string step =

@@ -19,7 +19,7 @@ bool apply_error::is_of_data() const {
 apply_error::meaning apply_error::weigh() const {
   constexpr std::uint32_t no_such_table = 1146;
   const bool may_be_there =
-      has_unreadable_database && (says_not_there(error.code) || error.code == no_such_table);
+      may_overlook_tables && (says_not_there(error.code) || error.code == no_such_table);
   if (may_be_there && is_compared && !kind.changes_rows) return meaning::voted;
   const bool has_found_nothing = setting.has_needless_drops() && says_not_there(error.code);
   if (has_found_nothing && kind.only_drops) return meaning::harmless;

@@ -18,9 +18,10 @@ struct apply_error {
   statement_error error{};
   ddl_kind kind{};
   ignored_errors setting{};
-  bool is_compared = false;              ///< no member ignores errors that follow from data
-  bool is_of_client = false;             ///< the statement began at this server
-  bool has_unreadable_database = false;  ///< MariaDB says of all in it that it does not exist
+  bool is_compared = false;   ///< no member ignores errors that follow from data
+  bool is_of_client = false;  ///< the statement began at this server
+  /// MariaDB says "does not exist" of all in a folder that it cannot read, and of names in another case.
+  bool may_overlook_tables = false;
 
   enum class meaning : std::uint8_t {
     harmless,  ///< the schema differs no more than before

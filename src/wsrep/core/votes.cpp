@@ -109,13 +109,12 @@ votes::tally votes::conclude(position_t at, change kind) {
   // A transaction has succeeded where it was made, and its client may have been told so. Only the servers of
   // that time could have given it up.
   const bool is_unjudged = !one.is_by_voters && one.first_ballots == 0;
-  const bool is_of_schema = kind == change::of_schema || kind == change::of_schema_among_streams;
+  const bool is_of_schema = kind == change::of_schema;
   if (end == tally::failed && is_unjudged && !is_of_schema) end = tally::unknown;
   // Later a client's thread could write a position into the tables at any moment.
   const bool is_before_clients = admitted_at_ == 0 || at < admitted_at_;
   // If the cause is not in the data, the tables must not keep the position of a change that they lack.
-  const bool may_succeed_later =
-      kind == change::of_rows || (kind == change::of_schema && own.is_unlike_all());
+  const bool may_succeed_later = kind == change::of_rows || (is_of_schema && own.is_unlike_all());
   if (end == tally::unknown && may_succeed_later && is_before_clients && !common_.life().has_failed()) {
     failures_.fail_and_restart(
         "the transaction at position " + std::to_string(at) + (is_of_schema ? " may have been" : " was") +

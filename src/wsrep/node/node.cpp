@@ -171,7 +171,7 @@ application_progress node::progress() const noexcept {
 bool node::is_shared(position_t at, const abi::buffer* words) {
   std::optional<apply_error> failed = ddl.error_at(at, words);
   if (!failed) return true;
-  failed->has_unreadable_database = folder.has_unreadable_database();
+  failed->may_overlook_tables = failed->may_overlook_tables || folder.has_unreadable_database();
   if (const auto meaning = failed->weigh(); meaning != apply_error::meaning::voted) {
     const bool is_harmless = meaning == apply_error::meaning::harmless;
     if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
@@ -191,8 +191,7 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   }
   const bool may_have_parts = !folder.with(&folder_state::servers_with_parts).empty();
   using enum votes::change;
-  const votes::change kind = schema.is_changing() ? (may_have_parts ? of_schema_among_streams : of_schema)
-                                                  : (may_have_parts ? among_streams : of_rows);
+  const votes::change kind = schema.is_changing() ? of_schema : may_have_parts ? among_streams : of_rows;
   const votes::tally end = decide(&votes::conclude, at, kind);
   if (end == votes::tally::unapplied) unapplied_ = at;
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.

@@ -10,13 +10,16 @@ void running_ddl::begin_for_client(position_t at, const abi::buffer& events, boo
   at_ = at;
 }
 
-void running_ddl::begin_for_applier(position_t at, const abi::buffer& events, bool is_compared) {
+void running_ddl::begin_for_applier(position_t at, const abi::buffer& events, bool is_compared,
+                                    bool has_other_name_case) {
   reported_.emplace(names_);
+  has_other_name_case_ = has_other_name_case;
   begin_for_client(at, events, is_compared);
 }
 
 void running_ddl::end() {
   reported_.reset();
+  has_other_name_case_ = false;
   at_ = 0;
 }
 
@@ -31,6 +34,7 @@ std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffe
     made.setting = reported_ ? reported_->setting() : ignored_errors::of(names_);
     made.is_compared = is_compared_;
     made.is_of_client = !reported_;
+    made.may_overlook_tables = has_other_name_case_;
   }
   return made;
 }

@@ -17,7 +17,9 @@ class running_ddl {
 
   /// `events` stay valid until `end`. A client's error is still there at the end of its statement.
   void begin_for_client(position_t at, const abi::buffer& events, bool is_compared);
-  void begin_for_applier(position_t at, const abi::buffer& events, bool is_compared);
+  /// `has_other_name_case`: the client's server has another `lower_case_table_names`.
+  void begin_for_applier(position_t at, const abi::buffer& events, bool is_compared,
+                         bool has_other_name_case);
   void end();
 
   /// At the end of any change, with what the server says of it. Nothing if it has succeeded.
@@ -27,7 +29,7 @@ class running_ddl {
   const server_exports& names_;
   std::atomic<position_t> at_{0};  // only the thread at this position uses the rest
   abi::buffer events_{nullptr, 0};
-  bool is_compared_ = false;
+  bool is_compared_ = false, has_other_name_case_ = false;
   std::optional<reported_errors> reported_;
 };
 

@@ -64,6 +64,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(find_filter, "_Z14get_rpl_filterP25st_mysql_const_lex_string", uncompared);
   want(filters_tables, "_ZN10Rpl_filter5is_onEv", uncompared);
   want(filters_no_database, "_ZN10Rpl_filter11is_db_emptyEv", uncompared);
+  want(name_case, "lower_case_table_names",
+       "it does not notice if other servers have another value for that");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
        "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "

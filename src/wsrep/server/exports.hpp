@@ -86,6 +86,7 @@ struct server_exports {
   void (*free_text)(const void* text) = nullptr;
   const void* state_condition = nullptr;  ///< on which its threads wait for a wsrep state
   const char* tables_folder = nullptr;    ///< `datadir`
+  const unsigned* name_case = nullptr;    ///< `lower_case_table_names`
   const bool* has_binary_log = nullptr;
   const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "base/format.hpp"
 #include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
@@ -41,6 +42,20 @@ bool await_source_position(const node& at) {
   return at.source.is_loaded();
 }
 
+// The text of a statement then names other tables here than at its server. That is not refused, so that the
+// setting can be changed one server at a time where all names are in lower case.
+bool warn_of_other_name_case(node& at, const remote_set& set) {
+  const unsigned* const own = at.host.names.name_case;
+  if (own == nullptr || !set.name_case || *own == *set.name_case) return false;
+  at.host.log(
+      log_level::warning,
+      fmt::format("lower_case_table_names is {} here, and {} at the server that has changed the schema "
+                  "at position {}. If a name in that statement has a capital letter, their tables may "
+                  "differ now. Give all servers one value, and let the one that had another take an SST",
+                  *own, *set.name_case, set.at));
+  return true;
+}
+
 }  // namespace
 
 // The source's position is written before its transaction, which the stream brings again after a crash in
@@ -63,9 +78,10 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   if ((set.flags & abi::rolls_back) != 0 && from_abi(set.about.from.server) == at.host.card.server)
     at.voided.note_applied(set.about.from.transaction);
+  const bool has_other_name_case = warn_of_other_name_case(at, set);
   const auto in_server = [&] {
     const bool is_ddl = (set.flags & abi::isolated) != 0;
-    if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared);
+    if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
     const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
     if (is_ddl) at.ddl.end();
     return failure == 0;

@@ -17,6 +17,7 @@ struct remote_set {
   std::uint32_t flags = 0;
   bool creates_table = false;
   bool is_compared = false;
+  std::optional<unsigned> name_case;  ///< of a change of the schema: `lower_case_table_names` at its server
   std::optional<binlog_gtid> source;
   abi::meta about{};
   lasting_bytes data;

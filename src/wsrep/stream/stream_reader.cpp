@@ -263,6 +263,7 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
                  said.flags(),
                  said.creates_table(),
                  said.is_compared(),
+                 said.has_name_case() ? std::optional(said.name_case()) : std::nullopt,
                  source_of(said),
                  {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
                   {server_of(one, said), said.transaction(), said.client()},

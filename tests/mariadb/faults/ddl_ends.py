@@ -315,3 +315,25 @@ def ddl_unreadable(cluster, given):
     folder.chmod(0o700)
     leaves_and_returns(cluster, third)
     third.query("SELECT * FROM hidden.b")
+
+
+@fault("ddl-name-case", "a server is started once with another lower_case_table_names")
+def ddl_name_case(cluster, given):
+    first, _, third = cluster.servers
+    run(first, "CREATE TABLE Big (id INT PRIMARY KEY)")
+    cluster.check_equal()
+    with step("names in lower case keep it in the cluster, with a warning"):
+        third.stop()
+        run(first, "CREATE TABLE small (id INT PRIMARY KEY)")
+        third.restart("--lower-case-table-names=1")
+        cluster.wait_synced()
+        demand("the table is not there", error_of(first, "DROP TABLE nothing") == 1051)
+        run(first, "DROP TABLE small")
+        third.query("SELECT 1", sync=True)
+        cluster.wait_synced()
+        demand("it warns", "lower_case_table_names is 1 here, and 0 at" in third.log())
+    with step("it cannot see a table that the others drop"):
+        run(first, "DROP TABLE Big")
+        wait("n3 has noticed it", lambda: "Inconsistency detected" in third.log())
+    leaves_and_returns(cluster, third)
+    demand("the table is gone", not third.query("SHOW TABLES FROM hauberk LIKE 'Big'"))

@@ -364,9 +364,7 @@ void administrator::recover_without_room() {
   node &arbitrator = *all[0], &behind = *all[1], &lost = *all[2];
   group_.time.say("", "-- the operator begins to recover without room for DDL --");
   done_.clear();
-  group_.spares_schema = group_.spares_streams = true;
-  for (node* one : shuffled()) stop_in_order(*one);  // then no tables have parts of transactions
-  bring_up();
+  group_.spares_schema = true;
   level();
   behind.kill();
   group_.spares_schema = false;

@@ -137,6 +137,7 @@ void* mariadb::find_symbol(const std::string& name) {
        address_of(+[](const wsrep::server_exports::text* /*name*/) -> void* { return &self(); })},
       {"_ZN10Rpl_filter5is_onEv", address_of(+[](void* /*filter*/) { return false; })},
       {"_ZN10Rpl_filter11is_db_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
+      {"lower_case_table_names", &name_case_},
       {"mysql_real_data_home", tables_folder_.data()},
       {"error_handler_hook", static_cast<void*>(&on_error_)},
       {"abort_loop", &is_shutting_down_},
