@@ -123,7 +123,9 @@ result<void> runner::join_from(origin start, const history_replay& replay) {
       has_met_unsaved_donor_ = true;
       // After errc::timed_out `join` goes on as if nobody had answered.
       return error(start == origin::history ? errc::timed_out : errc::state_transfer_needed,
-                   from.peer() + " has never been able to write a snapshot: its log says why");
+                   from.peer() +
+                       " has never been able to write a snapshot: its log says why. Remove that cause, and "
+                       "start this node again");
     } catch (...) {
       fatal = std::current_exception();
       return error(errc::internal, exception_text());

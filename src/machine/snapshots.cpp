@@ -209,7 +209,7 @@ result<std::optional<recovered_position>> snapshots::compare_first_states(stream
   return error(errc::state_transfer_needed,
                donor.peer() +
                    " has never been able to write a snapshot, and the group began with another state "
-                   "than this node has. Its log says why: remove that cause, and start this node again");
+                   "than this node has. Its log says why. Remove that cause, and start this node again");
 }
 
 void snapshots::give_copy(state_request asked) {

@@ -183,9 +183,8 @@ bool admission::has_state(candidate& c, const view& next) {
                 has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
     return false;
   }
-  const position_t from = asked.recovered.position;
-  if (my_.identity.arbitrator && !asked.arbitrator &&
-      from + 1 < my_.log.start()) {  // who leads after me may have more
+  const position_t from = asked.recovered.position, first = my_.log.announceable_from();
+  if (my_.identity.arbitrator && !asked.arbitrator && from + 1 < first) {  // who leads after me may have more
     if (!c.is_named && my_.now > c.since + my_.settings.peer_timeout) {
       c.is_named = true;
       refuse_join(
@@ -193,19 +192,19 @@ bool admission::has_state(candidate& c, const view& next) {
           "its state is position " + std::to_string(from) +
               ", and only arbitrators of the group run, which keep no history: it waits for a member with "
               "data, or needs a state (the position that its application recovered) of at least position " +
-              std::to_string(my_.log.start() - 1) +
+              std::to_string(first - 1) +
               ". If no node has that any more, restart the arbitrators: the group is then re-formed from "
               "what is left");
     }
     return false;
   }
-  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < my_.log.start())) {
+  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < first)) {
     c.is_refused = true;
     refuse_join(asked.seat, errc::state_transfer_needed, true,
                 transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
                                                           std::to_string(my_.log.end()) + ")"
                                                     : "it has",
-                               from, donor_for(asked.seat, next), my_.log.start()));
+                               from, donor_for(asked.seat, next), first));
     return false;
   }
   return true;

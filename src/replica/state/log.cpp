@@ -86,6 +86,16 @@ const std::vector<seat_id>& log::dead_at(position_t at) const {
   return found->second;
 }
 
+position_t log::announceable_from() const {
+  const auto falls = [](const boundary& later, const boundary& earlier) {
+    return later.epoch < earlier.epoch;
+  };
+  const auto newest_fall = std::adjacent_find(boundaries_.rbegin(), boundaries_.rend(), falls);
+  if (newest_fall != boundaries_.rend()) return newest_fall->first;
+  const bool falls_from_base = !boundaries_.empty() && boundaries_.front().epoch < base_epoch_;
+  return falls_from_base ? boundaries_.front().first : start_;
+}
+
 std::vector<boundary> log::boundaries() const {
   std::vector<boundary> all;
   if (start_ > 1) all.push_back({base_epoch_, start_ - 1});

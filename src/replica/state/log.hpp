@@ -88,6 +88,10 @@ class log {
   [[nodiscard]] const std::map<position_t, view_ptr>& views() const { return views_; }
   /// Where epochs begin: the first covers start - 1 (when that is not 0) or start.
   [[nodiscard]] std::vector<boundary> boundaries() const;
+  /// The first position that a leader can announce. A group that is begun without a state file counts its
+  /// epochs anew, so entries out of a history file may have higher ones than any leader. Followers refuse
+  /// those.
+  [[nodiscard]] position_t announceable_from() const;
   /// Payloads and entries in the window.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
   [[nodiscard]] std::uint64_t bytes_at(position_t at) const {

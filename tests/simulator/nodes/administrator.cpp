@@ -24,6 +24,7 @@ void administrator::work() {
   omits_recovery_ = group_.is_mariadb && chance_.percent(30);
   group_.is_mariadb&& chance_.percent(15) ? take_over_from_galera() : start_first();
   for (int round = 0; round < 2; ++round) play_round();
+  group_.cannot_write_empty_state = false;  // it has mended the program by now
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();

@@ -122,6 +122,7 @@ void administrator::start_as_usual(node& at) {
 void administrator::remove_cause(node& at) {
   stop_in_order(at);
   if (has_ruined_history_file(at)) at.disk.remove(at.history_file());
+  if (has_said(at, "has never been able to write a snapshot")) group_.cannot_write_empty_state = false;
   start_as_usual(at);
 }
 

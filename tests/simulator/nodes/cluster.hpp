@@ -61,10 +61,11 @@ struct cluster {
   std::string name = "simulated";
   std::string options;  ///< without names and addresses
   bool is_mariadb = false, is_durable = false;
-  bool has_first_data = false;     ///< a service that does not begin empty
-  bool has_history_apart = false;  ///< a service whose `gcache.dir` is another folder
-  bool spares_schema = false;      ///< clients send no DDL for now
-  bool spares_streams = false;     ///< nor transactions in parts
+  bool has_first_data = false;            ///< a service that does not begin empty
+  bool has_history_apart = false;         ///< a service whose `gcache.dir` is another folder
+  bool cannot_write_empty_state = false;  ///< a service whose `snapshot` has `to << part.rdbuf()`
+  bool spares_schema = false;             ///< clients send no DDL for now
+  bool spares_streams = false;            ///< nor transactions in parts
   scheduling threads;
 
   /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.

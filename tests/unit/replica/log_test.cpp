@@ -51,6 +51,17 @@ TEST(log, trimming_keeps_the_epoch_of_what_is_gone) {
   EXPECT_EQ(l.boundaries().size(), 1U);
 }
 
+TEST(log, announces_nothing_from_before_its_epochs_began_anew) {
+  log l;
+  l.reset(5, 8);
+  for (const epoch_t epoch : {9U, 9U, 10U}) l.append_noop(epoch, {});
+  EXPECT_EQ(l.announceable_from(), 5U);
+  for (const epoch_t epoch : {1U, 2U}) l.append_noop(epoch, {});
+  for (; l.start() < 8; l.trim_front()) EXPECT_EQ(l.announceable_from(), 8U);
+  l.trim_front();
+  EXPECT_EQ(l.announceable_from(), 9U);
+}
+
 TEST(log, accounts_for_payloads_that_come_later) {
   log l;
   l.reset(1, 0);

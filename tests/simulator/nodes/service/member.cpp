@@ -61,11 +61,17 @@ std::string member::apply(std::string_view command) {
   return std::to_string(state_.content);
 }
 
+void member::write_state(const tables& state, std::ostream& to) const {
+  const bool is_empty = state.content == tables().content;
+  if (is_empty && group.cannot_write_empty_state) to.setstate(std::ios::failbit);
+  to << state.content;
+}
+
 state_machine::frozen_state member::freeze() {
   if (!program_.freezes) return {};
-  return [content = state_.content](std::ostream& to) {
+  return [this, state = state_](std::ostream& to) {
     process::current().sleep_below(100ms);
-    to << content;
+    write_state(state, to);
   };
 }
 

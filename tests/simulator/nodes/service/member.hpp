@@ -36,9 +36,10 @@ class member final : public node, private state_machine {
   bool takes_clients() override { return services_.back().has_value(); }
   void read(service& from);
   void write(service& to);
+  void write_state(const tables& state, std::ostream& to) const;
 
   std::string apply(std::string_view command) override;
-  void snapshot(std::ostream& to) const override { to << state_.content; }
+  void snapshot(std::ostream& to) const override { write_state(state_, to); }
   void restore(std::istream& from) override { from >> state_.content; }
   frozen_state freeze() override;
 

@@ -23,6 +23,8 @@ class service_trial {
       members_.emplace_back(group_, has_arbitrator && i + 1 == count, runs);
     group_.is_durable = !order.has_operator || chance_.percent(75);
     group_.has_history_apart = chance_.percent(30);
+    // Only then the first state and the history file replace a snapshot, so that no person is needed.
+    group_.cannot_write_empty_state = chance_.percent(50) && group_.is_durable && !runs.keeps_state_in_file;
     group_.draw(chance_);
     time.say("", group_.options + (runs.keeps_state_in_file ? ", the state is in a file" : ""));
     if (!chance_.percent(50)) return;
