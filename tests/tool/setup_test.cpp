@@ -464,6 +464,9 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
            {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},
            {"wsrep_sst_method=mysqldump\nwsrep_sst_receive_address=127.0.0.1", "wsrep_sst_receive_address"},
            {"innodb_flush_log_at_trx_commit='2'\r", "innodb_flush_log_at_trx_commit"},
+           {"binlog-ignore-db=shop", "binlog_ignore_db"},
+           {"binlog_do_db=shop", "binlog_do_db"},
+           {"wsrep_OSU_method=RSU", "wsrep_OSU_method"},
            {"log-bin", "sync_binlog"}})
     EXPECT_EQ(doctor_says(lines), "warning:" + check + " ") << lines;
   EXPECT_EQ(doctor_says("binlog-format=mixed", 3), "bad:binlog_format ");

@@ -123,6 +123,18 @@ finding examine_cluster_address(const std::optional<std::string>& address, const
           "the file, and bootstrap with galera_new_cluster only"};
 }
 
+/// Settings by which what clients write stays at this server.
+void examine_bypasses(const server_variables& set, std::vector<finding>& found) {
+  for (const char* name : {"binlog_do_db", "binlog_ignore_db"})
+    if (const auto database = set.as_written(name))
+      found.push_back({grade::warning, name, "no filter", "'" + *database + "'",
+                       "writes to a database that is left out are not replicated, and the servers differ: "
+                       "remove that line"});
+  if (const auto method = set.find("wsrep_osu_method"); method == "rsu" || method == "1")
+    found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method,
+                     "DDL is not replicated, and the servers differ: remove that line"});
+}
+
 bool is_installed(const std::string& program) {
   const char* const path = std::getenv("PATH");
   std::istringstream folders(path == nullptr ? "" : path);
@@ -248,6 +260,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                   is_durable ? short_log
                              : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  examine_bypasses(set, found);
   examine_server_package(found);
   examine_sst_method(set, found);
   examine_script_tls(set, server_variables(script_lines), found);

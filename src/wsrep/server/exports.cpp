@@ -66,6 +66,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(filters_no_database, "_ZN10Rpl_filter11is_db_emptyEv", uncompared);
   want(name_case, "lower_case_table_names",
        "it does not notice if other servers have another value for that");
+  want(binary_log_filter, "binlog_filter", "it cannot warn of binlog_do_db and binlog_ignore_db");
+  want(schema_method, "wsrep_OSU_method_get", "it cannot warn of wsrep_OSU_method=RSU");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
        "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "
@@ -122,6 +124,25 @@ std::optional<bool> server_exports::has_replication_filter() const {
   const text unnamed{"", 0};
   void* const filter = find_filter(&unnamed);
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
+}
+
+// Neither is refused: people keep a database local on purpose, as they do with Galera.
+std::vector<std::string> server_exports::bypasses() const {
+  constexpr unsigned long total_order = 0;
+  const bool can_ask_filter =
+      binary_log_filter != nullptr && *binary_log_filter != nullptr && filters_no_database != nullptr;
+  std::vector<std::string> lines;
+  if (can_ask_filter && !filters_no_database(*binary_log_filter))
+    lines.emplace_back(
+        "this server has binlog_do_db or binlog_ignore_db. What clients write here to a database that is "
+        "left "
+        "out is not replicated, so the servers will differ, and an SST discards it. Remove those options, "
+        "unless that is what you want");
+  if (schema_method != nullptr && schema_method(nullptr) != total_order)
+    lines.emplace_back(
+        "this server has wsrep_OSU_method=RSU. DDL that clients run here is not replicated, so the servers "
+        "will differ. Remove that option, and set it only in the session that needs it");
+  return lines;
 }
 
 const void* server_exports::variable(std::string_view name) const {

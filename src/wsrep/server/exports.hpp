@@ -103,11 +103,16 @@ struct server_exports {
   void* (*find_filter)(const text* connection) = nullptr;
   bool (*filters_tables)(void* filter) = nullptr;
   bool (*filters_no_database)(void* filter) = nullptr;
+  void* const* binary_log_filter = nullptr;  ///< `binlog_do_db` and `binlog_ignore_db`
+  unsigned long (*schema_method)(const void* session) =
+      nullptr;  ///< `wsrep_OSU_method`; null: the global one
   gtid_exports gtids;
   replication_exports replication;
 
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
+  /// For its log: a line for each setting by which clients' writes stay at this server.
+  [[nodiscard]] std::vector<std::string> bypasses() const;
   /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.
   [[nodiscard]] const void* variable(std::string_view name) const;
   /// Where the server keeps it: for that session, or else the global one. Null for no variable.

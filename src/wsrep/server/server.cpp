@@ -88,6 +88,7 @@ server::server(const abi::start& from)
              [this](log_level level, const std::string& text) { log(level, text); }) {
   card.founds_with = gtids_.founds_with();
   card.compares_ddl = can_compare_ddl(names);
+  for (const std::string& line : names.bypasses()) log(log_level::warning, line);
   if (names.has_replication_filter().value_or(false))
     log(log_level::warning,
         "this server has replication filters, such as replicate_do_db, and so may skip DDL. While it is a "

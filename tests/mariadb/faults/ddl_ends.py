@@ -337,3 +337,17 @@ def ddl_name_case(cluster, given):
         wait("n3 has noticed it", lambda: "Inconsistency detected" in third.log())
     leaves_and_returns(cluster, third)
     demand("the table is gone", not third.query("SHOW TABLES FROM hauberk LIKE 'Big'"))
+
+
+@fault("bypass-options", "a server is started with options by which its clients' writes are not replicated")
+def bypass_options(cluster, given):
+    third = cluster.servers[2]
+    warnings = {"--binlog-ignore-db=hauberk": "this server has binlog_do_db or binlog_ignore_db",
+                "--wsrep-OSU-method=RSU": "this server has wsrep_OSU_method=RSU"}
+    for option, words in warnings.items():
+        with step(f"its log warns of {option}, and only then"):
+            demand("it has not warned", words not in third.log())
+            third.stop()
+            third.restart(option)
+            cluster.wait_synced()
+            demand("it warns", words in third.log())
