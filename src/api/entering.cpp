@@ -64,6 +64,16 @@ void tell_loss(const replica::view& by, const recovered_position& has, const rep
                                 ". The rest may have been acknowledged, and a copy now replaces it");
 }
 
+// Of a state whose position is not known. Only the state file shows that the group may lack a part of it.
+void tell_unplaced_loss(const replica::view& by, const replica::record& file, const base::logger& words) {
+  const bool was_forced_since =
+      !file.is_empty() && by.number >= file.newest()->number + replica::forced_step / 2;
+  if (!was_forced_since) return;
+  words(base::level::error,
+        "the group was forced while this node was away, and the position of this node's state is not known. "
+        "What only that state has may have been acknowledged, and a copy now replaces it");
+}
+
 engine::donor_wishes wishes_of(const host& hooks) {
   engine::donor_wishes wishes{hooks.donors, {}, {}};
   if (!hooks.choose_donors) return wishes;
@@ -171,8 +181,10 @@ result<recovered_position> take_state(const config::values& from, const base::lo
       if (wishes.failed.insert((*source)->peer()).second && tries < tries_max) continue;
       return error(errc::refused, "this node takes no copy from " + (*source)->peer() + ": " + why);
     }
-    if (told && who.has && !std::exchange(has_told_loss, true))
+    const bool is_first_offer = told && !std::exchange(has_told_loss, true);
+    if (is_first_offer && who.has)
       tell_loss(**told, *who.has, file, from.is_server && hooks.has_unplaced_state, words);
+    if (is_first_offer && !who.has && hooks.has_unplaced_state) tell_unplaced_loss(**told, file, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;

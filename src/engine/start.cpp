@@ -4,6 +4,7 @@
 #include <random>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/options.hpp"
 #include "engine/core.hpp"
 #include "engine/draw_uuid.hpp"
@@ -271,7 +272,9 @@ position_t core::deliver_own_file(position_t after, position_t upto) {
     each_event(record, after + 1, take, take);
     after = record.last();
   });
-  if (!done) settings_.log(base::level::warning, done.error().text);
+  if (!done)
+    settings_.log(base::level::warning, fmt::format("the history file cannot be read behind position {}: {}",
+                                                    after, done.error().text));
   return after;
 }
 

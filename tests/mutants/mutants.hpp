@@ -219,6 +219,7 @@
   M(provider_copy_unsynced, "counts on a copy before the disk has it")                                      \
   M(provider_fork_ignored, "keeps verdicts on positions that a new history uses again")                     \
   M(provider_arbitrator_stays, "an arbitrator keeps its seat when all databases have ended")                \
+  M(provider_outvoted_unmarked, "tables that were outvoted keep the group's history")                       \
   M(provider_start_unsynced, "names its recovered position before the disk has the tables")                 \
   M(provider_forgets_vote, "believes a position that was written after a lost vote")                        \
   M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
@@ -325,6 +326,7 @@
   M(start_foreign_founds, "a server on which Galera has run re-forms the group")                            \
   M(start_trusts_waiting, "does not notice tables that are restored while it waits")                        \
   M(start_doubt_spreads, "a server in doubt goes on before those with sound data can join")                 \
+  M(start_unplaced_in_silence, "a server without a position gives way to a forced group in silence")        \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

@@ -467,6 +467,7 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
            {"binlog-ignore-db=shop", "binlog_ignore_db"},
            {"binlog_do_db=shop", "binlog_do_db"},
            {"wsrep_OSU_method=RSU", "wsrep_OSU_method"},
+           {"wsrep_forced_binlog_format=STATEMENT", "wsrep_forced_binlog_format"},
            {"log-bin", "sync_binlog"}})
     EXPECT_EQ(doctor_says(lines), "warning:" + check + " ") << lines;
   EXPECT_EQ(doctor_says("binlog-format=mixed", 3), "bad:binlog_format ");

@@ -168,7 +168,7 @@ std::optional<reform_plan> reforming::make_plan() {
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
-  if (const std::string names = is_unchecked ? those.absent(claims_.mine().known.departed()) : "";
+  if (const std::string names = is_unchecked ? those.absent(witnesses_of(*those.base())) : "";
       !names.empty()) {
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
                    ". To begin without them, " + words_for(advice::bootstrap_here, my_.identity.log_reader));
@@ -204,6 +204,15 @@ std::optional<reform_plan> reforming::make_plan() {
   }
   if (my_.is_joiner()) std::tie(plan.donor, plan.donor_has) = those.beyond(recovered_of(*plan.base));
   return plan;
+}
+
+// A node that finds its own name among those who left has a copy of the last one's folder, and that one may
+// have gone on.
+std::vector<std::string> reforming::witnesses_of(const view& last) const {
+  std::vector<std::string> names = claims_.mine().known.departed();
+  const bool has_folder_of_other = std::ranges::count(names, my_.identity.name) != 0;
+  if (has_folder_of_other) names.push_back(last.members.front().name);
+  return names;
 }
 
 // What only this node knows, and so no claim says.

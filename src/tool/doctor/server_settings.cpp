@@ -123,7 +123,7 @@ finding examine_cluster_address(const std::optional<std::string>& address, const
           "the file, and bootstrap with galera_new_cluster only"};
 }
 
-/// Settings by which what clients write stays at this server.
+/// Settings by which what clients write does not reach the other servers as it is.
 void examine_bypasses(const server_variables& set, std::vector<finding>& found) {
   for (const char* name : {"binlog_do_db", "binlog_ignore_db"})
     if (const auto database = set.as_written(name))
@@ -133,6 +133,10 @@ void examine_bypasses(const server_variables& set, std::vector<finding>& found) 
   if (const auto method = set.find("wsrep_osu_method"); method == "rsu" || method == "1")
     found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method,
                      "DDL is not replicated, and the servers differ: remove that line"});
+  const std::string format = set.find("wsrep_forced_binlog_format").value_or("none");
+  if (format == "statement" || format == "mixed" || format == "0" || format == "1")
+    found.push_back({grade::warning, "wsrep_forced_binlog_format", "NONE", format,
+                     "a statement can have another result at each server: remove that line"});
 }
 
 bool is_installed(const std::string& program) {

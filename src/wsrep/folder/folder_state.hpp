@@ -92,6 +92,8 @@ class folder_state {
   [[nodiscard]] std::optional<cut_change> cut_in() const;
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
+  /// Most servers have other data.
+  [[nodiscard]] bool is_spoiled() const noexcept { return is_spoiled_; }
   /// The data gave way to a copy from a server that had all of them, or were outvoted.
   [[nodiscard]] bool has_given_up() const noexcept {
     return written_ && written_->is_own && written_->history.is_nil();

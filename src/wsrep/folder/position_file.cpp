@@ -135,6 +135,7 @@ std::optional<saved_position> position_file::load() const {
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
   std::optional<saved_position> own = is_by_hand ? load(doubt_path_) : std::nullopt;
   if (!own || !(own->is_in_doubt || own->has_stopped)) return found;
+  own->is_own = true;  // also if damage has taken that line
   own->may_found = found->may_found;
   own->is_typed = own->has_stopped;
   return own;

@@ -94,6 +94,10 @@ void node::show_last(const effect::show_last& what, void* applier, bool& is_last
   if (const position_t failed = unapplied_.exchange(0);
       failed != 0 && write_position({at.history, failed - 1}, applier, is_last))
     keep(&folder_state::take_back_vote);
+  // Files can be removed, and a backup has none of ours. So outvoted tables get a history that no group has.
+  const recovered_position of_nobody{host.card.server, std::max<position_t>(committed.passed(), 1)};
+  if (folder.with(&folder_state::is_spoiled) && write_position(of_nobody, applier, is_last))
+    folder.sync_tables_or_fail();
   const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
   folder.with([&](folder_state& data) {
     if (!is_known) return data.lose_track();

@@ -68,6 +68,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
        "it does not notice if other servers have another value for that");
   want(binary_log_filter, "binlog_filter", "it cannot warn of binlog_do_db and binlog_ignore_db");
   want(schema_method, "wsrep_OSU_method_get", "it cannot warn of wsrep_OSU_method=RSU");
+  want(forced_format, "wsrep_forced_binlog_format", "it cannot warn of replication by statements");
+  want(recovery_guess, "tc_heuristic_recover", "it cannot refuse tc_heuristic_recover=COMMIT");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
        "only innodb_flush_log_at_trx_commit=1 keeps a crash from writing transactions to its binary log "
@@ -126,9 +128,9 @@ std::optional<bool> server_exports::has_replication_filter() const {
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
 }
 
-// Neither is refused: people keep a database local on purpose, as they do with Galera.
+// None is refused: people keep a database local on purpose, as they do with Galera.
 std::vector<std::string> server_exports::bypasses() const {
-  constexpr unsigned long total_order = 0;
+  constexpr unsigned long total_order = 0, mixed_format = 0, statement_format = 1;
   const bool can_ask_filter =
       binary_log_filter != nullptr && *binary_log_filter != nullptr && filters_no_database != nullptr;
   std::vector<std::string> lines;
@@ -142,6 +144,10 @@ std::vector<std::string> server_exports::bypasses() const {
     lines.emplace_back(
         "this server has wsrep_OSU_method=RSU. DDL that clients run here is not replicated, so the servers "
         "will differ. Remove that option, and set it only in the session that needs it");
+  if (forced_format != nullptr && (*forced_format == mixed_format || *forced_format == statement_format))
+    lines.emplace_back(
+        "this server has a wsrep_forced_binlog_format that replicates statements in place of rows. They can "
+        "have another result at each server, and the servers will differ. Remove that option");
   return lines;
 }
 

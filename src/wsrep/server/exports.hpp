@@ -105,13 +105,15 @@ struct server_exports {
   bool (*filters_no_database)(void* filter) = nullptr;
   void* const* binary_log_filter = nullptr;  ///< `binlog_do_db` and `binlog_ignore_db`
   unsigned long (*schema_method)(const void* session) =
-      nullptr;  ///< `wsrep_OSU_method`; null: the global one
+      nullptr;                                    ///< `wsrep_OSU_method`; null: the global one
+  const unsigned long* forced_format = nullptr;   ///< `wsrep_forced_binlog_format`
+  const unsigned long* recovery_guess = nullptr;  ///< `tc_heuristic_recover`
   gtid_exports gtids;
   replication_exports replication;
 
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
-  /// For its log: a line for each setting by which clients' writes stay at this server.
+  /// For its log: a line for each setting by which clients' writes do not reach the others as they are.
   [[nodiscard]] std::vector<std::string> bypasses() const;
   /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.
   [[nodiscard]] const void* variable(std::string_view name) const;

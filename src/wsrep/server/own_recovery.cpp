@@ -1,6 +1,7 @@
 #include "wsrep/server/own_recovery.hpp"
 
 #include <charconv>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -49,6 +50,12 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
                               const std::optional<recovered_position>& given) {
   const server_exports names{os::find_symbol};
   if (!names.is_mariadb || names.sst_method == nullptr) return {};
+  // Transactions are prepared out of order, so the position of the last one would cover a gap.
+  constexpr unsigned long commit_all_prepared = 1;
+  if (names.recovery_guess != nullptr && *names.recovery_guess == commit_all_prepared)
+    throw std::runtime_error(
+        "tc_heuristic_recover=COMMIT can commit a transaction without those before it. Use ROLLBACK: the "
+        "cluster then brings these transactions again");
   const auto say = [log](abi::log_level level, const std::string& text) {
     if (log != nullptr) log(level, text.c_str());
   };

@@ -20,7 +20,7 @@ struct own_recovery {
 
 /// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything
 /// else reads that. A failure is only a warning, unless it `may_have_crashed` in a cluster and was `given` no
-/// position.
+/// position. Throws if an option would make the recovery unsafe.
 [[nodiscard]] own_recovery recover_position(abi::log_call log, bool may_have_crashed,
                                             const std::optional<recovered_position>& given);
 

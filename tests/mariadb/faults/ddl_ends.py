@@ -343,7 +343,8 @@ def ddl_name_case(cluster, given):
 def bypass_options(cluster, given):
     third = cluster.servers[2]
     warnings = {"--binlog-ignore-db=hauberk": "this server has binlog_do_db or binlog_ignore_db",
-                "--wsrep-OSU-method=RSU": "this server has wsrep_OSU_method=RSU"}
+                "--wsrep-OSU-method=RSU": "this server has wsrep_OSU_method=RSU",
+                "--wsrep-forced-binlog-format=STATEMENT": "this server has a wsrep_forced_binlog_format"}
     for option, words in warnings.items():
         with step(f"its log warns of {option}, and only then"):
             demand("it has not warned", words not in third.log())
@@ -351,3 +352,10 @@ def bypass_options(cluster, given):
             third.restart(option)
             cluster.wait_synced()
             demand("it warns", words in third.log())
+    with step("it does not start with tc_heuristic_recover=COMMIT"):
+        third.stop()
+        third.start("--tc-heuristic-recover=COMMIT")
+        wait("it has ended", lambda: not third.runs())
+        demand("it says what to use", "Use ROLLBACK" in third.log())
+    third.restart()
+    cluster.wait_synced()

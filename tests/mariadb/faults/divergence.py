@@ -50,6 +50,26 @@ def lone_ddl(cluster, given):
         leaves_and_returns(cluster, third)
 
 
+@fault("outvoted-files", "all that says in files that a server was outvoted is removed: it takes a full copy all the same")
+def outvoted_files(cluster, given):
+    first, _, third = cluster.servers
+    with step("n1 creates a table that n3 has already, with another column"):
+        with third.connect() as client:
+            client.query("SET SESSION wsrep_on=OFF")
+            client.query("CREATE TABLE hauberk.known (other INT)")
+        first.query("CREATE TABLE hauberk.known (id INT)")
+        wait("n3 says so", lambda: third.status()["local_state_comment"] == "Inconsistent", 30)
+        third.stop()
+    with step("n3 gets a grastate.dat with the position of its tables, and comes back"):
+        for file in (third.folder / "data").glob("*gvwstate.dat"):
+            file.unlink()
+        history, seqno = third.recover().split(",")[0].split(":")
+        (third.folder / "data/grastate.dat").write_text(f"version: 2.1\nuuid: {history}\nseqno: {seqno}\n")
+        third.restart()
+        cluster.wait_synced()
+        third.query("SELECT id FROM hauberk.known", sync=True)
+
+
 @fault("other-error", "a change of the schema fails everywhere, and at one server because that lacks the table: it leaves",
        config="wsrep_ignore_apply_errors=0")
 def other_error(cluster, given):

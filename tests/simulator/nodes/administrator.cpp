@@ -54,6 +54,7 @@ void administrator::work() {
   if (!group_.is_mariadb && !group_.has_history_apart && chance_.percent(20)) leave_history_files_behind();
   if (group_.is_durable && chance_.percent(15)) force_with_other_policy();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(50)) recover_without_room();
+  if (group_.is_mariadb && chance_.percent(10)) return_without_position();
 }
 
 void administrator::level() {

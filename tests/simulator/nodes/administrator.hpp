@@ -98,6 +98,7 @@ class administrator {
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void recover_without_room();
+  void return_without_position();
   void choose_beside_newer_server();
   void force_with_half_copy();
   void rewrite_position_after_crash();

@@ -142,6 +142,30 @@ void administrator::choose_beside_newer_server() {
   judge(false, false);
 }
 
+// The last server crashes, and another one is forced. To make room, the operator removes the history file of
+// the first, and a file without which its position cannot be read.
+void administrator::return_without_position() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2) return;
+  group_.time.say("", "-- the operator begins to bring back a server without a position --");
+  node &last = *servers.front(), &chosen = *servers.back();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  for (node* one : shuffled())
+    if (one != &last) stop_in_order(*one);
+  write_at({&last}, 1s);
+  last.kill();
+  group_.book.excuse_loss();
+  start(chosen, {.forces = true});
+  group_.run_until([&] { return chosen.serves(); }, stop_max);
+  last.disk.remove(last.history_file());
+  start(last, {.fails_recovery = true});
+  bring_up();
+  judge(true, true);
+}
+
 // All crash during a copy. Its tables may have the donor's position by then, so it takes the joiner for the
 // newest.
 void administrator::force_with_half_copy() {
@@ -223,8 +247,11 @@ void administrator::force_after_crash() {
   start(chosen, {.bootstraps = true, .forces = forces});
   group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
   chosen.disk.foreign_file.clear();
+  // An earlier round has damaged it. `hauberk position` says so, which this operator cannot run.
+  const bool has_forced_damage = forces && chosen.has_complained_of("the history file cannot be read behind");
+  if (has_forced_damage) group_.book.excuse_loss();
   bring_up();
-  judge(false, false);
+  judge(has_forced_damage, has_forced_damage);
 }
 
 // docs/outage.md, "If the arbitrator has more". The only other node that had the newest commits is lost.

@@ -45,9 +45,10 @@ class server final : public node {
   site& around;
   tablespace innodb;
   bool fails_recovery = false, cannot_alter = false, cannot_apply = false,
-       cannot_open = false;     ///< see `start_order`
-  bool was_outvoted = false;    ///< by the log of its last process
-  copy_line* taking = nullptr;  ///< of the script that its process has started to take a copy
+       cannot_open = false;        ///< see `start_order`
+  bool was_outvoted = false;       ///< by the log of its last process
+  bool has_left_outvoted = false;  ///< and that process has lived to see its last view
+  copy_line* taking = nullptr;     ///< of the script that its process has started to take a copy
 
   void cut_power() override;
   void sync_folder() override;

@@ -243,6 +243,8 @@ class trial {
       const bool is_long = site_.is_durable && site_.is_stormy && chance_.percent(15);
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
+        if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50))
+          servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
         servers_[i].start();
       });

@@ -139,6 +139,8 @@ void* mariadb::find_symbol(const std::string& name) {
       {"_ZN10Rpl_filter11is_db_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
       {"binlog_filter", static_cast<void*>(&binary_log_filter_)},
       {"wsrep_OSU_method_get", address_of(+[](const void* /*session*/) { return 0UL; })},
+      {"wsrep_forced_binlog_format", &forced_format_},
+      {"tc_heuristic_recover", &recovery_guess_},
       {"lower_case_table_names", &name_case_},
       {"mysql_real_data_home", tables_folder_.data()},
       {"error_handler_hook", static_cast<void*>(&on_error_)},
@@ -414,6 +416,7 @@ void mariadb::show(const abi::view& now) {
   synced_at_.reset();
   if (now.status == abi::non_primary) return home_.reach(moment::quorum_lost);
   store_.drop_streams();
+  home_.has_left_outvoted = home_.was_outvoted;
   link_ = link::disconnected;
   store_.notify();
 }
