@@ -198,7 +198,8 @@ result<bool> core::open_history_file() {
     settings_.log(base::level::warning,
                   "the history file of this node's last run is " + former +
                       ", which it does not open, since gcache.dir and gcache.name now name " +
-                      settings_.history_file + ". To use it, stop this node, and move it there");
+                      (settings_.history_file.empty() ? "none" : settings_.history_file) +
+                      ". To use it, stop this node, and move it there, or correct these options");
     has_unread_file_ = true;
   }
   if (known.given_up) past_.own.forget(known.shared_upto);

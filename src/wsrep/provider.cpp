@@ -11,6 +11,7 @@
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
@@ -39,6 +40,15 @@ bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
   return tables->position >= needed && tables->position < *saved.position;
 }
 
+// With sync_binlog=1 a transaction is prepared on the disk before it is logged, so no crash leaves the log
+// ahead. Beside older tables, recovery has committed what was prepared there, although earlier ones may not
+// have been.
+bool is_binary_log_ahead(const server_exports& names, position_t tables) {
+  const bool is_synced = names.binary_log_sync_period != nullptr && *names.binary_log_sync_period == 1;
+  const std::string index = names.binary_log_index();
+  return is_synced && !index.empty() && last_logged_commit(index).value_or(0) > tables;
+}
+
 }  // namespace
 
 provider::provider(const abi::start& from, const certify_sizes& sizes)
@@ -59,6 +69,17 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
     node_.host.log(log_level::warning,
                    "the tables have no position, so they are not those that grastate.dat was written for. "
                    "This server counts as one without data, and takes a copy");
+  }
+  const bool has_crashed = saved && saved->is_own && !saved->history.is_nil() && !saved->position;
+  if (has_crashed && node_.host.recovered &&
+      is_binary_log_ahead(node_.host.names, node_.host.recovered->position)) {
+    node_.host.log(
+        log_level::warning,
+        "the binary log has later transactions than the tables, as after a restore of a disk snapshot. "
+        "Recovery may have left a gap, so this server takes a copy unless no other has more");
+    if (!node_.folder.with(&folder_state::distrust))
+      throw std::runtime_error("grastate.dat in " + node_.host.folder +
+                               " cannot be written: " + os::last_cause());
   }
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
   if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <fstream>
+#include <vector>
 
 namespace hauberk::wsrep {
 namespace {
 
 constexpr std::size_t event_head_bytes = 19;
-constexpr std::size_t query_event = 2, format_event = 15, compressed_query_event = 165;
+constexpr std::size_t query_event = 2, format_event = 15, xid_event = 16, encryption_event = 164,
+                      compressed_query_event = 165;
 
 std::size_t little_endian(std::string_view bytes) {
   std::size_t number = 0;
@@ -37,7 +40,37 @@ std::string_view text_of_query(std::string_view body, std::size_t checksum_bytes
   return body.substr(begin, body.size() - begin - checksum_bytes);
 }
 
+/// A crash may have cut the last event.
+std::optional<std::uint64_t> last_commit_in(const std::string& path) {
+  constexpr std::streamsize magic_bytes = 4;
+  std::ifstream file(path, std::ios::binary);
+  file.ignore(magic_bytes);
+  std::string head(event_head_bytes, 0), xid(sizeof(std::uint64_t), 0);
+  std::optional<std::uint64_t> last;
+  while (file.read(head.data(), std::ssize(head))) {
+    const std::size_t type = little_endian(head.substr(4, 1)), length = little_endian(head.substr(9, 4));
+    if (type == encryption_event || length < head.size()) break;
+    auto left = static_cast<std::streamsize>(length - head.size());
+    const bool is_commit =
+        type == xid_event && left >= std::ssize(xid) && file.read(xid.data(), std::ssize(xid));
+    if (is_commit) left -= std::ssize(xid);
+    if (file.ignore(left).gcount() != left) break;
+    if (is_commit) last = little_endian(xid);
+  }
+  return last;
+}
+
 }  // namespace
+
+// Each recovery begins a new file, so the last ones may be empty.
+std::optional<std::uint64_t> last_logged_commit(const std::string& index) {
+  std::vector<std::string> paths;
+  std::ifstream lines(index);
+  for (std::string line; std::getline(lines, line);) paths.push_back(line);
+  for (; !paths.empty(); paths.pop_back())
+    if (const auto found = last_commit_in(paths.back())) return found;
+  return std::nullopt;
+}
 
 bool has_statement(const abi::buffer& events) {
   bool has_one = false;

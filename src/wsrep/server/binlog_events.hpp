@@ -1,7 +1,10 @@
 // The data of a write set are events of the binary log. The provider passes them on, and looks only for
-// statements in them.
+// statements in them. In the files of the binary log it looks only for the last commit.
 #pragma once
 
+#include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 
 #include "wsrep/server/abi.hpp"
@@ -13,5 +16,9 @@ namespace hauberk::wsrep {
 
 /// The text of the last statement, within `events`. Empty if there is none, or if it is compressed.
 [[nodiscard]] std::string_view last_statement(const abi::buffer& events);
+
+/// The XID of the last commit in the files that `index` lists, which in a cluster is its position. Nothing if
+/// they have none, or are encrypted.
+[[nodiscard]] std::optional<std::uint64_t> last_logged_commit(const std::string& index);
 
 }  // namespace hauberk::wsrep

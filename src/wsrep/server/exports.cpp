@@ -1,6 +1,7 @@
 #include "wsrep/server/exports.hpp"
 
 #include <cerrno>
+#include <filesystem>
 #include <string_view>
 #include <type_traits>
 
@@ -68,6 +69,9 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
        "it does not notice if other servers have another value for that");
   want(binary_log_filter, "binlog_filter", "it cannot warn of binlog_do_db and binlog_ignore_db");
   want(schema_method, "wsrep_OSU_method_get", "it cannot warn of wsrep_OSU_method=RSU");
+  constexpr const char* newer_log = "it does not notice tables that are restored beside a newer binary log";
+  want(binary_log_name, "opt_bin_logname", newer_log);
+  want(binary_log_index_name, "opt_binlog_index_name", newer_log);
   want(forced_format, "wsrep_forced_binlog_format", "it cannot warn of replication by statements");
   want(recovery_guess, "tc_heuristic_recover", "it cannot refuse tc_heuristic_recover=COMMIT");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
@@ -126,6 +130,16 @@ std::optional<bool> server_exports::has_replication_filter() const {
   const text unnamed{"", 0};
   void* const filter = find_filter(&unnamed);
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
+}
+
+std::string server_exports::binary_log_index() const {
+  const bool is_known =
+      has_binary_log != nullptr && binary_log_name != nullptr && binary_log_index_name != nullptr;
+  if (!is_known || !*has_binary_log || *binary_log_name == nullptr) return {};
+  const bool is_given = *binary_log_index_name != nullptr;
+  std::filesystem::path index = is_given ? *binary_log_index_name : *binary_log_name;
+  if (!is_given || !index.has_extension()) index.replace_extension(".index");
+  return index;
 }
 
 // None is refused: people keep a database local on purpose, as they do with Galera.

@@ -88,6 +88,8 @@ struct server_exports {
   const char* tables_folder = nullptr;    ///< `datadir`
   const unsigned* name_case = nullptr;    ///< `lower_case_table_names`
   const bool* has_binary_log = nullptr;
+  const char* const* binary_log_name = nullptr;        ///< `log_bin`
+  const char* const* binary_log_index_name = nullptr;  ///< `log_bin_index`, if that is given
   const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
   void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
@@ -113,6 +115,8 @@ struct server_exports {
 
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
+  /// The file that lists its binary logs, also before it has opened them. Empty if it has none.
+  [[nodiscard]] std::string binary_log_index() const;
   /// For its log: a line for each setting by which clients' writes do not reach the others as they are.
   [[nodiscard]] std::vector<std::string> bypasses() const;
   /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.

@@ -431,3 +431,40 @@ def older_folders(cluster, given):
     change_to(older)
     change_to(cluster.provider)
     demand("nobody took a copy", cluster.full_copies() == copies)
+
+
+@fault("restore-beside-binlog", "a snapshot of a data directory is restored beside its newer binary log: it takes a full copy")
+def restore_beside_binlog(cluster, given):
+    first, _, third = cluster.servers
+    data, snapshot, logs = third.folder / "data", third.folder / "snapshot", third.folder / "logs"
+    logs.mkdir()
+    cluster.give(logs)
+    third.stop()
+    third.config = f"log_bin={logs}/bin\nlog_slave_updates=1\nsync_binlog=1\ninnodb_flush_log_at_trx_commit=1"
+    third.restart()
+    cluster.wait_synced()
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    copies = cluster.full_copies()
+    with step("a mere crash costs no copy"):
+        first.query("INSERT INTO hauberk.plain VALUES (1)")
+        count(third)
+        third.kill()
+        third.restart()
+        cluster.wait_synced()
+        demand("it has caught up", cluster.full_copies() == copies)
+    with step("its data directory goes back, and its binary log does not"):
+        third.freeze()
+        subprocess.run(["cp", "-a", data, snapshot], check=True)
+        third.kill()
+        third.restart()
+        cluster.wait_synced()
+        first.query("INSERT INTO hauberk.plain VALUES (2)")
+        count(third)
+        third.kill()
+        subprocess.run(["cp", "-a", data / "hauberk.galera.cache", snapshot], check=True)
+        data.rename(third.folder / "newer")
+        snapshot.rename(data)
+        third.restart()
+        wait("it says why", lambda: "the binary log has later transactions" in third.log())
+        cluster.wait_synced()
+        demand("it has taken one copy", cluster.full_copies() == copies + 1)

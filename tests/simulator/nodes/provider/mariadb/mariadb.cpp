@@ -141,6 +141,8 @@ void* mariadb::find_symbol(const std::string& name) {
       {"wsrep_OSU_method_get", address_of(+[](const void* /*session*/) { return 0UL; })},
       {"wsrep_forced_binlog_format", &forced_format_},
       {"tc_heuristic_recover", &recovery_guess_},
+      {"opt_bin_logname", static_cast<void*>(&binary_log_name_)},
+      {"opt_binlog_index_name", static_cast<void*>(&binary_log_name_)},
       {"lower_case_table_names", &name_case_},
       {"mysql_real_data_home", tables_folder_.data()},
       {"error_handler_hook", static_cast<void*>(&on_error_)},

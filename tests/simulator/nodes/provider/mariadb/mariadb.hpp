@@ -102,6 +102,7 @@ class mariadb {
   // Variables that it exports.
   bool is_shutting_down_ = false, is_new_cluster_, is_restored_;
   unsigned name_case_ = 0;
+  const char* binary_log_name_ = nullptr;                 // it has no files
   unsigned long forced_format_ = 3, recovery_guess_ = 0;  // NONE and OFF
   void* binary_log_filter_ = nullptr;
   const std::string peers_ = "gcomm://" + around_.addresses();
