@@ -139,6 +139,18 @@ finds ENDING_BY_QUORUM 10000 "${two[@]}" -DSWITCHES=2
 order=(-DT_REVERSE)  # the usual order of steps comes to this one only after millions of states
 finds KEEPERS_OF_MARK 10000 "${switching_on[@]}" -DERAS=3 -DMESSAGES=0 -DCHANGES=1
 
+model=write_ahead.pml prefix=write-ahead- order=()
+two_epochs=(-DEPOCHS=2 -DTERMS=3)
+three_epochs=(-DEPOCHS=3 -DTERMS=4)
+
+holds two-epochs "${two_epochs[@]}" -DMESSAGES=3
+holds three-epochs "${three_epochs[@]}" -DMESSAGES=1
+holds three-eras -DEPOCHS=2 -DTERMS=4 -DMESSAGES=1
+for bug in UNCOMMITTED WORDS_ADDED_UP NO_EPOCH_IN_RANK TAIL_DROPPED CUT_FOR_OLD_LEADER EARLY_DENIAL; do
+  finds $bug 10000 "${two_epochs[@]}" -DMESSAGES=2
+done
+finds OLD_ENTRIES 10000 "${three_epochs[@]}" -DMESSAGES=1
+
 model=leases.pml prefix=read-lease- order=()
 time=(-DTICKS=3 -DENTRIES=1 -DREQUESTS=2)
 orders=(-DTICKS=2 -DENTRIES=2 -DREQUESTS=1)
