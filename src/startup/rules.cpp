@@ -26,12 +26,15 @@ bool has_had_messages(const facts& of) {
 
 bool has_whole_history(const facts& of) { return of.file.can_claim() && of.file.first == 1; }
 
-/// This node's history file is a quorum of the keepers by itself, under whichever name.
-bool is_only_keeper(const facts& of) {
-  return of.file.newest().keepers.agreed([&](const replica::keeper& one) { return one.id == of.file.id; });
-}
-
 bool was_renamed(const facts& of) { return !of.file.newest().keepers.names(of.name); }
+
+/// This node's history file is a quorum of the keepers by itself, under whichever name. The id alone does not
+/// tell, since a machine that was made from another one's image has the same.
+bool is_only_keeper(const facts& of) {
+  return of.file.newest().keepers.agreed([&](const replica::keeper& one) {
+    return one.id == of.file.id && (one.name == of.name || was_renamed(of));
+  });
+}
 
 /// A keeper that does not force only joins, and the keepers decide. Would it wait for ever if it were alone?
 bool cannot_go_on_alone(const facts& of) {

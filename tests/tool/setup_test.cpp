@@ -468,6 +468,7 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
            {"binlog_do_db=shop", "binlog_do_db"},
            {"wsrep_OSU_method=RSU", "wsrep_OSU_method"},
            {"wsrep_forced_binlog_format=STATEMENT", "wsrep_forced_binlog_format"},
+           {"replicate-rewrite-db=shop->old", "replicate_rewrite_db"},
            {"log-bin", "sync_binlog"}})
     EXPECT_EQ(doctor_says(lines), "warning:" + check + " ") << lines;
   EXPECT_EQ(doctor_says("binlog-format=mixed", 3), "bad:binlog_format ");

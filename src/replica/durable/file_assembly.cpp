@@ -291,7 +291,12 @@ std::string file_assembly::missing() const {
         here += wanted.weight;
         continue;
       }
-      const auto has_its_file = [&](const one& other) { return other.said->file.id == wanted.id; };
+      const auto has_its_file = [&](const one& other) {
+        const auto is_clone = [&](const keeper& each) {
+          return each.name == other.name && each.id == wanted.id;
+        };
+        return other.said->file.id == wanted.id && std::ranges::none_of(*side, is_clone);
+      };
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (c != nullptr && has_other_state(*c))
         away.back() +=

@@ -130,6 +130,14 @@ void examine_bypasses(const server_variables& set, std::vector<finding>& found) 
       found.push_back({grade::warning, name, "no filter", "'" + *database + "'",
                        "writes to a database that is left out are not replicated, and the servers differ: "
                        "remove that line"});
+  for (const char* name :
+       {"replicate_do_db", "replicate_ignore_db", "replicate_do_table", "replicate_ignore_table",
+        "replicate_wild_do_table", "replicate_wild_ignore_table", "replicate_rewrite_db"})
+    if (const auto rule = set.as_written(name))
+      found.push_back(
+          {grade::warning, name, "no filter", "'" + *rule + "'",
+           "it also changes what this server applies of the other servers' writes, and the servers can "
+           "differ: remove that line"});
   if (const auto method = set.find("wsrep_osu_method"); method == "rsu" || method == "1")
     found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method,
                      "DDL is not replicated, and the servers differ: remove that line"});

@@ -67,6 +67,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(filters_no_database, "_ZN10Rpl_filter11is_db_emptyEv", uncompared);
   want(name_case, "lower_case_table_names",
        "it does not notice if other servers have another value for that");
+  want(renames_no_database, "_ZN10Rpl_filter19rewrite_db_is_emptyEv",
+       "it cannot warn of replicate_rewrite_db");
   want(binary_log_filter, "binlog_filter", "it cannot warn of binlog_do_db and binlog_ignore_db");
   want(schema_method, "wsrep_OSU_method_get", "it cannot warn of wsrep_OSU_method=RSU");
   constexpr const char* newer_log = "it does not notice tables that are restored beside a newer binary log";
@@ -124,11 +126,15 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
 }
 
 // Appliers get the filter of the connection without a name.
+void* server_exports::filter_of_appliers() const {
+  const text unnamed{"", 0};
+  return find_filter == nullptr ? nullptr : find_filter(&unnamed);
+}
+
 std::optional<bool> server_exports::has_replication_filter() const {
   if (find_filter == nullptr || filters_tables == nullptr || filters_no_database == nullptr)
     return std::nullopt;
-  const text unnamed{"", 0};
-  void* const filter = find_filter(&unnamed);
+  void* const filter = filter_of_appliers();
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
 }
 
@@ -154,6 +160,11 @@ std::vector<std::string> server_exports::bypasses() const {
         "left "
         "out is not replicated, so the servers will differ, and an SST discards it. Remove those options, "
         "unless that is what you want");
+  if (void* const filter = filter_of_appliers();
+      filter != nullptr && renames_no_database != nullptr && !renames_no_database(filter))
+    lines.emplace_back(
+        "this server has replicate_rewrite_db. It also applies the other servers' writes to the renamed "
+        "database, so the servers will differ. Remove that option, or give it the name of a connection");
   if (schema_method != nullptr && schema_method(nullptr) != total_order)
     lines.emplace_back(
         "this server has wsrep_OSU_method=RSU. DDL that clients run here is not replicated, so the servers "

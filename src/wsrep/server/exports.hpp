@@ -105,7 +105,8 @@ struct server_exports {
   void* (*find_filter)(const text* connection) = nullptr;
   bool (*filters_tables)(void* filter) = nullptr;
   bool (*filters_no_database)(void* filter) = nullptr;
-  void* const* binary_log_filter = nullptr;  ///< `binlog_do_db` and `binlog_ignore_db`
+  bool (*renames_no_database)(void* filter) = nullptr;  ///< `replicate_rewrite_db`
+  void* const* binary_log_filter = nullptr;             ///< `binlog_do_db` and `binlog_ignore_db`
   unsigned long (*schema_method)(const void* session) =
       nullptr;                                    ///< `wsrep_OSU_method`; null: the global one
   const unsigned long* forced_format = nullptr;   ///< `wsrep_forced_binlog_format`
@@ -113,6 +114,8 @@ struct server_exports {
   gtid_exports gtids;
   replication_exports replication;
 
+  /// Null if the server does not tell.
+  [[nodiscard]] void* filter_of_appliers() const;
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
   /// The file that lists its binary logs, also before it has opened them. Empty if it has none.

@@ -344,6 +344,7 @@ def bypass_options(cluster, given):
     third = cluster.servers[2]
     warnings = {"--binlog-ignore-db=hauberk": "this server has binlog_do_db or binlog_ignore_db",
                 "--wsrep-OSU-method=RSU": "this server has wsrep_OSU_method=RSU",
+                "--replicate-rewrite-db=one->other": "this server has replicate_rewrite_db",
                 "--wsrep-forced-binlog-format=STATEMENT": "this server has a wsrep_forced_binlog_format"}
     for option, words in warnings.items():
         with step(f"its log warns of {option}, and only then"):

@@ -137,6 +137,7 @@ void* mariadb::find_symbol(const std::string& name) {
        address_of(+[](const wsrep::server_exports::text* /*name*/) -> void* { return &self(); })},
       {"_ZN10Rpl_filter5is_onEv", address_of(+[](void* /*filter*/) { return false; })},
       {"_ZN10Rpl_filter11is_db_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
+      {"_ZN10Rpl_filter19rewrite_db_is_emptyEv", address_of(+[](void* /*filter*/) { return true; })},
       {"binlog_filter", static_cast<void*>(&binary_log_filter_)},
       {"wsrep_OSU_method_get", address_of(+[](const void* /*session*/) { return 0UL; })},
       {"wsrep_forced_binlog_format", &forced_format_},
