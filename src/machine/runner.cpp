@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <filesystem>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -28,6 +29,25 @@ void unhurried(group& in, Work work) {
 config without_force(const config& options) {
   const bool forces = lower_value(options, "pc.bootstrap") == "force";
   return forces ? config::parse(options.given() + "pc.bootstrap=yes").value() : options;
+}
+
+/// A folder has one service. So a state file or history file of another name is from its last run, and may
+/// have commands that the snapshot lacks.
+result<void> check_file_names(const config& options) {
+  namespace fs = std::filesystem;
+  const fs::path folder = *options.get("node.state_dir"), state = folder / *options.get("node.state_file");
+  const fs::path history = fs::path(*options.get("gcache.dir")) / *options.get("gcache.name");
+  std::error_code unknown;
+  if (folder.empty() || fs::exists(state, unknown) || fs::exists(history, unknown)) return {};
+  for (const fs::directory_entry& one : fs::directory_iterator(folder, unknown)) {
+    const std::string name = one.path().filename();
+    if (name != "hauberk.state" && name != "hauberk.history" && !name.starts_with("history.")) continue;
+    return error(errc::bad_option,
+                 one.path().string() + " is from this service's last run, but its options now name " +
+                     state.string() + " and " + history.string() +
+                     ". Take that change back, or give its state file and its history file these names");
+  }
+  return {};
 }
 
 }  // namespace
@@ -60,6 +80,7 @@ void runner::run(const std::function<void()>& has_joined) {
 result<void> runner::live(const std::function<void()>& has_joined) {
   if (is_on(options_, "gcache.encryption"))
     around.log(log_level::warning, "gcache.encryption does not cover the snapshot of a service");
+  if (auto checked = check_file_names(options_); !checked) return checked;
   const auto loaded = snapshots_.load();
   if (!loaded) return loaded.error();
   applied_ = loaded->value_or(recovered_position{});

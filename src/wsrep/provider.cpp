@@ -281,12 +281,16 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   state.choose_donors(donors, how, hooks);
   if (plan->takes_over && founds && here) hooks.last_message = cache_.last_transaction(*here);
   std::optional<rebuilt_index> index;
-  const history_replay replay = [&](const history_reader& read) {
+  const history_replay rebuild_and_claim = [&](const history_reader& read) {
     const found_data data = node_.look_at_data();
     index = node_.ask(&stays::replays, data) ? rebuild(read, here->position, data.is_apart) : std::nullopt;
     const bool is_durable = !node_.folder.with(&folder_state::members).empty();  // then nothing is skipped
     return index && node_.ask(&stays::claims_file, data, index->may_fall_short && !is_durable);
   };
+  // Without a replay the engine knows that these may not be the tables with which this server has run.
+  const bool has_lost_its_file = found.is_apart && (found.is_file_missing || plan->has_unplaced_state);
+  const bool may_be_other_tables = !plan->may_found && (here ? has_lost_its_file : !found.is_unplaced);
+  const history_replay replay = may_be_other_tables ? history_replay() : rebuild_and_claim;
   const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
   auto joined =
       forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();

@@ -327,6 +327,8 @@
   M(start_trusts_waiting, "does not notice tables that are restored while it waits")                        \
   M(start_doubt_spreads, "a server in doubt goes on before those with sound data can join")                 \
   M(start_unplaced_in_silence, "a server without a position gives way to a forced group in silence")        \
+  M(start_overlooks_last_tables, "re-forms although the last server has crashed and lost its tables")       \
+  M(start_overlooks_file_names, "a service begins from its snapshot after node.state_file was edited")      \
   M(start_first_never_again, "does not go on after an interrupted first start")                             \
   M(start_service_replays, "a service without a snapshot applies the history from its beginning")           \
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \

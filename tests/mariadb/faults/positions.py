@@ -433,7 +433,7 @@ def older_folders(cluster, given):
     demand("nobody took a copy", cluster.full_copies() == copies)
 
 
-@fault("restore-beside-binlog", "a snapshot of a data directory is restored beside its newer binary log: it takes a full copy")
+@fault("restore-beside-binlog", "a data directory is restored beside its newer binary log: it takes a copy")
 def restore_beside_binlog(cluster, given):
     first, _, third = cluster.servers
     data, snapshot, logs = third.folder / "data", third.folder / "snapshot", third.folder / "logs"

@@ -55,6 +55,8 @@ void administrator::work() {
   if (group_.is_durable && chance_.percent(15)) force_with_other_policy();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(50)) recover_without_room();
   if (group_.is_mariadb && chance_.percent(10)) return_without_position();
+  if (group_.is_mariadb && !group_.is_durable && chance_.percent(15)) crash_and_lose_tables();
+  if (!group_.is_mariadb && chance_.percent(10)) rename_state_files_in_options();
 }
 
 void administrator::level() {

@@ -98,6 +98,8 @@ class administrator {
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
   void recover_without_room();
+  void crash_and_lose_tables();
+  void rename_state_files_in_options();
   void return_without_position();
   void choose_beside_newer_server();
   void force_with_half_copy();

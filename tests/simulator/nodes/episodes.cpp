@@ -93,6 +93,24 @@ void administrator::leave_history_files_behind() {
   judge(false, false);
 }
 
+// After a crash it gives the state files another name in the options, and so the history files. Then it
+// forces.
+void administrator::rename_state_files_in_options() {
+  group_.time.say("", "-- the operator begins to edit node.state_file --");
+  done_.clear();
+  write_for(1s);
+  level();
+  node& chosen = newest();
+  for (node* one : group_.nodes) one->kill();
+  const std::string before = std::exchange(group_.options, group_.options + ";node.state_file=other.state");
+  start(chosen, {.forces = true});
+  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  if (chosen.has_complained_of("Take that change back")) group_.options = before;
+  start(chosen);
+  bring_up();
+  judge(false, false);
+}
+
 // After a crash of a group in memory it puts back the state files of an earlier stop, and nothing else.
 void administrator::start_with_older_state_files() {
   group_.time.say("", "-- the operator begins to start with older state files --");

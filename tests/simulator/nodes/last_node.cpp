@@ -236,6 +236,37 @@ void administrator::start_with_older_data(node& last, const backup& older) {
   judge(false, false);
 }
 
+// The same after a crash. No file says how far its tables had got, but for its history file.
+void administrator::crash_and_lose_tables() {
+  std::vector<node*> others = shuffled();
+  std::ranges::stable_partition(others, &node::is_arbitrator);
+  node& last = *others.back();
+  others.pop_back();
+  if (others.empty() || others.back()->is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to replace the tables of a last server that has crashed --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_under_load(others);
+  const tables older = last.data();
+  write_at({&last}, 1s);
+  group_.run_for(3s);
+  last.kill();
+  const backup newest_folder{last.disk.back_up(), last.data()};
+  last.replace_data(chance_.percent(50) ? tables() : older);
+  last.disk.remove("grastate.dat");
+  last.reach(moment::data_restored);
+  for (node* one : shuffled()) start(*one);
+  if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
+    if (!last.has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
+    stop_in_order(last);
+    last.replace_data(newest_folder.data);
+    last.disk.write("grastate.dat", newest_folder.files.at("grastate.dat"));
+  }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // Only its history file has the last commands, and only the others have a state that they apply to.
 void administrator::start_without_last_snapshot(node& last) {
   if (last.has_complained_of("kept only in memory"))
