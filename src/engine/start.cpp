@@ -138,7 +138,7 @@ result<void> core::start() {
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
   if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
-  if (has_lost_tables_of_last_server()) identity.left_with = past_.own.last_message();
+  if (has_lost_tables_since_crash()) identity.left_with = past_.own.last_message();
   identity.catches_up = *has_file;
   identity.has_unread_file = has_unread_file_;
   // A database goes on through its file only if it says that it can: it may need others for that.
@@ -185,16 +185,15 @@ result<void> core::start() {
   return {};
 }
 
-// The provider offers no replay for tables that were removed, or that may have been restored. If this server
-// has crashed as the only one, only its history file shows how far those had got.
-bool core::has_lost_tables_of_last_server() const {
+// The provider offers no replay for tables that were removed, or that may have been restored. After a crash
+// only the history file shows how far those had got, and no other server need have got as far.
+bool core::has_lost_tables_since_crash() const {
   const bool is_server = settings_.reader == replica::reader::mariadb && !settings_.arbitrator;
   if (!is_server || settings_.replay || settings_.copied_in || !kept_.has_crashed()) return false;
   const bool may_be_first_start = !settings_.recovered && kept_.saved().known.departures.empty();
   if (may_be_first_start) return false;
   const replica::view_ptr& last = kept_.saved().known.decided;
-  return last && !last->keepers.is_on() &&
-         std::ranges::count(last->members, false, &replica::member::arbitrator) == 1;
+  return last && !last->keepers.is_on();
 }
 
 result<bool> core::open_history_file() {

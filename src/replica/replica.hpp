@@ -126,7 +126,8 @@ struct identity {
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
   /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
   bool has_left_last = false;
-  /// Its predecessor was the last to run, and its application had the messages up to here; else 0.
+  /// Its predecessor was the last to leave, or has crashed, and its application may have had the messages up
+  /// to here; else 0.
   position_t left_with = 0;
   file_state file{};          ///< of the owner's history file
   bool can_replay = false;    ///< its application can take entries without the help of other members

@@ -236,32 +236,39 @@ void administrator::start_with_older_data(node& last, const backup& older) {
   judge(false, false);
 }
 
-// The same after a crash. No file says how far its tables had got, but for its history file.
+// The same after a crash of the last servers. Only their history files say how far their tables had got.
 void administrator::crash_and_lose_tables() {
+  std::vector<node*> last = shuffled();
+  std::erase_if(last, [](node* one) { return one->is_arbitrator; });
+  if (last.size() < 2) return;
+  group_.time.say("", "-- the operator begins to replace the tables of the last servers after a crash --");
+  last.resize(chance_.between(1, last.size() - 1));
   std::vector<node*> others = shuffled();
-  std::ranges::stable_partition(others, &node::is_arbitrator);
-  node& last = *others.back();
-  others.pop_back();
-  if (others.empty() || others.back()->is_arbitrator) return;
-  group_.time.say("", "-- the operator begins to replace the tables of a last server that has crashed --");
+  std::erase_if(others, [&](node* one) { return std::ranges::count(last, one) != 0; });
   done_.clear();
   group_.spares_schema = true;
   level();
   stop_under_load(others);
-  const tables older = last.data();
-  write_at({&last}, 1s);
+  const tables older = last.front()->data();
+  write_at(last, 1s);
   group_.run_for(3s);
-  last.kill();
-  const backup newest_folder{last.disk.back_up(), last.data()};
-  last.replace_data(chance_.percent(50) ? tables() : older);
-  last.disk.remove("grastate.dat");
-  last.reach(moment::data_restored);
+  std::map<node*, backup> newest_folders;
+  for (node* one : last) {
+    one->kill();
+    newest_folders[one] = {one->disk.back_up(), one->data()};
+    one->replace_data(chance_.percent(50) ? tables() : older);
+    one->disk.remove("grastate.dat");
+    one->reach(moment::data_restored);
+  }
   for (node* one : shuffled()) start(*one);
   if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
-    if (!last.has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
-    stop_in_order(last);
-    last.replace_data(newest_folder.data);
-    last.disk.write("grastate.dat", newest_folder.files.at("grastate.dat"));
+    if (!last.front()->has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
+    for (node* one : last) stop_in_order(*one);
+    for (node* one : last) {
+      const backup& folder = newest_folders.at(one);
+      one->replace_data(folder.data);
+      one->disk.write("grastate.dat", folder.files.at("grastate.dat"));
+    }
   }
   bring_up(force::needless);
   judge(false, false);
