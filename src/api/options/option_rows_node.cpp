@@ -261,7 +261,8 @@ section identity_options() {
        .allowed = "the name of a file, without a folder, of at most 200 bytes",
        .apply = set_state_file,
        .meaning = "name of the state file; revocation lists are kept beside it",
-       .manual = "The name of the state file. CRLs are stored next to it."},
+       .manual = "The name of the state file. CRLs are stored next to it. To change it later, rename that "
+                 "file and the history file."},
   };
   return {"Identity and addresses", std::move(all)};
 }
