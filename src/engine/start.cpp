@@ -190,7 +190,7 @@ result<void> core::start() {
 bool core::has_lost_tables_since_crash() const {
   const bool is_server = settings_.reader == replica::reader::mariadb && !settings_.arbitrator;
   if (!is_server || settings_.replay || settings_.copied_in || !kept_.has_crashed()) return false;
-  const bool may_be_first_start = !settings_.recovered && kept_.saved().known.departures.empty();
+  const bool may_be_first_start = !settings_.recovered && facts_of_start(std::nullopt).was_always_alone();
   if (may_be_first_start) return false;
   const replica::view_ptr& last = kept_.saved().known.decided;
   return last && !last->keepers.is_on();

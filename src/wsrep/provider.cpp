@@ -40,9 +40,10 @@ bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
   return tables->position >= needed && tables->position < *saved.position;
 }
 
-// With sync_binlog=1 a transaction is prepared on the disk before it is logged, so no crash leaves the log
-// ahead. Beside older tables, recovery has committed what was prepared there, although earlier ones may not
-// have been.
+// With sync_binlog=1 and synced commits a transaction is prepared on the disk before it is logged, so no
+// crash leaves the log ahead. Beside older tables, recovery has committed what was prepared there, although
+// earlier ones may not have been. InnoDB's setting cannot be read yet, so without synced commits a crash can
+// cost a copy.
 bool is_binary_log_ahead(const server_exports& names, position_t tables) {
   const bool is_synced = names.binary_log_sync_period != nullptr && *names.binary_log_sync_period == 1;
   const std::string index = names.binary_log_index();

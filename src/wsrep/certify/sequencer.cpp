@@ -111,7 +111,7 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
   if (!one.is_mine && last_ >= said.from())
     to_.warn("the tables here go up to position " + std::to_string(last_) + ", and " +
              std::string(one.sender) + " has given up all from position " + std::to_string(said.from()) +
-             " on while this server was away. Its log says whether it has saved transactions from there");
+             " on. Its log says whether it has saved transactions from there");
   if (!std::exchange(is_apart_, true)) {
     skips_.clear();
     to_.set_apart(true);
