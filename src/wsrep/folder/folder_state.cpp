@@ -40,6 +40,8 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     here_ = recovered_position{recovered->history, at_stop->position.value_or(recovered->position)};
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
+  has_older_tables_ =
+      here_ && now_.joined_at != 0 && (here_->history != now_.history || here_->position < now_.joined_at);
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
   // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
   // view.
@@ -92,6 +94,7 @@ bool folder_state::save() {
   next.servers = servers_with_parts();
   if (!next.is_in_doubt || next.members.empty()) next.change.reset();
   if (!next.change) next.is_change_of_source = false;
+  if (next.position) now_.joined_at = next.joined_at = 0;
   if (is_copy_ || is_spoiled_) next = {};
   next.is_outvoted = is_spoiled_;
   next.is_half_copy = is_copy_;
@@ -145,10 +148,11 @@ bool folder_state::rest(position_t at) {
 // The scripts that copy do not wait for the disk, and for a new history the server has erased its position.
 // The tables must not fall back behind a view: this file no longer names the servers that it has removed, and
 // the history file may begin with it.
-bool folder_state::show(const uuid& history, std::vector<uuid> servers) {
+bool folder_state::show(const uuid& history, std::vector<uuid> servers, position_t at) {
   if (!is_copy_ && history == now_.history && !disk_.sync_tables()) return false;
   if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
-  is_copy_ = is_unplaced_ = false;
+  if (now_.joined_at == 0 || history != now_.history) now_.joined_at = at;
+  is_copy_ = is_unplaced_ = has_older_tables_ = false;
   now_.history = history;
   now_.servers = std::move(servers);
   return run();

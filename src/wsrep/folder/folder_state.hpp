@@ -55,6 +55,8 @@ struct saved_position {
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
   bool is_outvoted = false;               ///< why `history` is nil: most servers have other data
   bool is_half_copy = false;              ///< likewise: a copy has begun to replace them
+  /// Without `position`: the first view of this run, which the tables on the disk have. 0 = not known.
+  position_t joined_at = 0;
 
   bool operator==(const saved_position&) const = default;
 };
@@ -92,6 +94,8 @@ class folder_state {
   [[nodiscard]] std::optional<cut_change> cut_in() const;
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
+  /// The server has crashed, and its tables are from before that run.
+  [[nodiscard]] bool has_older_tables() const noexcept { return has_older_tables_; }
   /// Most servers have other data.
   [[nodiscard]] bool is_spoiled() const noexcept { return is_spoiled_; }
   /// The data gave way to a copy from a server that had all of them, or were outvoted.
@@ -121,8 +125,8 @@ class folder_state {
   /// The server has written this position to its tables, and no transaction runs. Before a view of another
   /// history: for that it erases its position before it writes the new one.
   [[nodiscard]] bool rest(position_t at);
-  /// After a view, and before any transaction behind it.
-  [[nodiscard]] bool show(const uuid& history, std::vector<uuid> servers);
+  /// After the view at that position, and before any transaction behind it.
+  [[nodiscard]] bool show(const uuid& history, std::vector<uuid> servers, position_t at = 0);
 
   // Transactions that are sent in parts. grastate.dat names servers only while the tables may have parts.
   /// Whose parts the tables may have.
@@ -188,6 +192,7 @@ class folder_state {
   folder_disk& disk_;
   std::optional<saved_position> written_;
   saved_position now_;
+  bool has_older_tables_ = false;
   std::optional<recovered_position> here_;
   // Of the tables at the start. They keep it while the server is shown the views before it again.
   recovered_position reached_{};

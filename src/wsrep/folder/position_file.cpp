@@ -25,7 +25,7 @@ std::string_view trimmed(std::string_view text) {
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
                            members_key = "# members:", aborted_key = "# aborted:",
-                           message_key = "# last message:";
+                           message_key = "# last message:", joined_key = "# joined at:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view stop_mark = "# stopped";
 constexpr std::string_view source_mark = "# the change came from a source";
@@ -85,6 +85,7 @@ std::string text_of(const saved_position& from) {
          (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
          (seqno != from.position ? fmt::format("{} {}\n", message_key, from.position.value_or(0)) : "") +
+         (from.joined_at != 0 ? fmt::format("{} {}\n", joined_key, from.joined_at) : "") +
          (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") +
          (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + servers + line_of(from.members);
 }
@@ -161,6 +162,8 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(message_key))
       last_message = position_of(trimmed(std::string_view(line).substr(message_key.size())));
+    if (line.starts_with(joined_key))
+      made.joined_at = position_of(trimmed(std::string_view(line).substr(joined_key.size()))).value_or(0);
     if (line.starts_with(change_key))
       made.change = position_of(trimmed(std::string_view(line).substr(change_key.size())));
     if (line.starts_with(members_key))

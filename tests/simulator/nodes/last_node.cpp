@@ -248,8 +248,20 @@ void administrator::crash_and_lose_tables() {
   done_.clear();
   group_.spares_schema = true;
   level();
+  tables older = last.front()->data();
+  // Then the history file does not reach back to the older tables, and grastate.dat stays.
+  const bool has_new_file = last.size() == 1 && chance_.percent(40);
+  // Or the first attempt to apply that file fails, which leaves the tables in doubt.
+  const bool fails_first = last.size() == 1 && !has_new_file && chance_.percent(50);
+  if (has_new_file) {
+    write_for(500ms);
+    stop_in_order(*last.front());
+    last.front()->disk.remove(last.front()->history_file());
+    bring_up(force::needless);
+    level();
+  }
   stop_under_load(others);
-  const tables older = last.front()->data();
+  if (!has_new_file) older = last.front()->data();
   write_at(last, 1s);
   group_.run_for(3s);
   std::map<node*, backup> newest_folders;
@@ -257,8 +269,15 @@ void administrator::crash_and_lose_tables() {
     one->kill();
     newest_folders[one] = {one->disk.back_up(), one->data()};
     one->replace_data(chance_.percent(50) ? tables() : older);
-    one->disk.remove("grastate.dat");
+    if (!has_new_file && !fails_first) one->disk.remove("grastate.dat");
+    if (last.size() == 1 && !fails_first && chance_.percent(25)) one->disk.remove(one->history_file());
     one->reach(moment::data_restored);
+  }
+  if (fails_first) {
+    group_.book.excuse_loss();
+    start(*last.front(), {.cannot_apply = true});
+    group_.run_until([&] { return !last.front()->is_up(); }, 10s);
+    stop_in_order(*last.front());
   }
   for (node* one : shuffled()) start(*one);
   if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
@@ -271,7 +290,8 @@ void administrator::crash_and_lose_tables() {
     }
   }
   bring_up(force::needless);
-  judge(false, false);
+  has_crashed_ = false;  // the history file had all, so a loss has to be told
+  judge(fails_first, fails_first);
 }
 
 // Only its history file has the last commands, and only the others have a state that they apply to.
