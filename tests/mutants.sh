@@ -30,6 +30,7 @@ make_tree() {
   cp tests/mutants/unit_replica.cpp "$tree/tests/unit/history/mutant.cpp"
   cp tests/mutants/unit_replica.cpp "$tree/tests/wsrep/parts/mutant.cpp"
   cp tests/mutants/unit_replica.cpp "$tree/tests/loopback/streams/mutant.cpp"
+  cp tests/mutants/unit_replica.cpp "$tree/tests/loopback/group_mutant.cpp"
   patch --directory "$tree" --strip 1 --fuzz 0 --no-backup-if-mismatch --silent <"$patch" || {
     echo "mutants: the sources have changed where a bug of $patch stands: see the .rej files in $tree, put each where" \
       "it belongs now (or drop it), then tests/mutants.sh --save" >&2
@@ -87,7 +88,7 @@ late=" $(sed 's/#.*//' tests/mutants/late | tr -s ' \n' ' ') "
 scenarios_of() {
   sed -n '/^}  ..  *namespace$/,$ s/^void \([a-z_]*\)(stage& s) {.*/\1/p' "tests/simulator/directed/$1.cpp"
 }
-mapfile -t durable < <(scenarios_of durable)
+mapfile -t durable < <(scenarios_of write_ahead; scenarios_of durable)
 mapfile -t segments < <(scenarios_of segments)
 mapfile -t read_leases < <(scenarios_of read_leases)
 names=("$@")
@@ -150,6 +151,11 @@ for name in "${names[@]}"; do
     guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')
     "${guests[@]}" >"$log" || { cat "$log"; exit 1; }
     look env HAUBERK_MUTANT="$name" "${guests[@]}" || unnoticed+=("$name")
+  elif [[ $name == ahead_* ]]; then
+    "$tree"/cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- loopback_group >"$log"
+    keepers=("$tree/build/release/tests/loopback/loopback_group" '--gtest_filter=GroupAhead.*')
+    "${keepers[@]}" >"$log" || { cat "$log"; exit 1; }
+    look env HAUBERK_MUTANT="$name" "${keepers[@]}" || unnoticed+=("$name")
   elif [[ $name == segment_* ]]; then
     look "$sim" --segments --mutant "$name" --from 1 --seeds 30 ||
       look env HAUBERK_MUTANT="$name" "$unit" ||

@@ -80,6 +80,7 @@ def replace(number, program):
 
 def check_stay(one, stream, views):
     """What one process was told, against `stream` and `views`, which are what all of them were told together."""
+    demand(f"{one.name} could open its history file", "of a newer version" not in open(one.log).read())
     positions = [position for position, *_ in one.messages]
     demand(f"{one.name} got every message once and in order",
            positions == [each for each in sorted(stream) if each <= positions[-1]])

@@ -69,8 +69,8 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
       streams_(
           settings, strand, submissions, connections_, [this](item one) { offer(std::move(one)); },
-          [this](stream_links::stream_ptr to, const recovered_position& behind) {
-            past_.guests.serve(std::move(to), behind);
+          [this](stream_links::stream_ptr to, const recovered_position& behind, std::uint32_t protocol) {
+            past_.guests.serve(std::move(to), behind, protocol);
           }),
       copies_(settings, strand, waits, streams_, [this] { return past_.own.kept(); }),
       spool_space_{settings.history_file, settings.history_bytes, settings.spool_bytes},
@@ -138,16 +138,23 @@ result<void> core::start() {
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
   if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
-  if (has_lost_tables_since_crash()) identity.left_with = past_.own.last_message();
+  if (has_lost_tables_since_crash()) {
+    // A history file that ends before the last view is damaged or replaced, and says too little.
+    const position_t last_view = kept_.saved().known.line.seen.position;
+    identity.left_with = past_.own.newest().position < last_view ? last_view : past_.own.last_message();
+  }
   identity.catches_up = *has_file;
   identity.has_unread_file = has_unread_file_;
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
+  const history::state_entry applied = past_.own.entry_of(recovered, kept_.saved().known.epoch);
+  identity.state_entry = {applied.epoch, recovered.position};
   has_keepers_file_ = identity.file.can_claim() && identity.file.newest().keepers.is_on();
   identity.can_replay =
       !settings_.arbitrator &&
-      (settings_.replay ? offer_replay(past_.own, recovered, settings_.replay) : !settings_.needs_copy);
+      (settings_.replay ? !applied.may_lack_messages && offer_replay(past_.own, recovered, settings_.replay)
+                        : !settings_.needs_copy);
   const bool needs_own_line = identity.can_replay && startup::trusts_file_alone(facts_of_file());
   const replica::view_ptr own_line = needs_own_line ? past_.own.adopt_own_line(recovered) : nullptr;
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);

@@ -35,6 +35,11 @@ class disk {
   [[nodiscard]] virtual std::uint64_t segment_bytes() const = 0;
   /// Marks it as version 2, which older releases refuse. That is synced, and a power cut cannot tear it.
   virtual result<void> upgrade(std::uint64_t segment_bytes) = 0;
+  /// It is of version 3, which older releases refuse. That is version 2 with entries that may never have been
+  /// committed.
+  [[nodiscard]] virtual bool may_have_tail() const = 0;
+  /// Changes between these two, as `upgrade` does.
+  virtual result<void> allow_tail(bool is_allowed) = 0;
   /// A number that it has never given before, also not as a copy of itself.
   [[nodiscard]] virtual std::uint64_t seed() = 0;
   /// Null: it is not encrypted. An encrypted disk has never had a ring in clear.

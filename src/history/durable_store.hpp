@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "history/store.hpp"
 
@@ -17,6 +18,15 @@ class durable_store : public store {
 
   /// In which its last entry was ordered; 0 = not known.
   [[nodiscard]] virtual base::epoch_t last_epoch() const = 0;
+  /// Where the epochs of the entries from `first` on begin, which it has. Errors: of the disk; refused:
+  /// damaged.
+  [[nodiscard]] virtual result<std::vector<replica::boundary>> epochs_from(position_t first) const = 0;
+  /// One that it has. Errors: likewise.
+  [[nodiscard]] virtual result<replica::past> entry_at(position_t position) const = 0;
+  /// Its last entries may be a tail, or stand where a founder has taken one. Older releases do not open it.
+  [[nodiscard]] virtual bool may_have_tail() const = 0;
+  /// Of a store that has, or has had, a label. It syncs all. Errors: of the disk.
+  virtual result<void> allow_tail(bool is_allowed) = 0;
   /// Errors: of the disk. After one it fails for good, since the kernel may have dropped the pages.
   virtual result<void> sync() = 0;
   /// Bytes of its owner, which outlast `cut` and `clear`. Empty in a new store, and if synced entries are

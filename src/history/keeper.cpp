@@ -3,6 +3,7 @@
 #include "history/keeper.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <utility>
 #include <variant>
@@ -48,6 +49,8 @@ replica::file_state keeper::state() const {
   replica::file_state made = label_;
   made.first = in_.first();
   made.end = {in_.history(), made.first == 0 ? 0 : in_.last()};
+  made.may_have_tail = in_.may_have_tail();
+  made.last_epoch = in_.last_epoch();
   return made;
 }
 
@@ -84,7 +87,7 @@ result<void> keeper::forget() {
     if (auto done = sync_label(); !done) return done;
   }
   in_.clear({});
-  return {};
+  return in_.allow_tail(false);
 }
 
 result<void> keeper::settle(const replica::view& by) {
@@ -98,17 +101,86 @@ result<void> keeper::settle(const replica::view& by) {
   }
   const position_t shared = state().shared_with(by);
   if (in_.first() == 0 || shared == in_.last()) return {};
-  if (shared < in_.first()) return begin_anew(by.history);
+  return cut(shared, by.history);
+}
+
+position_t keeper::certain() const {
+  replica::file_state known = label_;
+  known.first = in_.first();
+  return known.certain_of(in_.last());
+}
+
+result<position_t> keeper::first_difference(const replica::past& what) const {
+  const position_t last = in_.last(), contact = std::min(what.last(), last);
+  if (in_.first() == 0 || in_.last_epoch() == 0 || what.first() > last + 1) return position_t{0};
+  const auto theirs = [&](position_t at) {
+    return at < what.first() ? what.what.previous_epoch : what.what.entry_epoch;
+  };
+  if (theirs(contact) == 0 || theirs(contact) == in_.last_epoch()) return position_t{0};
+  const position_t first = std::max(certain() + 1, what.first() - 1);
+  if (first > contact) return position_t{0};
+  const auto epochs = in_.epochs_from(first);
+  if (!epochs) return epochs.error();
+  for (position_t at = first; at <= contact; ++at) {
+    const auto next = std::ranges::upper_bound(*epochs, at, {}, &replica::boundary::first);
+    if (theirs(at) != 0 && theirs(at) != std::prev(next)->epoch) return at;
+  }
+  return position_t{0};
+}
+
+// What precedes `what` is stored. If this file differs there, that was stored without it, so it may give up
+// more than it has to (DURABLE 10).
+result<bool> keeper::match(const replica::past& what, const saver& save) {
+  if (!has_id() && !in_.may_have_tail()) return true;
+  const auto differs = first_difference(what);
+  if (!differs) return differs.error();
+  if (*differs == 0) return true;
+  const bool is_exact = *differs >= what.first();
+  const position_t noted = label_.stored < *differs ? label_.stored : 0;
+  const position_t shared = is_exact ? *differs - 1 : std::max(certain(), noted);
+  if (auto done = label_.stored > shared ? save(shared) : result<void>(); !done) return done.error();
+  if (auto done = cut(shared, in_.history()); !done) return done.error();
+  return is_exact;
+}
+
+result<void> keeper::drop_tail_for(const replica::past& what, const uuid& before) {
+  if (!in_.may_have_tail() || what.first() > in_.last()) return {};
+  const auto differs = first_difference(what);
+  if (!differs) return differs.error();
+  const bool is_padding = *differs == what.first() && before == in_.history() &&
+                          std::holds_alternative<replica::order_noop>(what.what.items.front());
+  return is_padding && label_.stored < *differs ? cut(*differs - 1, before) : result<void>();
+}
+
+result<void> keeper::allow_tail(bool is_allowed) { return in_.allow_tail(is_allowed && has_id()); }
+
+// The application gets entries without waiting for this file. So a later leader may have replaced its end.
+state_entry keeper::entry_of(const recovered_position& applied, base::epoch_t newest) const {
+  const replica::file_state file = state();
+  const position_t at = applied.position;
+  if (!file.can_claim() || at < file.first || at > file.end.position || !file.newest().continues(applied))
+    return {};
+  const auto entry = in_.entry_at(at);
+  if (!entry) return {};
+  const replica::order_item& item = entry->what.items.front();
+  const bool may_be_replaced = at > std::max(file.stored, certain()) && newest > file.last_epoch;
+  if (may_be_replaced) return {.may_lack_messages = std::holds_alternative<replica::order_noop>(item)};
+  // A bootstrap may replace a view by a no-op, which costs nobody a copy.
+  return {.epoch = std::holds_alternative<replica::order_view>(item) ? 0 : entry->what.entry_epoch};
+}
+
+result<void> keeper::cut(position_t shared, const uuid& history) {
+  if (shared < in_.first()) return begin_anew(uuid(history));
   if (auto done = in_.cut(shared); !done) return done;
   if (auto done = in_.sync(); !done) return done;
   (void)drop_marks_behind(label_, shared);
-  return sync_label();
+  return has_id() ? sync_label() : result<void>();
 }
 
 // Without marks it makes no claim, so nobody takes it for a file that never had more.
 result<void> keeper::begin_anew(const uuid& history) {
   (void)drop_marks_behind(label_, 0);
-  if (auto done = sync_label(); !done) return done;
+  if (auto done = has_id() ? sync_label() : result<void>(); !done) return done;
   in_.clear(history);
   return in_.sync();
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "history/durable_store.hpp"
@@ -16,6 +17,12 @@ namespace hauberk::history {
 /// entries that were never stored. `delivered`: see `ring::note_delivered`.
 [[nodiscard]] bool may_be_acknowledged(const replica::file_state& file, position_t delivered,
                                        const replica::view& by, position_t shared);
+
+/// What a file says about the last entry that its node's application has had (AHEAD 6).
+struct state_entry {
+  base::epoch_t epoch = 0;         ///< 0 = not known
+  bool may_lack_messages = false;  ///< it has a padding there, and the application may have got a tail
+};
 
 /// For one thread at a time. After an error of the disk it must not be used any more.
 class keeper {
@@ -43,6 +50,17 @@ class keeper {
   [[nodiscard]] bool goes_on_with(const replica::past& what, const uuid& before) const;
   /// See `history::settle`. With an id it errs with `superseded` for a view of a lower era than its own.
   result<void> settle(const replica::view& by);
+  /// Called before entries behind that position are cut that the label knows to be stored.
+  using saver = std::function<result<void>(position_t shared)>;
+  /// Cuts the file where it differs from `what`, which is committed or of a higher file (AHEAD 4). False: it
+  /// differs before that, and has been cut too far for `what`.
+  result<bool> match(const replica::past& what, const saver& save);
+  /// The same for stored entries of a group whose view is not known: it cuts only a tail, for its padding.
+  result<void> drop_tail_for(const replica::past& what, const uuid& before);
+  /// See `durable_store::allow_tail`. A file without an id gets no tail.
+  result<void> allow_tail(bool is_allowed);
+  /// `newest`: the newest epoch in which this node has held anything, by its state file.
+  [[nodiscard]] state_entry entry_of(const recovered_position& applied, base::epoch_t newest) const;
   /// See `history::keep`. `by_at`: the position of `by`; 0 = not known.
   result<void> keep(replica::past what, const replica::view& by, position_t by_at);
   /// Does nothing without an id. `stored`: in the history of its last entry.
@@ -53,6 +71,10 @@ class keeper {
 
  private:
   result<void> begin_anew(const uuid& history);
+  result<void> cut(position_t shared, const uuid& history);
+  /// The lowest position that has another epoch than in `what`, or before it; 0 = none is seen.
+  [[nodiscard]] result<position_t> first_difference(const replica::past& what) const;
+  [[nodiscard]] position_t certain() const;
   /// True if that is a new mark.
   bool mark(position_t at, const replica::view& what);
   /// Drops the marks that are not needed any more.

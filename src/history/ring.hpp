@@ -47,6 +47,10 @@ class ring final : public durable_store {
   [[nodiscard]] position_t last() const override { return last_; }
   [[nodiscard]] const uuid& history() const override { return history_; }
   [[nodiscard]] base::epoch_t last_epoch() const override { return epoch_; }
+  [[nodiscard]] result<std::vector<replica::boundary>> epochs_from(position_t first) const override;
+  [[nodiscard]] result<past> entry_at(position_t position) const override;
+  [[nodiscard]] bool may_have_tail() const override { return disk_.may_have_tail(); }
+  result<void> allow_tail(bool is_allowed) override;
   /// The newest message, when it was opened or since; 0 = none, or not known.
   [[nodiscard]] position_t last_message() const { return last_message_; }
   result<void> append(past what) override;

@@ -41,6 +41,26 @@ ring::cursor ring::read(position_t from) const {
   return {*this, begin->number, from};
 }
 
+result<std::vector<replica::boundary>> ring::epochs_from(position_t first) const {
+  std::vector<replica::boundary> found;
+  for (cursor records = read(first);;) {
+    const auto one = records.next();
+    if (!one) return one.error();
+    const std::optional<past>& record = *one;
+    if (!record) return found.empty() ? damaged_ring() : result<std::vector<replica::boundary>>(found);
+    const base::epoch_t epoch = record->what.entry_epoch;
+    if (found.empty() || found.back().epoch != epoch) found.push_back({epoch, record->first()});
+  }
+}
+
+result<past> ring::entry_at(position_t position) const {
+  const auto one = read(position).next();
+  if (!one) return one.error();
+  const std::optional<past>& record = *one;
+  if (!record) return damaged_ring();
+  return record->from(position).until(position);
+}
+
 replica::view_ptr ring::line_after(position_t position) const {
   if (first() == 0 || position + 1 < first() || position >= last_) return nullptr;
   const auto line = std::make_shared<replica::view>();

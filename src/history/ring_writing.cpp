@@ -40,6 +40,13 @@ result<void> ring::sync() {
   return prove_sync();
 }
 
+// A tail that was cut is gone from the disk before an older release may open it.
+result<void> ring::allow_tail(bool is_allowed) {
+  if (is_allowed == may_have_tail()) return {};
+  if (auto done = sync(); !done) return done;
+  return or_fail(disk_.allow_tail(is_allowed));
+}
+
 /// All entries are synced.
 result<void> ring::prove_sync() {
   const segment& newest = segments_.back();

@@ -122,8 +122,12 @@ class core {
   }
   std::optional<event> next_answer() { return out_.next_answer(); }
   [[nodiscard]] time_point next_deadline() const;
-  [[nodiscard]] std::optional<past> next_past(position_t after) { return history_feed_.next(after); }
+  [[nodiscard]] std::optional<past> next_past(position_t after, std::optional<position_t> upto) {
+    return history_feed_.next(after, upto);
+  }
+  [[nodiscard]] file_comparison compare(const file_state& file) const { return history_feed_.compare(file); }
 
+  [[nodiscard]] boundary last_final_entry() const { return storing_.last_final_entry(); }
   [[nodiscard]] view_ptr view_for_file() const { return storing_.view_for_file(); }
   [[nodiscard]] position_t safe_without_arbitrators() const { return storing_.safe_without_arbitrators(); }
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }

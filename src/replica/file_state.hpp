@@ -1,11 +1,13 @@
 // What a node's history file has on disk, as far as a durable group relies on it (durable/README.md).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <utility>
 #include <vector>
 
 #include "replica/view.hpp"
+#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -34,6 +36,8 @@ struct file_state {
   file_rank lost{};              ///< the rank that it had before damage, until it has that again
   uuid former_id{};              ///< the one that it has given up for `id`
   file_rank former_rank{};       ///< nothing beyond this was ever counted for that one
+  bool may_have_tail = false;    ///< an older release must not read it
+  epoch_t last_epoch = 0;        ///< of its last entry; 0 = not known. Never sent
 
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
   /// It can say how new it is, and whose quorum is needed to go on from it.
@@ -54,6 +58,14 @@ struct file_state {
       shared = std::max(shared, by.shares({fork.history, std::min(fork.position, end.position)}));
     return shared;
   }
+  /// A line that shares so much with it by the names of the histories has the same entries up to here. Behind
+  /// it one may have a tail, and the other a padding (AHEAD 4).
+  [[nodiscard]] position_t certain_of(position_t shared) const {
+    position_t certain = shared - std::min(shared, tail_entries_max);
+    for (const file_mark& one : marks)
+      if (one.at <= shared) certain = std::max(certain, one.at);
+    return std::max(certain, std::min(shared, std::max<position_t>(first, 1) - 1));
+  }
   /// Its newest mark is stored, and the label does not say so yet.
   [[nodiscard]] bool lacks_note(position_t released) const {
     return !marks.empty() && stored < marks.back().at && marks.back().at <= released;
@@ -73,6 +85,14 @@ struct file_state {
   [[nodiscard]] bool follows(const view& by) const { return by.keepers.era >= std::max(promised, era()); }
 
   bool operator==(const file_state&) const = default;
+};
+
+/// How a file with an id stands to the log of its node.
+struct file_comparison {
+  position_t agreed = 0;     ///< it is known to have the log's entries up to here
+  position_t after = 0;      ///< it is to get the entries behind this, and to compare those that it has …
+  position_t upto = 0;       ///< … up to here, which may lie beyond what is committed
+  bool is_end_kept = false;  ///< the group has all that a fork cuts from it, under another name
 };
 
 }  // namespace hauberk::replica

@@ -233,6 +233,7 @@ struct removed {
   bool known = true;  ///< false: too long ago, `what.last` means nothing
   position_t at =
       0;  ///< the view that says so stands here: what was ordered of it stands before; 0 = not told
+  bool is_unstored = false;  ///< that view is not stored yet, so a founder may still find them in a tail
 
   bool operator==(const removed&) const = default;
 };

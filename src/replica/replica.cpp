@@ -102,12 +102,16 @@ void replica::handle_file(time_point now, file_state state, std::uint64_t answer
 }
 void replica::handle_first_unsaved(position_t position) { core_->handle_first_unsaved(position); }
 position_t replica::safe_without_arbitrators() const { return core_->safe_without_arbitrators(); }
+boundary replica::last_final_entry() const { return core_->last_final_entry(); }
 view_ptr replica::view_for_file() const { return core_->view_for_file(); }
 std::vector<keeper_status> replica::keeper_statuses() const { return core_->keeper_statuses(); }
 void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }
 void replica::handle_progress(const application_progress& now) { core_->handle_progress(now); }
 std::optional<payload_limit> replica::tightest_limit() const { return core_->tightest_limit(); }
-std::optional<past> replica::next_past(position_t after) { return core_->next_past(after); }
+std::optional<past> replica::next_past(position_t after, std::optional<position_t> upto) {
+  return core_->next_past(after, upto);
+}
+file_comparison replica::compare(const file_state& file) const { return core_->compare(file); }
 void replica::handle_time(time_point now) { core_->advance(now); }
 void replica::flush(time_point now) {
   core_->advance(now);

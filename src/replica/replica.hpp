@@ -129,7 +129,9 @@ struct identity {
   /// Its predecessor was the last to leave, or has crashed, and its application may have had the messages up
   /// to here; else 0.
   position_t left_with = 0;
-  file_state file{};          ///< of the owner's history file
+  file_state file{};  ///< of the owner's history file
+  /// The position of the application's state, and in which epoch that file has it; 0 = not known (AHEAD 6).
+  boundary state_entry{};
   bool can_replay = false;    ///< its application can take entries without the help of other members
   uuid accepted_history{};    ///< see `record::terms`
   bool guards_state = false;  ///< its terms also hold if it was in no durable group
@@ -198,6 +200,8 @@ struct label_file {
 struct copy_file {
   std::string from;
   view_ptr by;
+  position_t first = 0;        ///< of that file
+  bool may_have_tail = false;  ///< likewise
 };
 using effect =
     std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history, label_file, copy_file>;
@@ -443,7 +447,12 @@ class replica {
   [[nodiscard]] time_point next_deadline() const;
   /// Committed entries behind `after`, for this node's history file; what has left the window is passed over.
   /// Nothing = there are no more now. A quarter of a window behind `after` stays for the next call.
-  [[nodiscard]] std::optional<past> next_past(position_t after);
+  /// `upto`: from `compare`, for a file with an id.
+  [[nodiscard]] std::optional<past> next_past(position_t after, std::optional<position_t> upto = {});
+  /// Only while there is a `current_view`.
+  [[nodiscard]] file_comparison compare(const file_state& file) const;
+  /// The last entry that is committed, and that no founder would replace by a tail or a padding.
+  [[nodiscard]] boundary last_final_entry() const;
   /// By which the history file is cut, before it gets `next_past`. Null: it has to stay as it is for now.
   [[nodiscard]] view_ptr view_for_file() const;
   /// An arbitrator's file has to retain all behind this (DURABLE 20). It may fall when a member goes.

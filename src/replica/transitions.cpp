@@ -12,6 +12,7 @@
 #include "base/assert.hpp"
 #include "replica/by_kind.hpp"
 #include "replica/recovery/obstacles.hpp"
+#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -119,7 +120,12 @@ void core::lead() {
   grants_.begin_leading();
   fetching_.forget_donor();
   spread_.close_holes();
-  log_.append_noop(my_.epoch(), election_.dead());
+  log_.open_epoch(election_.dead());
+  // AHEAD 2. A founder needs no padding, since its fork ends all tails.
+  const bool is_founder = my_.log.end() == my_.history.founded_at + 1;
+  if (!is_founder && lets_write_ahead(*my_.views.newest))
+    for (position_t count = 0; count < tail_entries_max; ++count) log_.append_noop(my_.epoch(), {});
+  storing_.note_epoch_opened();
   log_.hold_all();
   heartbeats_.count_rival_echoes();
   for (const auto& [process, p] : my_.peers) {
@@ -139,6 +145,7 @@ void core::follow(peer& from, const epoch_start& m, position_t prefix) {
   election_.stop_standing();
   peer_table::note_history(from, m.history);
   if (m.history != my_.history.id) commits_.enter_history(m.history);
+  if (is_admission) log_.set_base(0);  // it has been compared, and the leader's counts
   log_.note_matched(m);
   recorder_.forget_pending(m);
   fetching_.begin_anew();
@@ -216,6 +223,7 @@ void core::forget_member(const seat_id& seat) {
 void core::begin_joining(const recovered_position& from) {
   my_.become_joiner();
   log_.restart(from.position);
+  if (from.position == my_.identity.state_entry.first) log_.set_base(my_.identity.state_entry.epoch);
   joining_.begin(from);
   heartbeats_.have_turn_within({});
 }
@@ -253,7 +261,11 @@ recovered_position core::drop_unstored() {
   const recovered_position named{
       my_.views.committed && has != 0 ? my_.views.committed->history_at(has) : joining_.recovered().history,
       has};
+  // AHEAD 6. A bootstrap may replace a view by a no-op, which costs nobody a copy.
+  const bool is_view = my_.log.holds(has) && my_.log.at(has).what == kind::view;
+  const epoch_t epoch = is_view || my_.identity.arbitrator ? 0 : my_.log.epoch_at(has);
   log_.skip_to(has + 1);
+  log_.set_base(epoch);
   serving_.drop_all();
   commits_.enter_history({});
   return named;
@@ -315,6 +327,7 @@ void core::consider_reforming() {
 }
 
 void core::reform(const reform_plan& plan) {
+  if (my_.is_joiner()) log_.set_base(0);  // its epoch need not be above those in the file
   cut(founding_.kept_by(plan));
   found(founding_.by_plan(plan), plan.epoch + 1);
 }
@@ -324,6 +337,9 @@ void core::fill_from_file() {
   const refounding::plan& plan = *refounding_.planned();
   log_.set_durable(true);
   log_.store_upto(plan.stored);
+  // The file may have become a copy of another since this node started.
+  const bool ends_with_state = my_.file.end == plan.end && plan.end.position == my_.log.end();
+  log_.set_base(ends_with_state ? my_.file.last_epoch : 0);
   if (plan.end.position == my_.log.end()) return refound();
   catch_up_.begin_here(plan.end, plan.lender);
   take_new_seat();

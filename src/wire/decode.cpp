@@ -229,7 +229,7 @@ replica::join_refused take(taker& with, const JoinRefused& from) {
 }
 
 replica::removed take(taker& with, const Removed& from) {
-  return {with.id(from.history()), take(with, from.what()), from.known(), from.at()};
+  return {with.id(from.history()), take(with, from.what()), from.known(), from.at(), from.is_unstored()};
 }
 
 // ---- re-forming a group that died ----

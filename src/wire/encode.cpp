@@ -227,6 +227,7 @@ void put(Frame& frame, const replica::removed& what) {
   put(into.mutable_what(), what.what);
   into.set_known(what.known);
   into.set_at(what.at);
+  into.set_is_unstored(what.is_unstored);
 }
 
 // ---- re-forming a group that died ----

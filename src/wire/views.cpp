@@ -115,6 +115,7 @@ void put(FileState* into, const replica::file_state& what) {
   if (!what.former_id.is_nil()) put(into->mutable_former_id(), what.former_id);
   into->set_former_era(what.former_rank.first);
   into->set_former_position(what.former_rank.second);
+  into->set_may_have_tail(what.may_have_tail);
   for (const replica::file_mark& one : what.marks) {
     auto& made = *into->add_marks();
     made.set_at(one.at);
@@ -135,7 +136,8 @@ replica::file_state take(taker& with, const FileState& from) {
                     }),
           {from.lost_era(), from.lost_position()},
           from.former_id().empty() ? uuid{} : with.id(from.former_id()),
-          {from.former_era(), from.former_position()}};
+          {from.former_era(), from.former_position()},
+          from.may_have_tail()};
 }
 
 void put(Delays* into, const replica::member_delays& what) {

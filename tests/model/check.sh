@@ -143,13 +143,13 @@ model=write_ahead.pml prefix=write-ahead- order=()
 two_epochs=(-DEPOCHS=2 -DTERMS=3)
 three_epochs=(-DEPOCHS=3 -DTERMS=4)
 
-holds two-epochs "${two_epochs[@]}" -DMESSAGES=3
-holds three-epochs "${three_epochs[@]}" -DMESSAGES=1
-holds three-eras -DEPOCHS=2 -DTERMS=4 -DMESSAGES=1
-for bug in UNCOMMITTED WORDS_ADDED_UP NO_EPOCH_IN_RANK TAIL_DROPPED CUT_FOR_OLD_LEADER EARLY_DENIAL; do
-  finds $bug 10000 "${two_epochs[@]}" -DMESSAGES=2
+holds two-epochs "${two_epochs[@]}" -DTAIL=2 -DMESSAGES=2
+holds three-epochs "${three_epochs[@]}" -DTAIL=1 -DMESSAGES=1
+holds three-eras -DEPOCHS=2 -DTERMS=4 -DTAIL=1 -DMESSAGES=1
+for bug in UNCOMMITTED SHORT_PADDING OPEN_PADDING TAIL_DROPPED CUT_FOR_UNCOMMITTED EARLY_DENIAL; do
+  finds $bug 10000 "${two_epochs[@]}" -DTAIL=1 -DMESSAGES=2
 done
-finds OLD_ENTRIES 10000 "${three_epochs[@]}" -DMESSAGES=1
+finds NOOPS_AHEAD 10000 "${three_epochs[@]}" -DTAIL=1 -DMESSAGES=1
 
 model=leases.pml prefix=read-lease- order=()
 time=(-DTICKS=3 -DENTRIES=1 -DREQUESTS=2)

@@ -1,29 +1,38 @@
 /* History files that take entries before these are committed, for spin. README.md has the rules, and says what is
  * modelled and what is not; check.sh says which bounds.
  *
- * A term is a leader. The first EPOCHS terms are the epochs of era 1, and each later one is an era of its own. So
- * the number of a term orders it as (era, epoch) does.
+ * A term is a leader. The first EPOCHS terms are the epochs of era 1, and each later one is an era of its own.
  *
  *   EPOCHS    of era 1                          TERMS     the last term
  *   MESSAGES  how many are ordered, in all terms together
+ *   TAIL      how many of them a file takes ahead
  *   BUG_…     one line wrong; spin has to find a violation */
 
 #define NODES 3
-#define LENGTH (TERMS + MESSAGES) /* it never fills */
+#define LENGTH (TERMS + MESSAGES + (EPOCHS - 1) * TAIL) /* it never fills */
 #define ERA_OF(t) ((t) <= EPOCHS -> 1 : (t))
 #define BIT(n) (1 << (n))
 #define IS_QUORUM(who) ((who) == 3 || (who) >= 5)
 
-/* ---- the leaders' logs. Each begins its term with a no-op, or with the view that founds an era ---- */
+/* ---- the leaders' logs. Each begins its term with a padding, or with the view that founds an era ---- */
 #define ROW (LENGTH + 1)
 byte owners[(TERMS + 1) * ROW]; /* the term in which the entry was ordered */
 byte length[TERMS + 1];         /* 0 = it has not begun */
 byte base[TERMS + 1];           /* the position of its first own entry */
 byte committed[TERMS + 1];      /* in memory, as far as this leader knows */
 byte counted[TERMS + 1];        /* stored by its own count */
-byte said[(TERMS + 1) * NODES]; /* `synced`, which stays true; 0 once that position is counted */
+byte said[(TERMS + 1) * NODES]; /* the highest `synced` of a file in an era, whoever has led */
 #define OWNER(t, p) owners[(t) * ROW + (p)]
-#define SAID(t, f) said[(t) * NODES + (f)]
+#define SAID(t, f) said[ERA_OF(t) * NODES + (f)]
+#ifdef BUG_SHORT_PADDING
+#define MORE_NOOPS (TAIL - 1)
+#else
+#define MORE_NOOPS TAIL
+#endif
+#define IS_ELECTED(t) ((t) > 1 && (t) <= EPOCHS)
+#define OPENED(t) (base[t] + (IS_ELECTED(t) -> MORE_NOOPS : 0)) /* where its messages begin */
+#define IS_MESSAGE(t, p) ((p) > OPENED(OWNER(t, p)))
+#define IS_NOOP(t, p) (IS_ELECTED(OWNER(t, p)) && !IS_MESSAGE(t, p))
 /* The log of t has the entry at position p of the log of s, and so all before it. */
 #define HAS(t, s, p) (OWNER(t, p) == OWNER(s, p))
 
@@ -31,16 +40,8 @@ byte said[(TERMS + 1) * NODES]; /* `synced`, which stays true; 0 once that posit
 byte term[NODES], last[NODES]; /* of its last entry */
 byte promised[NODES];          /* an era */
 #define IS_PART_OF(f, t) HAS(t, term[f], last[f])
-#ifdef BUG_NO_EPOCH_IN_RANK
-#define RANK(t, p) (ERA_OF(t) * 16 + (p))
-#else
-#define RANK(t, p) ((t) * 16 + (p))
-#endif
-#ifdef BUG_CUT_FOR_OLD_LEADER
+#define RANK(t, p) (ERA_OF(t) * 32 + (p))
 #define WRITES_FOR(f, t) (length[t] && promised[f] == ERA_OF(t))
-#else
-#define WRITES_FOR(f, t) (length[t] && promised[f] == ERA_OF(t) && term[f] <= t)
-#endif
 
 /* ---- foundings ---- */
 byte claimed[TERMS + 1];                             /* mask of the files that have promised this era */
@@ -68,20 +69,25 @@ inline deliver(t, upto) {
 #else
 #define COUNTABLE(t) committed[t]
 #endif
+#ifdef BUG_OPEN_PADDING
+#define MAY_END_AT(t, p) 1
+#else
+#define MAY_END_AT(t, p) (!IS_NOOP(t, p) || (p) >= OPENED(t))
+#endif
 inline count(t) {
   most = counted[t];
   for (p : counted[t] + 1 .. COUNTABLE(t)) {
     who = 0;
     for (i : 0 .. NODES - 1) { who = who | (SAID(t, i) >= p -> BIT(i) : 0) }
-    if :: IS_QUORUM(who) -> most = p :: else fi
+    if :: IS_QUORUM(who) && MAY_END_AT(t, p) -> most = p :: else fi
   }
-  if :: most > counted[t] -> counted[t] = most; deliver(t, most) :: else fi;
-  for (i : 0 .. NODES - 1) { if :: SAID(t, i) <= counted[t] -> SAID(t, i) = 0 :: else fi }
+  if :: most > counted[t] -> counted[t] = most; deliver(t, most) :: else fi
 }
 
 inline begin_term(t, s, upto) {
   for (p : 1 .. upto) { OWNER(t, p) = OWNER(s, p) }
-  base[t] = upto + 1; length[t] = upto + 1; OWNER(t, length[t]) = t;
+  base[t] = upto + 1; length[t] = OPENED(t);
+  for (p : base[t] .. length[t]) { OWNER(t, p) = t }
   printf("term %d begins behind position %d of term %d\n", t, upto, s)
 }
 
@@ -106,10 +112,7 @@ inline elect(t, s) {
   }
   if
   :: who ->
-     begin_term(t, s, picked); committed[t] = most;
-#ifdef BUG_WORDS_ADDED_UP
-     for (i : 0 .. NODES - 1) { SAID(t, i) = SAID(t - 1, i) }
-#endif
+     begin_term(t, s, picked); committed[t] = most
   :: else
   fi
 }
@@ -132,20 +135,39 @@ inline elect(t, s) {
 #define JOIN(f, t) \
   :: d_step { length[t] && promised[f] < ERA_OF(t) -> promised[f] = ERA_OF(t); printf("%d follows era %d\n", f, t) }
 inline end_at(f, at) { last[f] = at; term[f] = OWNER(term[f], last[f]); printf("%d cuts its file to %d\n", f, at) }
-#define CUT(f, t) \
-  :: d_step { WRITES_FOR(f, t) && !IS_PART_OF(f, t) -> \
-       p = last[f]; do :: !HAS(t, term[f], p) -> p-- :: else -> break od; end_at(f, p) }
-#ifdef BUG_OLD_ENTRIES
-#define COUNTS_FOR(f, t) 1
+#ifdef BUG_CUT_FOR_UNCOMMITTED
+#define REPLACING(t) length[t]
 #else
-#define COUNTS_FOR(f, t) (term[f] == t)
+#define REPLACING(t) committed[t]
 #endif
+/* Entries of one era differ only within a tail's length, so the code compares no more. */
+inline cut(f, t) {
+  p = last[f]; do :: !HAS(t, term[f], p) -> p-- :: else -> break od;
+  if
+  :: p < REPLACING(t) ->
+#ifndef BUG_CUT_FOR_UNCOMMITTED
+     i = p + TAIL + 1;
+     assert(i > last[f] || i > committed[t] || ERA_OF(OWNER(term[f], i)) != ERA_OF(OWNER(t, i)) ||
+            ERA_OF(OWNER(t, i)) != ERA_OF(OWNER(t, p + 1)));
+#endif
+     end_at(f, p)
+  :: else
+  fi
+}
+#define CUT(f, t) :: d_step { WRITES_FOR(f, t) && !IS_PART_OF(f, t) -> cut(f, t) }
+/* The file's node knows as much of the commits as the leader, or less. */
+#ifdef BUG_NOOPS_AHEAD
+#define IS_TAIL(t, p) 1
+#else
+#define IS_TAIL(t, p) (OWNER(t, p) == OWNER(t, committed[t]) && IS_MESSAGE(t, committed[t] + 1))
+#endif
+#define MAY_WRITE(t, p) ((p) <= committed[t] || ((p) <= committed[t] + TAIL && IS_TAIL(t, p)))
 #define WRITE(f, t) \
-  :: d_step { WRITES_FOR(f, t) && IS_PART_OF(f, t) && last[f] < length[t] -> \
+  :: d_step { WRITES_FOR(f, t) && IS_PART_OF(f, t) && last[f] < length[t] && MAY_WRITE(t, last[f] + 1) -> \
        last[f]++; term[f] = OWNER(t, last[f]); printf("%d syncs position %d of term %d\n", f, last[f], term[f]); \
-       if :: COUNTS_FOR(f, t) && SAID(t, f) < last[f] -> SAID(t, f) = last[f]; count(t) :: else fi }
+       if :: ERA_OF(term[f]) == ERA_OF(t) && SAID(t, f) < last[f] -> SAID(t, f) = last[f]; count(t) :: else fi }
 #ifdef BUG_TAIL_DROPPED /* on opening, or with the seat: the file need not have heard of the commit */
-#define DROP_TAIL(f) :: d_step { last[f] > base[term[f]] -> most = last[f] - 1; end_at(f, most) }
+#define DROP_TAIL(f) :: d_step { IS_MESSAGE(term[f], last[f]) -> most = last[f] - 1; end_at(f, most) }
 #else
 #define DROP_TAIL(f)
 #endif

@@ -335,6 +335,17 @@
   M(start_position_unknown, "a server does not look for the position of its tables")                        \
   M(start_ignores_term, "a server that waits ignores TERM")                                                 \
   /* durable groups */                                                                                      \
+  M(durable_tail_unbounded, "writes more messages ahead than a padding covers")                             \
+  M(durable_no_padding, "a new leader begins with one no-op, although files may have tails")                \
+  M(durable_open_padding, "takes a part of a padding for stored")                                           \
+  M(durable_tail_not_compared, "appends to a file whose last entries are not those of the log")             \
+  M(durable_early_denial, "denies a broadcast before the view that removed its sender is stored")           \
+  M(durable_older_unwaited, "admits an older release before the padding is stored")                         \
+  M(ahead_state_not_compared, "a joiner does not compare the epoch of its state with the group's")          \
+  M(ahead_version_kept, "a file with a tail stays of version 2")                                            \
+  M(start_older_tables_unnoticed, "a crashed server does not notice tables from before its last run")       \
+  M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
+  M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
   M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \

@@ -1,8 +1,21 @@
 // Faults of a dense run that wait for a moment at which a durable group changes, and hit the machine at which
 // that happens.
+#include <cstring>
+
 #include "simulator/faults.hpp"
 
 namespace hauberk::simulator {
+namespace {
+
+/// Or could have one.
+bool leads_with_tail(const machine& one) {
+  if (!one.is_running()) return false;
+  const replica::status now = one.core()->current();
+  return now.as == replica::role::leader && now.primary && one.core()->current_view()->members.size() > 2 &&
+         replica::lets_write_ahead(*one.core()->current_view());
+}
+
+}  // namespace
 
 void faults::lie_in_wait() {
   group_.watch([this](machine_index where, moment what) {
@@ -10,7 +23,8 @@ void faults::lie_in_wait() {
     const action_number which = ambush_first + look;
     if (!is_on_ || which == ambushed_) return;
     base::random chance = group_.time().stream(part::aim, which);
-    if (chance.below(1000) >= drawn_.ambushes.at(static_cast<std::size_t>(what))) return;
+    const std::uint64_t more = what == moment::sync && leads_with_tail(group_.at(where)) ? 30 : 0;
+    if (chance.below(1000) >= drawn_.ambushes.at(static_cast<std::size_t>(what)) + more) return;
     ambushed_ = which;
     if (!actions_.begin(which)) return;
     // Before the next write or frame, between them, or just behind.
@@ -32,6 +46,7 @@ void faults::ambush(machine_index where) {
     side.push_back(rest.back());
     rest.pop_back();
   }
+  if (leads_with_tail(group_.at(where)) && chance_.percent(70)) return depose_with_tail(where);
   const duration span = chance_.below(drawn_.settings.suspect_timeout * 6);
   const std::vector<machine_index>& victims = chance_.percent(70) ? side : rest;
   switch (chance_.below(8)) {
@@ -56,6 +71,32 @@ void faults::ambush(machine_index where) {
     default:
       return strike_any();
   }
+}
+
+// The power may fail before the others have synced all of their padding.
+void faults::depose_with_tail(machine_index leader) {
+  std::vector<machine_index> rest = shuffled();
+  std::erase(rest, leader);
+  group_.partition({leader}, rest);
+  machine& deposed = group_.at(leader);
+  for (std::uint64_t left = chance_.below(3 * replica::tail_entries_max / 2); left != 0; --left) {
+    if (!deposed.is_running() || deposed.is_paused()) break;
+    // What the integrity oracle knows a broadcast by.
+    const std::uint64_t mark = deposed.who()->broadcasts.size() | static_cast<std::uint64_t>(leader + 1)
+                                                                      << 56U;
+    std::string payload(sizeof mark, '.');
+    std::memcpy(payload.data(), &mark, sizeof mark);
+    if (deposed.broadcast({base::buffer::copy(payload)})) break;
+  }
+  const duration suspect = drawn_.settings.suspect_timeout, span = suspect + chance_.below(suspect * 2);
+  later(suspect / 2, [this, rest, span] {
+    for (const machine_index each : rest)
+      if (chance_.percent(70)) group_.at(each).stall_history(span);
+  });
+  later(span, [this] {
+    if (chance_.percent(70)) black_out(false);
+    group_.heal();
+  });
 }
 
 void faults::switch_off(machine_index which) {

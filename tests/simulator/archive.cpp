@@ -32,6 +32,20 @@ result<void> archive::append(replica::past what) {
   return {};
 }
 
+result<std::vector<replica::boundary>> archive::epochs_from(position_t first) const {
+  std::vector<replica::boundary> found;
+  for (position_t next = first; next <= last_; next = at(next).last() + 1)
+    found.push_back({at(next).what.entry_epoch, next});
+  return found;
+}
+
+result<void> archive::allow_tail(bool is_allowed) {
+  if (is_allowed == may_have_tail_) return {};
+  if (auto done = sync(); !done) return done;
+  may_have_tail_ = is_allowed;
+  return {};
+}
+
 result<void> archive::cut(position_t upto) {
   if (auto done = call(); !done) return done;
   remember();

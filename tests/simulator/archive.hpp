@@ -21,6 +21,12 @@ class archive final : public history::durable_store {
   [[nodiscard]] base::epoch_t last_epoch() const override {
     return all_.empty() ? 0 : all_.back().what.what.entry_epoch;
   }
+  [[nodiscard]] result<std::vector<replica::boundary>> epochs_from(position_t first) const override;
+  [[nodiscard]] result<replica::past> entry_at(position_t position) const override {
+    return at(position).from(position).until(position);
+  }
+  [[nodiscard]] bool may_have_tail() const override { return may_have_tail_; }
+  result<void> allow_tail(bool is_allowed) override;
   result<void> append(replica::past what) override;
   result<void> cut(position_t upto) override;
   void clear(const uuid& history) override;
@@ -64,7 +70,7 @@ class archive final : public history::durable_store {
 
   std::string label_, synced_label_;
   position_t synced_last_ = 0, retained_from_ = 0, lost_upto_ = 0;
-  bool is_relabelled_ = false;
+  bool is_relabelled_ = false, may_have_tail_ = false;
   std::optional<std::deque<kept>> uncut_;  ///< before a cut that is not synced
   std::optional<std::size_t> calls_left_;
 };

@@ -31,6 +31,7 @@ class faults {
   // ambush.cpp
   void lie_in_wait();
   void ambush(machine_index where);
+  void depose_with_tail(machine_index leader);
   void switch_off(machine_index which);
 
   /// Less than `most`, and in a dense run much less.

@@ -61,6 +61,7 @@ void machine::start(const start_mode& how) {
   decided_ = me.past.decided;
   if (how.policy) protection_.configure(*how.policy);
   me.file = open_keeper(how);
+  me.state_entry = {keeper_->entry_of(how.recovered, me.past.epoch).epoch, how.recovered.position};
   me.can_replay = !how.is_arbitrator && !how.needs_copy;
   if (around_.has_files && me.can_replay) me.on_file = beyond(how.recovered);
   protection_.start(me.past);

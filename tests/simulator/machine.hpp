@@ -188,6 +188,8 @@ class machine {
   void step();
   void hand_in(const input& what, time_point now);
   void finish_step(time_point now);
+  result<void> match_and_keep(const replica::past& what, const replica::view& by, position_t by_at);
+  [[nodiscard]] position_t agreed_upto() const;
   /// False when the process died on the way.
   bool drain_effects();
   void carry_out(const replica::effect& what);

@@ -63,7 +63,7 @@ std::optional<machine_index> machine::find_archive(const recovered_position& fro
     const bool is_near =
         i != index_ && view && !around_.wires.is_blocked(i, index_) && !around_.wires.is_blocked(index_, i);
     if (is_near && view->continues(from) && there.archive_.covers(next) &&
-        (is_keeper ? there.keeper_->state().shared_with(*view)
+        (is_keeper ? there.agreed_upto()
                    : history::kept_by(*view, {there.archive_.history(), there.archive_.last()})) >= next)
       return i;
   }
@@ -217,7 +217,7 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
       keep_brought(one.from(at.position + 1), line);
     }
     if (!process_->core.handle_past(now, one)) {
-      if (!around_.hostile)
+      if (!around_.hostile && around_.record.seen().forced.empty())
         throw violation("archive", name_ + " is brought what does not go on from what it has");
       is_brought_ = false;  // it has believed a liar
       process_->core.handle_past_end(now, {});

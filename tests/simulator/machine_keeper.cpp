@@ -74,7 +74,11 @@ void machine::work_keeper() {
   if (const auto copy = std::exchange(keeping_.copy, std::nullopt)) return copy_file(*copy);
   const replica::view_ptr by = process_->core.view_for_file();
   if (!by || is_brought_) return;
-  const bool is_idle = by == keeping_.idle_in && !process_->core.next_past(archive_.last());
+  const auto has_more = [&] {
+    const replica::file_comparison compared = process_->core.compare(keeper_->state());
+    return process_->core.next_past(compared.after, compared.upto).has_value();
+  };
+  const bool is_idle = by == keeping_.idle_in && !has_more();
   if (is_idle && !keeper_->lacks_note(std::numeric_limits<position_t>::max())) return;
   const replica::status now = process_->core.current();
   constexpr position_t saved_lag_max = 200;
@@ -87,10 +91,16 @@ void machine::work_keeper() {
   judge_cut(*by);
   result<void> done = keeper_->settle(*by);
   if (!done && done.error().code == errc::superseded) return;  // the replica has yet to hear of a copy
-  while (done) {
-    const position_t last = keeper_->state().end.position;
-    const auto one = process_->core.next_past(last);
+  if (done && replica::knows_tails(*by)) done = keeper_->allow_tail(true);
+  for (position_t compared_upto = 0; done;) {
+    const replica::file_state file = keeper_->state();
+    const position_t last = file.end.position;
+    const replica::file_comparison compared = process_->core.compare(file);
+    const auto one =
+        process_->core.next_past(std::min(last, std::max(compared.after, compared_upto)), compared.upto);
     if (!one) break;
+    compared_upto = one->last();
+    if (one->last() > now.committed) around_.seen.reach(state::written_ahead);
     const bool is_gap = last != 0 && one->first() > last + 1;
     const auto donor = is_gap ? find_archive(keeper_->state().end, last + 1) : std::nullopt;
     keeping_.gap_since = is_gap && !donor ? std::min(keeping_.gap_since, around_.time.now()) : base::never;
@@ -99,20 +109,34 @@ void machine::work_keeper() {
           return !other.is_running() || other.is_paused() || !other.core()->current().is_committing;
         });
     if (is_one_away && !donor && around_.time.now() < keeping_.gap_since + gap_patience) break;
-    done = donor ? keeper_->keep((*around_.machines)[*donor].served(last + 1), *by, 0)
-                 : keeper_->keep(*one, *by, now.view_at);
+    done = donor ? match_and_keep((*around_.machines)[*donor].served(last + 1), *by, 0)
+                 : match_and_keep(*one, *by, now.view_at);
   }
   if (!done) return fail_keeper();
-  if (keeper_->state() == before && !before.lacks_note(now.released)) return void(keeping_.idle_in = by);
+  const position_t stored = std::min(now.released, process_->core.compare(keeper_->state()).agreed);
+  if (keeper_->state() == before && !before.lacks_note(stored)) return void(keeping_.idle_in = by);
   show(moment::sync);
-  after_sync([this, stored = now.released] { return keeper_->sync(stored); });
+  after_sync([this, stored] { return keeper_->sync(stored); });
+}
+
+result<void> machine::match_and_keep(const replica::past& what, const replica::view& by, position_t by_at) {
+  const position_t before = archive_.last(), last_message = archive_.last_message();
+  const auto matched = keeper_->match(what, [this](position_t /*shared*/) {
+    if (around_.record.seen().forced.empty() && !around_.hostile)
+      throw violation("false_loss", name_ + " replaces stored entries, and nobody has forced the group");
+    return result<void>();
+  });
+  if (!matched) return matched.error();
+  if (archive_.last() < before)
+    around_.seen.reach(archive_.last() < last_message ? state::written_ahead_cut : state::padding_cut);
+  return *matched ? keeper_->keep(what, by, by_at) : result<void>();
 }
 
 // What is brought for the application. Records that come during a sync share it.
 void machine::keep_brought(const replica::past& what, const replica::view& line) {
-  if ((keeping_.is_syncing && !keeping_.has_brought) || keeping_.has_failed || keeping_.hangs ||
-      !keeper_->goes_on_with(what, filed_.history))
-    return;
+  if ((keeping_.is_syncing && !keeping_.has_brought) || keeping_.has_failed || keeping_.hangs) return;
+  if (!keeper_->drop_tail_for(what, filed_.history)) return fail_keeper();
+  if (!keeper_->goes_on_with(what, filed_.history)) return;
   around_.seen.reach(state::brought_kept);
   archive_.retain_from(saved_ + 1);
   if (!keeper_->keep(what, line, 0)) return fail_keeper();
@@ -130,14 +154,19 @@ void machine::copy_file(const replica::copy_file& what) {
   if (!from->is_running() || from->is_paused() || around_.wires.is_blocked(there, index_)) return;
   result<void> done = keeper_->settle(*what.by);
   if (!done && done.error().code == errc::superseded) return;
-  for (std::uint64_t left = chance_.percent(70) ? ~0U : chance_.below(4); done && left != 0; --left) {
+  if (done && what.may_have_tail) done = keeper_->allow_tail(true);
+  position_t copied =
+      std::max(keeper_->state().certain_of(archive_.last()), std::max<position_t>(what.first, 1) - 1);
+  for (std::uint64_t left = chance_.percent(70) ? ~0U : chance_.below(4); done && left != 0;) {
     const replica::file_state mine = keeper_->state(), its = from->keeper_->state();
-    if (!its.can_claim() || !its.newest().continues(mine.end) ||
-        !from->archive_.covers(mine.end.position + 1))
-      break;
+    copied = std::min(copied, mine.end.position);
+    if (!its.can_claim() || !its.newest().continues(mine.end) || !from->archive_.covers(copied + 1)) break;
     around_.seen.reach(state::file_copied);
     archive_.retain_from(saved_ + 1);
-    done = keeper_->keep(from->archive_.at(mine.end.position + 1), *what.by, 0);
+    const replica::past& next = from->archive_.at(copied + 1);
+    done = match_and_keep(next, *what.by, 0);
+    copied = next.last();
+    if (copied > mine.end.position) --left;
   }
   if (!done) return fail_keeper();
   show(moment::copy);
@@ -197,6 +226,7 @@ void machine::show_moments(const replica::status& now) {
   const replica::status& before = process_->who->status;
   if (now.history != before.history && !now.history.is_nil())
     show(now.as == replica::role::leader ? moment::founding : moment::new_history);
+  if (now.epoch != before.epoch && now.history == before.history && keeper_->has_id()) show(moment::election);
   if (now.self != before.self && !before.self.is_nil()) show(moment::seat_ended);
   if (now.are_keepers_changing != before.are_keepers_changing) show(moment::keepers);
 }
@@ -205,9 +235,10 @@ replica::past machine::served(position_t from) const {
   const replica::past& kept = archive_.at(from);
   if (!keeper_->has_id()) return kept;
   // The file may not have been cut for this history yet.
-  const position_t most = std::min(process_->core.current().released,
-                                   keeper_->state().shared_with(*process_->core.current_view()));
+  const position_t most = std::min(process_->core.current().released, agreed_upto());
   return kept.last() > most ? kept.until(most) : kept;
 }
+
+position_t machine::agreed_upto() const { return process_->core.compare(keeper_->state()).agreed; }
 
 }  // namespace hauberk::simulator

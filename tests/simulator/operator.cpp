@@ -120,6 +120,8 @@ void operator_in_charge::start(machine_index which) {
   // Upgraded, or back to the version before, whenever it is started again.
   how.protocol_max = drawn_.is_upgrading && chance.percent(50) ? 2 : 1;
   if (drawn_.has_leases) choose_lease(how, base::random(chance.next()));
+  if (drawn_.is_durable)
+    how.protocol_max = replica::write_ahead_protocol - (drawn_.is_upgrading && chance.percent(25) ? 1 : 0);
   how.recovered = choose_recovered(which, chance);
   if (drawn_.has(fault::propose) && chance.percent(50)) {
     const replica::group_policy newest = newest_policy();

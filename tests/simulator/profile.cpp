@@ -234,6 +234,7 @@ void make_dense(profile& drawn, base::random chance) {
   drawn.ambushes.at(static_cast<std::size_t>(moment::sync)) /= 10;
   drawn.ambushes.at(static_cast<std::size_t>(moment::founding)) *= 2;
   drawn.ambushes.at(static_cast<std::size_t>(moment::copy)) *= 2;
+  drawn.ambushes.at(static_cast<std::size_t>(moment::election)) *= 2;
 }
 
 void make_segments(profile& drawn, base::random chance, bool is_short) {

@@ -52,11 +52,12 @@ enum class moment : std::size_t {
   founding,     ///< a node begins a history
   new_history,  ///< a node follows one, and its file may be cut
   seat_ended,
-  keepers,  ///< a change of them begins or ends in a node's log
-  policy,   ///< a node has committed a step of it
-  sync,     ///< entries are written, and not yet synced
+  keepers,   ///< a change of them begins or ends in a node's log
+  policy,    ///< a node has committed a step of it
+  sync,      ///< entries are written, and not yet synced
+  election,  ///< a node enters another epoch, and may have written ahead
 };
-inline constexpr std::size_t moment_count = static_cast<std::size_t>(moment::sync) + 1;
+inline constexpr std::size_t moment_count = static_cast<std::size_t>(moment::election) + 1;
 
 struct profile {
   std::size_t machines = 3;

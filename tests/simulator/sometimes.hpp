@@ -110,6 +110,9 @@ enum class state : std::size_t {
   history_damaged,
   lost_saved,
   keepers_absent,
+  written_ahead,
+  written_ahead_cut,
+  padding_cut,
   count_
 };
 
@@ -210,15 +213,18 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "history file damaged",
     "acknowledged messages set aside",
     "going on without some keepers",
+    "written ahead",
+    "tail cut for a padding",
+    "padding cut for a founder's tail",
 };
 
 /// So many seeds of a minute, a piece of the night, reach every state; and so many, which is what CI runs,
 /// all but the rare ones: 600 seeds may reach each of these fewer than ten times.
 inline constexpr std::uint64_t seeds_for_all = 10000, seeds_for_most = 600;
 inline constexpr std::array rare_states{
-    state::torn_file,       state::evicted_unheard, state::banned_refused,   state::forced_beside_a_primary,
-    state::forced,          state::force_refused,   state::arbitrator_leads, state::reformed_by_the_living,
-    state::ticket_committed};
+    state::torn_file,        state::evicted_unheard, state::banned_refused,   state::forced_beside_a_primary,
+    state::forced,           state::force_refused,   state::arbitrator_leads, state::reformed_by_the_living,
+    state::ticket_committed, state::padding_cut};
 
 /// How often each state was reached, in one run or in many.
 class sometimes {

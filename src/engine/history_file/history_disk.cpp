@@ -29,7 +29,7 @@ namespace hauberk::engine {
 namespace {
 
 constexpr std::uint64_t first_page_bytes = 4096;
-constexpr std::string_view kind = "hauberk history ", format = "1\n", format_2 = "2\n";
+constexpr std::string_view kind = "hauberk history ", format = "1\n", format_2 = "2\n", format_3 = "3\n";
 /// In the first page of version 2: the exponent of the size of a segment, and the same with all bits flipped.
 constexpr std::size_t exponent_at = 32;
 /// There, too, each in a sector of its own. They are zeros in a file that is not encrypted.
@@ -37,6 +37,10 @@ constexpr std::array<std::size_t, 2> key_slots_at{512, 1024};
 constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
+
+bool is_of(std::string_view version, const std::string& page) {
+  return page.starts_with(std::string(kind).append(version));
+}
 
 /// Asks for no time stamp: that would make the next write change the inode.
 bool is_deleted(int file) {
@@ -88,7 +92,7 @@ bool history_disk::has_damaged_first_page(const std::string& path) {
   if (!std::filesystem::is_regular_file(path, unknown)) return false;
   std::string bytes(first_page_bytes + two_copies::of_proof.end(), '\0');
   if (std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes)).gcount() == 0) return false;
-  if (bytes.starts_with(kind)) return bytes.starts_with(std::string(kind).append(format_2));
+  if (bytes.starts_with(kind)) return is_of(format_2, bytes) || is_of(format_3, bytes);
   if (bytes.find_first_not_of('\0') >= first_page_bytes) return true;
   const auto has_copy = [&](const two_copies::place& of) {
     const auto is_at = [&](std::uint64_t at) {
@@ -115,8 +119,9 @@ result<void> history_disk::identify() {
   size_ = std::max(static_cast<std::uint64_t>(about.st_size), first_page_bytes) - first_page_bytes;
   std::string page(first_page_bytes, '\0');
   if (::pread(file_, page.data(), page.size(), 0) < 0) return trouble("read");
-  if (page.starts_with(std::string(kind).append(format))) return {};
-  if (page.starts_with(std::string(kind).append(format_2))) return read_version_2(page);
+  if (is_of(format, page)) return {};
+  may_have_tail_ = is_of(format_3, page);
+  if (may_have_tail_ || is_of(format_2, page)) return read_version_2(page);
   if (page.starts_with(kind))
     return error(errc::refused, "the history file " + path_ + " is of a newer version: it is left as it is");
   if (about.st_size != 0)
@@ -230,6 +235,13 @@ result<void> history_disk::upgrade(std::uint64_t segment_bytes) {
   if (auto done = write_synced(exponent_at, std::array{exponent, ~exponent}); !done) return done;
   if (auto done = write_synced(kind.size(), std::as_bytes(std::span(format_2))); !done) return done;
   segment_bytes_ = segment_bytes;
+  return {};
+}
+
+result<void> history_disk::allow_tail(bool is_allowed) {
+  const std::string_view version = is_allowed ? format_3 : format_2;
+  if (auto done = write_synced(kind.size(), std::as_bytes(std::span(version))); !done) return done;
+  may_have_tail_ = is_allowed;
   return {};
 }
 

@@ -62,6 +62,8 @@ class history_disk final : public history::disk {
   void forget_cached(std::uint64_t at, std::uint64_t bytes) override;
   [[nodiscard]] std::uint64_t segment_bytes() const override { return segment_bytes_; }
   result<void> upgrade(std::uint64_t segment_bytes) override;
+  [[nodiscard]] bool may_have_tail() const override { return may_have_tail_; }
+  result<void> allow_tail(bool is_allowed) override;
   [[nodiscard]] std::uint64_t seed() override;
   [[nodiscard]] history::cipher* encryption() override;
 
@@ -79,7 +81,7 @@ class history_disk final : public history::disk {
 
   const int file_;
   net::parent_only mark_;
-  bool is_to_read_ = false, is_in_use_ = false;
+  bool is_to_read_ = false, is_in_use_ = false, may_have_tail_ = false;
   const pid_t owner_ = ::getpid();
   std::string path_;
   std::array<key_slot, 2> slots_;  ///< as in the first page

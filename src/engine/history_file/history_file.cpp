@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <future>
 #include <utility>
+#include <variant>
 
 #include "base/limits.hpp"
 #include "engine/history_file/history_opening.hpp"
@@ -89,7 +90,8 @@ bool history_file::open_now(replica::view_ptr decided, std::optional<position_t>
   const bool is_open = writer_.open(end);
   if (is_from_later_run()) decided = nullptr;
   if (const history::ring* all = writer_.ring())
-    opened_ = {std::move(decided), all->first(), all->last_message(), all->delivered()};
+    opened_ = {std::move(decided), all->first(), all->last_message(), all->delivered(),
+               writer_.readable_upto()};
   kept_ = writer_.state();
   fed_ = writer_.end();
   thread_.emplace(settings_.sockets.threads, "hauberk-history");
@@ -194,6 +196,10 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
+  if (writer_.is_open() && kept_.may_have_tail && strand_.replica->current_view())
+    thread_->run([this, stored = stored_upto(), last = strand_.replica->last_final_entry()] {
+      writer_.end_tail(stored, last);
+    });
   if (const auto by = strand_.replica->current_view();
       by && writer_.is_open() && gap_ == gap::none && !is_keeper())
     while (take(by)) continue;
@@ -216,9 +222,9 @@ bool history_file::take(replica::view_ptr by) {
   return true;
 }
 
-void history_file::gather(batch& to) {
+void history_file::gather(batch& to, std::optional<position_t> upto) {
   while (to.bytes < batch_bytes_max) {
-    auto one = strand_.replica->next_past(fed_.position);
+    auto one = strand_.replica->next_past(fed_.position, upto);
     if (!one) break;
     if (fed_.position != 0 && one->first() > fed_.position + 1 && !may_skip_) {
       gap_ = gap::found;
@@ -239,7 +245,12 @@ void history_file::take_brought(const replica::past& what, const replica::view_p
   // Only once: it knows nothing of the histories that the entries pass through.
   if (!is_keeper() && std::exchange(brought_by_, of) != of) follow(*of);
   if (before) writer_.note_delivered(strand_.replica->current().delivered);
-  if (what.last() <= fed_.position || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
+  // A padding takes the place of a tail, and all that follows it goes on from there.
+  const bool may_replace_tail = before && kept_.may_have_tail &&
+                                what.first() > kept_.certain_of(fed_.position) &&
+                                std::holds_alternative<replica::order_noop>(what.what.items.front());
+  const bool is_known = what.last() <= fed_.position && !may_replace_tail;
+  if (is_known || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
   batch made{.by = of, .is_brought = true, .before = before};
   add(made, what);
   hand_over(std::move(made));
@@ -312,6 +323,7 @@ void history_file::keep_from(position_t first) {
 std::optional<recovered_position> history_file::take_gap() {
   if (!writer_.is_open() || gap_ != gap::found || !is_at_rest()) return std::nullopt;
   gap_ = gap::asked;
+  if (!copied_from_.empty()) fed_ = start_of_copy();
   return fed_;
 }
 
@@ -323,9 +335,11 @@ void history_file::note_filled(bool is_filled) {
 recovered_position history_file::beyond(const recovered_position& from) const {
   if (!kept_.id.is_nil())
     return is_at_rest() && gap_ == gap::none ? kept_.stored_beyond(from) : recovered_position{};
-  const auto& [decided, first, last_message, delivered] = opened_;
+  const auto& [decided, first, last_message, delivered, readable] = opened_;
   if (!writer_.is_open() || !decided || from.history.is_nil() || !decided->continues(from)) return {};
-  const position_t upto = std::min(last_of(*decided), last_message);
+  // A founder may take a tail, since all others then compare their files with that.
+  const position_t upto =
+      std::min({last_of(*decided), last_message, settings_.bootstraps() ? last_message : readable});
   if (from.position + 1 < first || upto <= from.position) return {};
   return {decided->history, upto};
 }

@@ -91,6 +91,12 @@ class history_file {
   [[nodiscard]] bool is_keeper() const { return !kept_.id.is_nil() || work_.count != 0; }
   /// As of its last sync.
   [[nodiscard]] const replica::file_state& kept() const { return kept_; }
+  /// Up to here it is known to have entries that are stored.
+  [[nodiscard]] position_t stored_upto() const;
+  /// Before the replica begins. See `history::keeper::entry_of`.
+  [[nodiscard]] history::state_entry entry_of(const recovered_position& applied, base::epoch_t newest) const {
+    return writer_.entry_of(applied, newest);
+  }
   /// Nothing is on its way to the disk, so it is what `kept` says.
   [[nodiscard]] bool is_at_rest() const { return work_.count == 0; }
   void relabel(const replica::label_file& what);
@@ -164,13 +170,14 @@ class history_file {
   [[nodiscard]] std::uint64_t delivered_bytes() const;
   /// False: there was nothing.
   bool take(replica::view_ptr by);
-  void gather(batch& to);
+  void gather(batch& to, std::optional<position_t> upto = {});
   void follow(const replica::view& by);
   void add(batch& to, replica::past what);
   void hand_over(batch what);
   void note_age();
   bool take_as_keeper();
   void follow_as_keeper(const replica::view& by);
+  [[nodiscard]] recovered_position start_of_copy() const;
   void begin_work();
   void forget_now(position_t shared, const std::string& why);
   void reopen();
@@ -193,7 +200,7 @@ class history_file {
   recovered_position fed_;  ///< up to here
   struct {
     replica::view_ptr decided;
-    position_t first = 0, last_message = 0, delivered = 0;
+    position_t first = 0, last_message = 0, delivered = 0, readable = 0;
   } opened_;  ///< how it was
   enum class gap { none, found, asked } gap_ = gap::none;
   replica::view_ptr brought_by_;
@@ -208,6 +215,7 @@ class history_file {
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
   replica::file_state kept_;
   std::string copied_from_;
+  position_t copy_source_first_ = 0;
   struct {
     std::size_t count = 0;  ///< tasks of the thread that will report
     base::time_point since{}, warns_at{};

@@ -37,9 +37,10 @@ void history_file::relabel(const replica::label_file& what) {
 void history_file::begin_copy(const replica::copy_file& what) {
   if (!writer_.is_open() || !is_keeper() || work_.count != 0 || gap_ != gap::none) return;
   copied_from_ = what.from;
+  copy_source_first_ = what.first;
   gap_ = gap::found;
   follow_as_keeper(*what.by);
-  hand_over({.by = what.by});
+  hand_over({.by = what.by, .may_have_tail = what.may_have_tail});
 }
 
 bool history_file::take_as_keeper() {
@@ -50,14 +51,22 @@ bool history_file::take_as_keeper() {
                              ? std::min(now.delivered, strand_.replica->safe_without_arbitrators())
                              : now.delivered);
   strand_.replica->handle_first_unsaved(writer_.first_unsaved());
-  batch made{.by = by, .by_at = now.view_at, .stored = now.released, .is_primary = now.primary};
+  const replica::file_comparison compared = strand_.replica->compare(kept_);
+  batch made{.by = by,
+             .by_at = now.view_at,
+             .stored = now.released,
+             .agreed = compared.agreed,
+             .is_end_kept = compared.is_end_kept,
+             .is_primary = now.primary};
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
-  gather(made);
+  if (compared.after < fed_.position) fed_ = {by->history_at(compared.after), compared.after};
+  gather(made, compared.upto);
   const bool has_that_view =
       kept_.end.history == by->history && now.view_at != 0 && now.view_at <= kept_.end.position;
   const bool lacks_mark = kept_.marks.empty() && has_that_view && kept_.promised <= by->keepers.era;
-  if (made.records.empty() && !is_cut && !lacks_mark && !kept_.lacks_note(now.released)) return false;
+  const bool lacks_note = kept_.lacks_note(std::min(now.released, compared.agreed));
+  if (made.records.empty() && !is_cut && !lacks_mark && !lacks_note) return false;
   hand_over(std::move(made));
   return true;
 }
@@ -65,6 +74,19 @@ bool history_file::take_as_keeper() {
 void history_file::follow_as_keeper(const replica::view& by) {
   const position_t shared = last_of(by);
   fed_ = shared == kept_.end.position ? kept_.end : recovered_position{by.history_at(shared), shared};
+}
+
+// The two files may differ in their last entries, so those are brought again (AHEAD 4).
+recovered_position history_file::start_of_copy() const {
+  const position_t end = kept_.end.position;
+  const position_t after = std::max(kept_.certain_of(end), std::max<position_t>(copy_source_first_, 1) - 1);
+  return kept_.can_claim() && after < end ? recovered_position{kept_.newest().history_at(after), after}
+                                          : fed_;
+}
+
+position_t history_file::stored_upto() const {
+  const replica::status now = strand_.replica->current();
+  return strand_.replica->current_view() ? std::min(now.released, strand_.replica->compare(kept_).agreed) : 0;
 }
 
 void history_file::begin_work() {
@@ -93,7 +115,7 @@ void history_file::handle_time() {
   if (kept_.id.is_nil()) return;
   if (is_proof_due) {
     const replica::status now = strand_.replica->current();
-    const position_t delivered = now.primary && now.history == kept_.end.history ? now.released : 0;
+    const position_t delivered = now.primary && now.history == kept_.end.history ? stored_upto() : 0;
     thread_->run([this, delivered] { writer_.sync_the_proof(delivered); });
   } else if (strand_.now >= care_.scrubs_at && strand_.is_primary) {
     // Not earlier: it gives up all that precedes any damage, and a node that waits may yet be forced.

@@ -105,6 +105,7 @@ struct copy_wanted {
   position_t first = 0;
   std::uint64_t bytes = 0;
   std::optional<tls::secret_key> key;
+  bool may_have_tail = false;
 };
 
 std::string new_path_of(const std::string& path) { return path + ".new"; }
@@ -117,6 +118,8 @@ result<void> write_copy(const history::ring& from, const copy_wanted& what, cons
     if (auto done = what.key ? (*fresh)->encrypt(*what.key) : result<void>(); !done) return done;
     history::ring to(**fresh, (*fresh)->bytes());
     if (auto done = to.relabel(what.label); !done) return done;
+    if (auto done = what.may_have_tail ? to.allow_retaining() : result<void>(); !done) return done;
+    if (auto done = to.allow_tail(what.may_have_tail); !done) return done;
     to.retain_from(1);
     if (auto done = copy_entries(from, what.first, to, log); !done) return done;
     to.note_delivered(from.delivered());
@@ -134,10 +137,9 @@ result<void> write_anew(history_disk& old, const std::optional<tls::secret_key>&
   const history::ring from(old);
   if (const std::optional<error>& failure = from.failure(); failure) return *failure;
   const std::string label = from.lost_upto() == 0 ? from.label() : "";
-  if (auto done =
-          write_copy(from, {node.history_file, label, from.first(), node.history_bytes, key}, node.log);
-      !done)
-    return done;
+  const copy_wanted whole{node.history_file,  label, from.first(),
+                          node.history_bytes, key,   from.may_have_tail()};
+  if (auto done = write_copy(from, whole, node.log); !done) return done;
   if (key) old.wipe();
   return {};
 }

@@ -82,7 +82,7 @@ bool history_writer::open(std::optional<position_t> end) {
     if (!is_from_later_run_ && !ring_->cut(*end)) ring_->clear({});
   }
   check_after_state();
-  last_ = ring_->last();
+  last_ = readable_upto();
   settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +
                                        range_text(ring_->first(), ring_->last()) + ", and room for " +
                                        std::to_string(disk_->bytes() >> 20U) + " MiB");
@@ -117,7 +117,7 @@ bool history_writer::reopen() {
   if (!ring_) return false;
   told_failure_.clear();
   first_ = ring_->first();
-  last_ = ring_->last();
+  last_ = readable_upto();
   settings_.log(base::level::info, "the history file " + settings_.history_file + " is in use again, with " +
                                        range_text(ring_->first(), ring_->last()));
   return true;
@@ -156,6 +156,20 @@ void history_writer::sync_the_proof(position_t delivered) {
   if (const auto done = ring_->sync_the_proof(); !done) fail(done.error());
 }
 
+// So an older release can go on from a node that was stopped regularly.
+void history_writer::end_tail(position_t stored, const replica::boundary& last_final) {
+  if (!ring_ || !keeper_->has_id()) return;
+  const bool ends_before_final = ring_->last() <= last_final.first && ring_->last_epoch() == last_final.epoch;
+  if (ring_->last() > stored && !ends_before_final) return;
+  if (const auto done = keeper_->allow_tail(false); !done) fail(done.error());
+}
+
+position_t history_writer::readable_upto() const {
+  const position_t last = ring_->last();
+  const bool is_unmatched = ring_->may_have_tail() && !keeper_->has_id();
+  return is_unmatched ? last - std::min(last, replica::tail_entries_max) : last;
+}
+
 void history_writer::scrub() {
   if (ring_) ring_->scrub(scrubbed_bytes);
   note_damage();
@@ -181,7 +195,7 @@ void history_writer::write(history_batch what) {
     settings_.log(base::level::warning,
                   loss->text + ". A node that joins may need another copy of the state");
   first_ = ring_->first();
-  last_ = ring_->last();
+  last_ = readable_upto();
 }
 
 void history_writer::fail(const error& why) {
@@ -203,13 +217,13 @@ void history_writer::tell_gap(position_t next) {
                                          ": no node in reach has the events before that");
 }
 
-// Such a group goes on from its newest file, unless somebody has interfered. A database is the exception: it
-// acknowledges only what its tables have, and after any crash the file may be ahead of them. A service counts
-// as one only until it has its copy.
+// Such a group goes on from its newest file, unless somebody has interfered, or a database cannot apply it.
+// Nothing shows whether the tables of that one had more before. A service without its copy has acknowledged
+// nothing.
 bool history_writer::counts_in_memory(const replica::view& by, position_t shared) const {
   const bool is_server = settings_.reader == replica::reader::mariadb;
-  const bool is_database = settings_.needs_copy && (is_server || !settings_.copied_in);
-  return keeps_data(settings_) && (!is_database || by.may_be_chosen_at(shared));
+  const bool awaits_copy = settings_.needs_copy && !is_server && !settings_.copied_in;
+  return keeps_data(settings_) && (!awaits_copy || by.may_be_chosen_at(shared));
 }
 
 result<void> history_writer::save_what_is_cut(const replica::view& by, position_t shared) {
@@ -217,10 +231,17 @@ result<void> history_writer::save_what_is_cut(const replica::view& by, position_
   const bool may_be_acknowledged =
       is_durable ? history::may_be_acknowledged(keeper_->state(), ring_->delivered(), by, shared)
                  : counts_in_memory(by, shared);
-  if (shared >= ring_->last() || !may_be_acknowledged) return {};
+  return shared < ring_->last() && may_be_acknowledged ? save_behind(shared) : result<void>();
+}
+
+result<bool> history_writer::match(const replica::past& what) {
+  return keeper_->match(what, [this](position_t shared) { return save_behind(shared); });
+}
+
+result<void> history_writer::save_behind(position_t shared) {
   return save_lost(*ring_, shared,
-                   "this node has messages that its group lacks, since that was forced, or a "
-                   "folder was restored:",
+                   "this node has messages that its group lacks, since that was forced, a "
+                   "folder was restored, or they could not be applied after a crash:",
                    settings_, keys_);
 }
 
@@ -247,8 +268,11 @@ result<void> history_writer::keep(history_batch what) {
     }
   }
   for (replica::past& one : what.records) {
+    if (const auto matched = match(one); !matched) return matched.error();
     tell_gap(one.first());
+    const bool goes_on = one.last() > ring_->last();
     if (auto done = history::keep(*ring_, std::move(one), *what.by); !done) return done;
+    if (auto done = goes_on ? keeper_->allow_tail(false) : result<void>(); !done) return done;
   }
   return {};
 }
@@ -257,18 +281,35 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
   ring_->retain_from(first_unsaved());
   if (!what.is_brought) {
     if (keeper_->is_later_than(*what.by)) return {};  // the replica has yet to hear of a copy
-    if (auto done = save_what_is_cut(*what.by, keeper_->state().shared_with(*what.by)); !done) return done;
+    const position_t kept = what.is_end_kept ? ring_->last() : keeper_->state().shared_with(*what.by);
+    if (auto done = save_what_is_cut(*what.by, kept); !done) return done;
     if (auto done = keeper_->settle(*what.by); !done) return done;
     if (auto done = keeper_->mark_if_unmarked(*what.by, what.by_at); !done) return done;
   }
+  const bool needs_version_3 = what.may_have_tail || replica::knows_tails(*what.by);
+  if (auto done = needs_version_3 ? keeper_->allow_tail(true) : result<void>(); !done) return done;
+  position_t agreed = what.agreed;
   for (replica::past& one : what.records) {
     if (what.is_brought && (ring_->first() == 0 || one.first() > ring_->last() + 1)) break;
-    if (what.before && !keeper_->goes_on_with(one, *what.before)) break;
+    if (what.before) {
+      if (auto done = keeper_->drop_tail_for(one, *what.before); !done) return done;
+      if (!keeper_->goes_on_with(one, *what.before)) break;
+    }
+    const auto matched = match(one);
+    if (!matched) return matched.error();
+    if (!*matched) break;
+    agreed = one.last();
     tell_gap(one.first());
     if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
   }
-  if (what.is_primary) ring_->note_delivered(what.stored);
-  return what.is_followed ? result<void>() : keeper_->sync(what.stored);
+  // An older release is a member, so all that replaces a tail is stored (AHEAD 7).
+  const bool is_with_older = what.by_at != 0 && what.by->protocol < replica::write_ahead_protocol;
+  if (auto done = is_with_older && agreed >= ring_->last() ? keeper_->allow_tail(false) : result<void>();
+      !done)
+    return done;
+  const position_t stored = std::min(what.stored, agreed);
+  if (what.is_primary) ring_->note_delivered(stored);
+  return what.is_followed ? result<void>() : keeper_->sync(stored);
 }
 
 }  // namespace hauberk::engine

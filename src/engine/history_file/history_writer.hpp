@@ -29,6 +29,9 @@ struct history_batch {
   std::uint64_t bytes = 0;
   // For a keeper.
   position_t by_at = 0, stored = 0;
+  position_t agreed = 0;         ///< see `replica::file_comparison`
+  bool is_end_kept = false;      ///< see `replica::file_comparison`
+  bool may_have_tail = false;    ///< so has the file of which this one is to become a copy
   bool is_primary = false;       ///< so the application gets what is stored
   bool is_brought = false;       ///< from another file: `by` says too little to cut by it
   bool is_followed = false;      ///< by another one that was brought, whose sync and report it shares
@@ -80,6 +83,9 @@ class history_writer {
   /// See `history::ring`. `delivered`: in the history of its last entry; 0 = not known.
   void sync_the_proof(position_t delivered);
   void scrub();
+  /// The node ends. It knows that the file has stored entries up to `stored`. See
+  /// `replica::last_final_entry`.
+  void end_tail(position_t stored, const replica::boundary& last_final);
   /// After a reader was at it.
   void note_damage() { is_damaged_ = ring_ && ring_->is_damaged(); }
   /// After a failure, or without what is damaged. False: not yet.
@@ -90,6 +96,11 @@ class history_writer {
   [[nodiscard]] replica::file_state state() const {
     return keeper_ ? keeper_->state() : replica::file_state{};
   }
+  [[nodiscard]] history::state_entry entry_of(const recovered_position& applied, base::epoch_t newest) const {
+    return keeper_ ? keeper_->entry_of(applied, newest) : history::state_entry{};
+  }
+  /// Its last entry, or if it has lost its id the last one that is no tail.
+  [[nodiscard]] position_t readable_upto() const;
   [[nodiscard]] recovered_position end() const {
     return ring_ ? recovered_position{ring_->history(), ring_->last()} : recovered_position{};
   }
@@ -103,6 +114,9 @@ class history_writer {
   /// In a group that is not durable: a message that only this file has may have been acknowledged.
   [[nodiscard]] bool counts_in_memory(const replica::view& by, position_t shared) const;
   [[nodiscard]] result<void> save_what_is_cut(const replica::view& by, position_t shared);
+  /// See `history::keeper::match`.
+  [[nodiscard]] result<bool> match(const replica::past& what);
+  [[nodiscard]] result<void> save_behind(position_t shared);
   void check_after_state();
   void tell_gap(position_t next);
   void fail(const error& why);

@@ -18,7 +18,7 @@
 namespace hauberk::engine {
 
 // What this build speaks; see proto/README.md.
-inline constexpr std::uint32_t protocol_min = 1, protocol_max = 5;
+inline constexpr std::uint32_t protocol_min = 1, protocol_max = 6;
 /// The first version that knows streams.
 inline constexpr std::uint32_t protocol_streams = 2;
 /// The same for streams that bring what stands in a history file.

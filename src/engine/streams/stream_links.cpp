@@ -228,7 +228,7 @@ void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offer
   if (with.certificate) connections_.note_certificate(id, peer.name, std::move(*with.certificate));
   if (!offered) return;
   if (peer.asks_past)
-    serve_past_(std::move(offered), *peer.asks_past);
+    serve_past_(std::move(offered), *peer.asks_past, peer.protocol_max);
   else if (peer.asks_state)
     offer_(state_item{{std::move(offered)}, peer.has});
   else

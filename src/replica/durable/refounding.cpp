@@ -230,7 +230,8 @@ bool refounding::is_copying(const file_assembly& those) {
   if (my_.now >= copies_at_) {
     copies_at_ = my_.now + my_.settings.suspect_timeout;
     const assembly::one from = nearest_source(my_, those, *source);
-    out_.emit(copy_file{std::string(from.name), from.said->file.marks.back().what});
+    const file_state& its = from.said->file;
+    out_.emit(copy_file{std::string(from.name), its.marks.back().what, its.first, its.may_have_tail});
   }
   return true;
 }

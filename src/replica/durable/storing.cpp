@@ -47,7 +47,26 @@ void storing::advance() {
   consider_id();
   if (!keepers.is_on() || my_.views.committed->history != my_.history.id) return;
   if (const position_t most = countable(); most > my_.progress.released())
-    log_.store_upto(std::min(counted(), most));
+    log_.store_upto(without_open_padding(std::min(counted(), most)));
+}
+
+// AHEAD 3. A file may have a tail at these positions, and outranks those that have only a part of the
+// padding.
+position_t storing::without_open_padding(position_t synced) const {
+  if (my_.is_leader() && synced >= opened_.upto) return synced;
+  while (synced > my_.progress.released() && my_.log.at(synced).what == kind::noop) --synced;
+  return synced;
+}
+
+// A tail replaces only no-ops, and a founder's tail is followed by one.
+boundary storing::last_final_entry() const {
+  position_t at = my_.progress.released();
+  const position_t applied = my_.progress.applied();
+  bool has_unstored_noop = false;
+  for (position_t next = at + 1; next <= applied; ++next)
+    has_unstored_noop = has_unstored_noop || my_.log.at(next).what == kind::noop;
+  if (!has_unstored_noop) at = applied;
+  return {my_.log.epoch_at(at), at};
 }
 
 // DURABLE 14, LEASE 1.
@@ -74,7 +93,6 @@ void storing::announce() {
   if (!is_due && now.upto == told_.upto) return;
   const position_t before = std::exchange(told_, now).upto;
   if (is_due || before < my_.views.newest_at || my_.leader().is_nil()) return out_.send_to_all(now);
-  if (my_.is_leader()) return;
   std::vector<uuid> to;
   for (const auto& [process, p] : my_.peers) {
     const sender* s = my_.senders.find({process, p.seat});

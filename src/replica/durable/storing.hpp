@@ -25,6 +25,15 @@ class storing {
   /// The view at `at` is committed.
   void note_committed(const view& v, position_t at);
 
+  /// As leader: the log ends with the no-ops that open this epoch.
+  void note_epoch_opened() { opened_ = {my_.log.end(), my_.now}; }
+  /// As leader: these are not stored yet, and will probably be soon.
+  [[nodiscard]] bool is_opening() const {
+    return my_.progress.released() < opened_.upto && my_.now < opened_.at + my_.settings.suspect_timeout;
+  }
+  /// See `replica::last_final_entry`.
+  [[nodiscard]] boundary last_final_entry() const;
+
   /// Counts what is stored, and asks for the id that this file needs.
   void advance();
   /// Tells those that wait for it what this file has.
@@ -70,6 +79,8 @@ class storing {
   [[nodiscard]] synced mine() const;
   /// Up to here this member may conclude by itself what is stored.
   [[nodiscard]] position_t countable() const;
+  /// Of a position that a quorum has synced.
+  [[nodiscard]] position_t without_open_padding(position_t synced) const;
   /// They are a quorum of the keepers by themselves.
   [[nodiscard]] bool are_arbitrators_enough() const;
   /// The peer that speaks for this keeper; null if there is none.
@@ -87,6 +98,10 @@ class storing {
   per_process<word> words_;
   std::vector<keeper> keepers_;   ///< of the committed view; the old ones during a change
   position_t keepers_since_ = 0;  ///< the view that made them that
+  struct {
+    position_t upto = 0;
+    time_point at{};
+  } opened_;  ///< the newest epoch that this member has led
   synced told_;
   position_t first_unsaved_ = 1;
   per_link<position_t> stored_told_;

@@ -2,6 +2,7 @@
 #include "replica/leadership/matching.hpp"
 
 #include <algorithm>
+#include <iterator>
 
 #include "replica/recovery/obstacles.hpp"
 
@@ -34,6 +35,12 @@ matching::match matching::handle(const peer& from, const epoch_start& m) {
                 errc::state_transfer_needed,
                 "it has caught up with views that the group has replaced at a bootstrap, from position " +
                     std::to_string(prefix + 1) + " on: it needs a full state transfer"}};
+  if (my_.is_joiner() && !may_skip && has_other_entries(m))
+    return {
+        .instead = step::say_farewell{
+            errc::state_transfer_needed,
+            "its state has other entries than the group up to position " + std::to_string(my_.committed()) +
+                ", since the group was forced, or folders were restored: it needs a full state transfer"}};
   if (prefix < my_.committed()) {
     out_.refuse(from.process,
                 "its log contradicts position " + std::to_string(prefix + 1) + ", which is committed here");
@@ -60,6 +67,15 @@ bool matching::has_no_message_behind(position_t prefix) const {
   for (position_t at = prefix + 1; at <= my_.committed(); ++at)
     if (!my_.log.holds(at) || my_.log.at(at).what == kind::message) return false;
   return true;
+}
+
+// AHEAD 6. Only an operator can make a founder take a tail where a padding has been stored, or the reverse.
+bool matching::has_other_entries(const epoch_start& m) const {
+  const position_t at = my_.committed();
+  const auto next = std::ranges::upper_bound(m.boundaries, at, {}, &boundary::first);
+  if (next == m.boundaries.begin() || at > m.log_end) return false;
+  const epoch_t here = my_.log.epoch_at(at), there = std::prev(next)->epoch;
+  return here != 0 && there != 0 && here != there;
 }
 
 position_t matching::skip_to(position_t start) {

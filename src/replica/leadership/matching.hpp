@@ -26,6 +26,8 @@ class matching {
  private:
   [[nodiscard]] position_t common_prefix(const epoch_start& m) const;
   [[nodiscard]] bool has_no_message_behind(position_t prefix) const;
+  /// The last committed entry here is of another epoch than the leader's at that position.
+  [[nodiscard]] bool has_other_entries(const epoch_start& m) const;
   position_t skip_to(position_t start);
   bool is_left_behind();
 

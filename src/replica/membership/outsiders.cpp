@@ -23,7 +23,8 @@ void outsiders::notice_stranger(const peer& p) {
     // Nor one who may still be needed: it gives up its vote when it hears this.
     const bool is_needed = gone->view_number == my_.views.committed->number && !leaving_.is_released();
     if (!is_leaving && !is_needed)
-      out_.send_to(p.process, removed{my_.history.id, *gone, true, my_.views.newest_at});
+      out_.send_to(p.process,
+                   removed{my_.history.id, *gone, true, my_.views.newest_at, my_.is_view_unstored()});
     return;
   }
   if (my_.views.committed->find(seat) != nullptr || my_.is_in_newest(seat)) {

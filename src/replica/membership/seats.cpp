@@ -40,7 +40,7 @@ next_step seats::handle(const peer& from, const removed& m) {
   if (my_.seat.has_left() || (!is_news && !is_lost)) return {};
   out_.say(base::level::info, from.name + " says that view " + std::to_string(m.what.view_number) +
                                   " removed this member; it asks to join again");
-  return step::end_seat{m.what.last, m.known};
+  return step::end_seat{m.what.last, m.known && !m.is_unstored};  // AHEAD 5
 }
 
 // Its log is too short to show which of two groups is the later one. Its leader gives way if it has to.

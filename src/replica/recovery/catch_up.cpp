@@ -44,6 +44,7 @@ bool catch_up::take(const past& what) {
   if (what.first() <= my_.log.end()) return take(what.from(my_.log.end() + 1));
   const epoch_t here = my_.log.epoch_at(my_.log.end()), before = what.what.previous_epoch;
   if (here != 0 && before != 0 && here != before) return false;
+  if (!is_stored_) log_.set_base(before);  // joiners compare their files with it
   // Others have in their files what was delivered, and will not ask for it here.
   while (my_.log.start() <= my_.progress.delivered()) log_.trim_front();
   log_.forget_senders();

@@ -85,6 +85,7 @@ void claims::add_file(claim& to) const {
   to.is_committing = my_.progress.is_durable() && my_.primary.is_held;
   if (my_.file.id.is_nil()) return;
   to.file = my_.file;
+  to.file.last_epoch = 0;
   if (!my_.file.can_claim()) return to.file.marks.clear();  // it can still promise
   to.file.marks = {my_.file.marks.back()};
   const recovered_position& has = joining_.recovered();

@@ -39,6 +39,10 @@ class log {
   void reset(position_t start, epoch_t base_epoch);
   /// Says in which epoch the entry before an empty log was made, for a log that began without knowing.
   void know_base(epoch_t epoch);
+  /// The same, whatever it has known; 0 = not known. It does nothing if the log has entries.
+  void set_base(epoch_t epoch) {
+    if (entries_.empty()) base_epoch_ = epoch;
+  }
 
   [[nodiscard]] position_t start() const { return start_; }
   [[nodiscard]] position_t end() const { return start_ + entries_.size() - 1; }

@@ -44,8 +44,14 @@ void log_writer::append_announced(epoch_t epoch, std::uint32_t index, sequence_t
   senders_[index].ordered_at = own_.log.end();
 }
 
+void log_writer::open_epoch(const std::vector<seat_id>& dead) {
+  own_.epoch_dead = dead;
+  append_noop(my_.epoch(), dead);
+}
+
 void log_writer::append_noop(epoch_t epoch, std::vector<seat_id> dead) {
-  if (epoch == my_.matched()) own_.epoch_dead = dead;
+  // Only the first no-op of an epoch names any, and not the padding behind it.
+  if (epoch == my_.matched() && !dead.empty()) own_.epoch_dead = dead;
   own_.log.append_noop(epoch, std::move(dead));
 }
 

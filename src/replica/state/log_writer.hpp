@@ -21,6 +21,8 @@ class log_writer {
   void restart_with_noops(position_t position, position_t count, epoch_t epoch);
   /// Drops all that it has, and goes on at `start`.
   void skip_to(position_t start);
+  /// See `log::set_base`.
+  void set_base(epoch_t epoch) { own_.log.set_base(epoch); }
 
   // ---- appending ----
   /// The number by which entries refer to that sender.
@@ -29,6 +31,8 @@ class log_writer {
   bool append_next(std::uint32_t index);
   /// Broadcasts whose payloads come on another way.
   void append_announced(epoch_t epoch, std::uint32_t index, sequence_t first, std::uint32_t count);
+  /// As leader: the first no-op, which names the members that are proven dead.
+  void open_epoch(const std::vector<seat_id>& dead);
   void append_noop(epoch_t epoch, std::vector<seat_id> dead);
   void append_view(epoch_t epoch, view_ptr what);
   /// Out of a history file, with one payload for each.

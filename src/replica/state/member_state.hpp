@@ -151,6 +151,8 @@ struct member_state : role_state, log_state {
   [[nodiscard]] view_ptr committed_view() const;
   /// The same, but of all views in the log, held or not: the newest one, or the one before it.
   [[nodiscard]] view_ptr decided_view() const;
+  /// The committed view waits for the files of a durable group.
+  [[nodiscard]] bool is_view_unstored() const { return progress.released() < views.committed_at; }
   /// The held view that is not known to be committed; null when there is none.
   [[nodiscard]] view_ptr pending_view() const;
   /// `who` is a quorum of the committed view, and of the pending one if there is one.

@@ -106,6 +106,7 @@ result<contents> read(const history_request& what, const message_taker& take) {
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   contents made;
   made.version = (*disk)->segment_bytes() == 0 ? 1 : 2;
+  if ((*disk)->may_have_tail()) made.version = 3;
   made.is_encrypted = (*disk)->is_encrypted();
   if (all.is_end_damaged() || all.lost_upto() != 0) made.damage = "entries that were synced are missing";
   made.is_in_use = (*disk)->is_in_use();

@@ -346,6 +346,10 @@ constexpr scenario all[] = {
     {"joiner_fetches_in_its_segment", joiner_fetches_in_its_segment, across_a_line<7>},
     {"arbitrator_behind_a_thin_line", arbitrator_behind_a_thin_line, across_a_line<3>},
     {"leader_moves_to_a_far_writer", leader_moves_to_a_far_writer, across_a_line<7>},
+    {"stored_entries_outrank_a_tail", stored_entries_outrank_a_tail, plain<3>},
+    {"tail_outranks_a_part_of_the_padding", tail_outranks_a_part_of_the_padding, plain<3>},
+    {"removed_sender_is_not_denied_early", removed_sender_is_not_denied_early, plain<3>},
+    {"older_release_waits_for_the_padding", older_release_waits_for_the_padding, plain<4>},
 };
 
 }  // namespace

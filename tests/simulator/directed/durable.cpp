@@ -9,6 +9,7 @@ namespace {
 
 void start_arbitrator(stage& s, machine_index which, std::uint8_t weight) {
   start_mode how;
+  how.protocol_max = s.protocol();
   how.is_arbitrator = true;
   how.weight = weight;
   s.at(which).start(how);

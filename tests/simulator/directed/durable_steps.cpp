@@ -12,6 +12,7 @@ void configure_durable(stage& s) {
     s.at(i).perfect_history_file();  // no ring wraps, so nobody needs a copy
   }
   s.group().set_disks({2ms, 0});
+  s.speak(replica::write_ahead_protocol);
 }
 
 void await_keepers(stage& s, std::size_t count) {

@@ -216,6 +216,12 @@ void certificate_ends(stage& s);
 void joiner_behind_a_large_payload(stage& s);
 void joiner_behind_a_window_that_moves(stage& s);
 
+// write_ahead.cpp
+void stored_entries_outrank_a_tail(stage& s);
+void tail_outranks_a_part_of_the_padding(stage& s);
+void removed_sender_is_not_denied_early(stage& s);
+void older_release_waits_for_the_padding(stage& s);
+
 // segments.cpp
 void forwarder_is_killed(stage& s);
 void forwarder_freezes(stage& s);

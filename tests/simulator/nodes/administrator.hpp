@@ -105,6 +105,9 @@ class administrator {
   void force_with_half_copy();
   void rewrite_position_after_crash();
 
+  // elections.cpp
+  void lose_power_around_election();
+
   // last_node.cpp
   void stop_all_and_bootstrap();
   void bootstrap_alone(node& one);

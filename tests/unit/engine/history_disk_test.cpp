@@ -133,8 +133,8 @@ TEST_F(HistoryDisk, WritesPiecesWhereverTheyEnd) {
 }
 
 TEST_F(HistoryDisk, LeavesAloneWhatIsNotItsOwn) {
-  for (const std::string there :
-       {"Version: 2\nGID: 6f9c\n", "hauberk history 2\n", "hauberk history 3\n", "x"}) {
+  for (const std::string there : {"Version: 2\nGID: 6f9c\n", "hauberk history 2\n", "hauberk history 3\n",
+                                  "hauberk history 4\n", "x"}) {
     std::ofstream(path()) << there;
     const auto disk = history_disk::open(path(), small);
     ASSERT_FALSE(disk);

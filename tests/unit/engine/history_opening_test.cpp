@@ -246,5 +246,21 @@ TEST_F(HistoryOpening, OpensFilesOfVersion2) {
   }
 }
 
+// Only its first line differs. It has to stay so in a copy, or an older release would take the tail for
+// committed.
+TEST_F(HistoryOpening, OpensAFileOfVersion3AndKeepsThatVersionWhenItIsEncrypted) {
+  const std::string line = "hauberk history 3\n";
+  std::ofstream(node_.history_file, std::ios::binary)
+      << file_of_version_2(false).replace(0, line.size(), line);
+  for (const bool is_encrypted : {false, true}) {
+    stop();
+    ASSERT_TRUE(start({is_encrypted, key('1'), {}}));
+    EXPECT_TRUE(ring_->may_have_tail());
+    EXPECT_TRUE(content().starts_with(line));
+    EXPECT_EQ(ring_->label(), "promise");
+    EXPECT_THAT(payloads(), testing::ElementsAre("first", "second", "third"));
+  }
+}
+
 }  // namespace
 }  // namespace hauberk::engine

@@ -42,6 +42,11 @@ class memory_disk : public disk {
     segment_bytes_ = segment_bytes;
     return {};
   }
+  [[nodiscard]] bool may_have_tail() const override { return may_have_tail_; }
+  result<void> allow_tail(bool is_allowed) override {
+    may_have_tail_ = is_allowed;
+    return {};
+  }
   [[nodiscard]] std::uint64_t seed() override { return ++seeds_; }
   [[nodiscard]] cipher* encryption() override { return nullptr; }
   void heal() {
@@ -53,6 +58,7 @@ class memory_disk : public disk {
   std::uint64_t written = 0, dies_after = UINT64_MAX;
 
  private:
+  bool may_have_tail_ = false;
   bool fails_ = false;
   std::uint64_t segment_bytes_ = 0, seeds_ = 0;
 };

@@ -58,6 +58,11 @@ class power_cut_disk final : public disk {
     if (step()) segment_bytes_ = segment_bytes;
     return sync();
   }
+  [[nodiscard]] bool may_have_tail() const override { return may_have_tail_; }
+  result<void> allow_tail(bool is_allowed) override {
+    if (step()) may_have_tail_ = is_allowed;
+    return sync();
+  }
   [[nodiscard]] std::uint64_t seed() override { return dice_.next(); }
   [[nodiscard]] cipher* encryption() override { return nullptr; }
 
@@ -85,6 +90,7 @@ class power_cut_disk final : public disk {
   std::uint64_t syncs = 0, syncs_of_new_size = 0;
 
  private:
+  bool may_have_tail_ = false;
   bool step() { return steps_left > 0 && --steps_left > 0; }
 
   base::random dice_;

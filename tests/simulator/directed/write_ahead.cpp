@@ -1,0 +1,118 @@
+// Keepers whose files have messages that are not committed (AHEAD 1 to 7).
+#include "replica/write_ahead.hpp"
+
+#include "simulator/directed/durable_steps.hpp"
+#include "simulator/directed/scenarios.hpp"
+
+namespace hauberk::simulator::directed {
+namespace {
+
+struct deposition {
+  machine_index deposed = 0;
+  machine_list others;
+  position_t committed = 0;  ///< before the tail
+};
+
+/// The leader is cut off, and writes so many messages ahead. The others have yet to notice.
+deposition cut_off_leader(stage& s, std::size_t messages) {
+  deposition made{.others = form_durable(s)};
+  made.deposed = s.leader();
+  std::erase(made.others, made.deposed);
+  made.committed = s.status(made.deposed).committed;
+  s.split({made.deposed}, made.others);
+  s.broadcast_some(made.deposed, messages);
+  const position_t end = made.committed + std::min<position_t>(messages, replica::tail_entries_max);
+  s.wait(s.suspect() / 4);
+  s.demand([&] { return s.at(made.deposed).history_end() == end; }, "a leader writes ahead, within a limit",
+           0s);
+  return made;
+}
+
+void await_padding(stage& s, const deposition& after) {
+  s.expect([&] { return s.status(after.others[0]).committed > after.committed + replica::tail_entries_max; });
+}
+
+void lose_power(stage& s) {
+  cut_power(s, shuffled(s));
+  s.group().heal();
+}
+
+}  // namespace
+
+// Without the padding, the file of the deposed leader would be the longest.
+void stored_entries_outrank_a_tail(stage& s) {
+  const deposition after = cut_off_leader(s, 1 + s.chance().below(2 * replica::tail_entries_max));
+  await_padding(s, after);
+  if (s.chance().percent(50)) write(s, after.others[0], 1);
+  s.expect([&] { return s.delivered(after.others[0]) > after.committed; });
+  lose_power(s);
+  s.arrive();
+  const machine_list back{after.deposed, after.others[s.chance().below(2)]};
+  bring_back(s, back);
+  demand_primary(s, back);
+  bring_back(s, {after.others[0] + after.others[1] - back[1]});
+  s.settle();
+}
+
+// One file has a tail, and the others have a part of the padding, which no application may have had.
+void tail_outranks_a_part_of_the_padding(stage& s) {
+  const deposition after = cut_off_leader(s, replica::tail_entries_max);
+  const machine_index quick = after.others[0];
+  const bool is_one_synced = s.chance().percent(50);
+  for (const machine_index i : after.others)
+    if (i != quick || !is_one_synced) s.at(i).stall_history(s.suspect() * 10);
+  await_padding(s, after);
+  s.wait(s.suspect() / 4);
+  lose_power(s);
+  s.arrive();
+  const machine_list back{after.deposed, after.others[1]};
+  bring_back(s, back);
+  demand_primary(s, back);
+  bring_back(s, {quick});
+  s.settle();
+  // Whoever is away next, the file of the last one has to have the founder's entries, too.
+  const recovered_position before{s.at(quick).state().history, after.committed};
+  lose_power(s);
+  for (const machine_index i : after.others) s.restart(i, before);
+  demand_primary(s, after.others);
+  bring_back(s, {after.deposed});
+  s.settle();
+}
+
+// The view that removes the sender is committed and not stored. A founder then takes that sender's tail.
+void removed_sender_is_not_denied_early(stage& s) {
+  const deposition after = cut_off_leader(s, 5);
+  for (const machine_index i : after.others) s.at(i).hang_history();
+  s.expect([&] { return s.at(after.others[0]).core()->current_view()->members.size() == 2; });
+  s.at(after.deposed).hang_history();
+  const seat_id seat = s.status(after.deposed).self;
+  s.group().heal();
+  s.expect([&] { return s.status(after.deposed).self != seat; });
+  s.wait(s.suspect() / 4);
+  lose_power(s);
+  s.arrive();
+  bring_back(s, shuffled(s));
+  s.settle();
+}
+
+// It would deliver a part of the padding, and could not compare its file with a founder's.
+void older_release_waits_for_the_padding(stage& s) {
+  configure_durable(s);
+  s.form(3);
+  await_keepers(s, 3);
+  const machine_index deposed = s.leader(), joiner = 3;
+  machine_list others{0, 1, 2};
+  std::erase(others, deposed);
+  const position_t committed = s.status(deposed).committed;
+  for (const machine_index i : others) s.at(i).stall_history(s.suspect() * 4);
+  s.crash(deposed);
+  await_padding(s, {deposed, others, committed});
+  s.speak(replica::write_ahead_protocol - 1);
+  s.start(joiner);
+  s.arrive();
+  s.demand([&] { return s.weight_in_log(joiner, others[0]) >= 0; }, "it is admitted");
+  s.demand([&] { return s.status(others[0]).released > committed; }, "the padding is stored by then", 0s);
+  s.settle();
+}
+
+}  // namespace hauberk::simulator::directed
