@@ -25,11 +25,11 @@ class GroupAhead : public GroupDurable {
     return all.str().find(text) != std::string::npos;
   }
   /// db1 leads, is cut off, and writes a tail. The others commit without it. Returns what all had before.
-  seen_message depose_leader() {
+  seen_message depose_leader(std::size_t count = 3, std::size_t bytes = 100) {
     form({"db1", "db2", "db3"});
     EXPECT_TRUE(has_keepers(3));
-    seen_message last = write("db1", 3).back();
-    EXPECT_TRUE(at("db2").log().wait_messages(3) && at("db3").log().wait_messages(3));
+    seen_message last = write("db1", count, bytes).back();
+    EXPECT_TRUE(at("db2").log().wait_messages(count) && at("db3").log().wait_messages(count));
     history_ = at("db1")->current_view()->history;
     at("db1")->isolate();
     for (std::size_t i = 1; i <= tail; ++i) at("db1").send("ahead " + std::to_string(i));
@@ -55,6 +55,15 @@ TEST_F(GroupAhead, TheTailOfADeposedLeaderGivesWayToWhatWasStored) {
   for (const char* name : {"db1", "db2"}) restart(name);
   for (const char* name : {"db1", "db2"}) expect_messages(name, more);
   EXPECT_THAT(words_.said(), testing::Not(HasSubstr("may have been acknowledged")));
+}
+
+// All that has to be compared before the tail is more than one batch for the disk.
+TEST_F(GroupAhead, ATailBehindLargeMessagesGivesWayToo) {
+  (void)depose_leader(12, 1'000'000);
+  nodes_.erase("db1");
+  at("db2").send("stored without it");
+  restart("db1");
+  EXPECT_TRUE(eventually([&] { return has_on_disk("db1", "stored without it"); }));
 }
 
 // By its position alone, that state would seem to have the first messages of the tail.

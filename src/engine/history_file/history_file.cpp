@@ -222,8 +222,9 @@ bool history_file::take(replica::view_ptr by) {
   return true;
 }
 
-void history_file::gather(batch& to, std::optional<position_t> upto) {
-  while (to.bytes < batch_bytes_max) {
+// What the file only has to compare goes in one batch, however large: the next would begin with it again.
+void history_file::gather(batch& to, std::optional<position_t> upto, position_t compared_upto) {
+  while (to.bytes < batch_bytes_max || fed_.position < compared_upto) {
     auto one = strand_.replica->next_past(fed_.position, upto);
     if (!one) break;
     if (fed_.position != 0 && one->first() > fed_.position + 1 && !may_skip_) {

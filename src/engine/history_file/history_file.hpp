@@ -170,7 +170,7 @@ class history_file {
   [[nodiscard]] std::uint64_t delivered_bytes() const;
   /// False: there was nothing.
   bool take(replica::view_ptr by);
-  void gather(batch& to, std::optional<position_t> upto = {});
+  void gather(batch& to, std::optional<position_t> upto = {}, position_t compared_upto = 0);
   void follow(const replica::view& by);
   void add(batch& to, replica::past what);
   void hand_over(batch what);

@@ -60,8 +60,9 @@ bool history_file::take_as_keeper() {
              .is_primary = now.primary};
   follow_as_keeper(*by);
   const bool is_cut = fed_ != kept_.end && kept_.first != 0;
-  if (compared.after < fed_.position) fed_ = {by->history_at(compared.after), compared.after};
-  gather(made, compared.upto);
+  const position_t shared = fed_.position;
+  if (compared.after < shared) fed_ = {by->history_at(compared.after), compared.after};
+  gather(made, compared.upto, shared);
   const bool has_that_view =
       kept_.end.history == by->history && now.view_at != 0 && now.view_at <= kept_.end.position;
   const bool lacks_mark = kept_.marks.empty() && has_that_view && kept_.promised <= by->keepers.era;

@@ -85,6 +85,22 @@ def majority_back(stage: Stage) -> None:
     stage.lead_in()
 
 
+def election_cut(stage: Stage) -> None:
+    """The leader is cut off with a tail. All lose power once another one leads."""
+    site = stage.site
+    leader = max(site.servers, key=lambda one: one.status().get("hauberk_leader") == "ON")
+    logs = Logs(site.members)
+    stage.lead_in()
+    stage.cut("split", [leader], [one for one in site.members if one is not leader])
+    end = time.monotonic() + 5
+    while time.monotonic() < end and not any("leads epoch" in text for text in logs.texts().values()):
+        time.sleep(0.002)
+    time.sleep(stage.dice.choice([0, 0.005, 0.3]) * stage.dice.random())
+    stage.count_cut(len(site.members), True)
+    stage.strike(site.members, is_power_cut=True)
+    stage.clear_away(site.members)
+
+
 def bad_disk(stage: Stage) -> None:
     """One misses commits. All lose power, and n2 a page of those commits.
 
@@ -284,6 +300,7 @@ CUTS = {
     "cut-two": Fault(cut_two, 2),
     "cut-all": Fault(cut_all, 3),
     "majority-back": Fault(majority_back, 4, can_follow=False),
+    "election-cut": Fault(election_cut, 3, can_follow=False),
     "bad-disk": Fault(bad_disk, 3, can_follow=False),
 }
 # What a cluster in two segments gets besides.
