@@ -186,7 +186,7 @@ bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max
 
 void history_file::feed() {
   if (is_keeper()) {
-    if (writer_.is_open() && gap_ == gap::none) (void)take_as_keeper();
+    if (writer_.is_open() && gap_ == gap::none && !has_ended_) (void)take_as_keeper();
     return;
   }
   const std::uint64_t enough = history_batch_bytes(settings_);
@@ -196,12 +196,8 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
-  if (writer_.is_open() && kept_.may_have_tail && strand_.replica->current_view())
-    thread_->run([this, stored = stored_upto(), last = strand_.replica->last_final_entry()] {
-      writer_.end_tail(stored, last);
-    });
-  if (const auto by = strand_.replica->current_view();
-      by && writer_.is_open() && gap_ == gap::none && !is_keeper())
+  if (is_keeper()) return;
+  if (const auto by = strand_.replica->current_view(); by && writer_.is_open() && gap_ == gap::none)
     while (take(by)) continue;
 }
 

@@ -100,6 +100,8 @@ class history_file {
   /// Nothing is on its way to the disk, so it is what `kept` says.
   [[nodiscard]] bool is_at_rest() const { return work_.count == 0; }
   void relabel(const replica::label_file& what);
+  /// This node is out of its group. If it can, it leaves a file that older releases open.
+  void end_as_keeper();
   /// Cuts the file, and then has `take_gap` ask for the rest.
   void begin_copy(const replica::copy_file& what);
   /// The node whose whole file is to fill the gap; empty = any member's stored entries will do.
@@ -204,6 +206,7 @@ class history_file {
   } opened_;  ///< how it was
   enum class gap { none, found, asked } gap_ = gap::none;
   replica::view_ptr brought_by_;
+  bool has_ended_ = false;
   bool may_skip_ = false;  ///< nobody has what is missing
   struct mark {
     position_t position;

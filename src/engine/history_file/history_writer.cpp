@@ -157,10 +157,10 @@ void history_writer::sync_the_proof(position_t delivered) {
 }
 
 // So an older release can go on from a node that was stopped regularly.
-void history_writer::end_tail(position_t stored, const replica::boundary& last_final) {
+void history_writer::end_tail(position_t agreed, const replica::boundary& stored) {
   if (!ring_ || !keeper_->has_id()) return;
-  const bool ends_before_final = ring_->last() <= last_final.first && ring_->last_epoch() == last_final.epoch;
-  if (ring_->last() > stored && !ends_before_final) return;
+  const bool ends_before_stored = ring_->last() <= stored.first && ring_->last_epoch() == stored.epoch;
+  if (ring_->last() > agreed && !ends_before_stored) return;
   if (const auto done = keeper_->allow_tail(false); !done) fail(done.error());
 }
 

@@ -176,9 +176,7 @@ void keeper_changes::note_absent() {
 
 bool keeper_changes::holds_leavers() const {
   const keeper_set& keepers = my_.views.newest->keepers;
-  // Until the padding is stored, the leaver's file is not fit for an older release (AHEAD 7).
-  const bool is_padding = lets_write_ahead(*my_.views.newest) && storing_.is_opening();
-  return keepers.is_binding() && my_.primary.is_backed && (keepers.is_changing || is_padding || next_step());
+  return keepers.is_binding() && my_.primary.is_backed && (keepers.is_changing || next_step());
 }
 
 bool keeper_changes::holds_eviction() const {

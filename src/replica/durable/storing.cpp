@@ -53,20 +53,9 @@ void storing::advance() {
 // AHEAD 3. A file may have a tail at these positions, and outranks those that have only a part of the
 // padding.
 position_t storing::without_open_padding(position_t synced) const {
-  if (my_.is_leader() && synced >= opened_.upto) return synced;
+  if (my_.is_leader() && synced >= opened_upto_) return synced;
   while (synced > my_.progress.released() && my_.log.at(synced).what == kind::noop) --synced;
   return synced;
-}
-
-// A tail replaces only no-ops, and a founder's tail is followed by one.
-boundary storing::last_final_entry() const {
-  position_t at = my_.progress.released();
-  const position_t applied = my_.progress.applied();
-  bool has_unstored_noop = false;
-  for (position_t next = at + 1; next <= applied; ++next)
-    has_unstored_noop = has_unstored_noop || my_.log.at(next).what == kind::noop;
-  if (!has_unstored_noop) at = applied;
-  return {my_.log.epoch_at(at), at};
 }
 
 // DURABLE 14, LEASE 1.

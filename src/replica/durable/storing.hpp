@@ -26,13 +26,7 @@ class storing {
   void note_committed(const view& v, position_t at);
 
   /// As leader: the log ends with the no-ops that open this epoch.
-  void note_epoch_opened() { opened_ = {my_.log.end(), my_.now}; }
-  /// As leader: these are not stored yet, and will probably be soon.
-  [[nodiscard]] bool is_opening() const {
-    return my_.progress.released() < opened_.upto && my_.now < opened_.at + my_.settings.suspect_timeout;
-  }
-  /// See `replica::last_final_entry`.
-  [[nodiscard]] boundary last_final_entry() const;
+  void note_epoch_opened() { opened_upto_ = my_.log.end(); }
 
   /// Counts what is stored, and asks for the id that this file needs.
   void advance();
@@ -98,10 +92,7 @@ class storing {
   per_process<word> words_;
   std::vector<keeper> keepers_;   ///< of the committed view; the old ones during a change
   position_t keepers_since_ = 0;  ///< the view that made them that
-  struct {
-    position_t upto = 0;
-    time_point at{};
-  } opened_;  ///< the newest epoch that this member has led
+  position_t opened_upto_ = 0;
   synced told_;
   position_t first_unsaved_ = 1;
   per_link<position_t> stored_told_;

@@ -2,6 +2,9 @@
 #include "replica/membership/seats.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "base/format.hpp"
 
 namespace hauberk::replica {
 
@@ -77,8 +80,28 @@ next_step seats::consider_earlier_admission() const {
   return step::end_seat{0, true};
 }
 
+void seats::end() {
+  const bool is_witness = my_.identity.arbitrator && seat_.is_admitted && !my_.progress.is_durable();
+  if (is_witness && my_.last_message != 0) witnessed_ = {my_.history.id, my_.last_message};
+  seat_ = {};
+}
+
+// The members with data may have come back with less, by a crash or from a snapshot of their disks. In memory
+// nothing but this arbitrator shows that.
+void seats::report_lost_messages(const view& admitting) {
+  const recovered_position had = std::exchange(witnessed_, {});
+  if (had.position == 0 || admitting.continues(had)) return;
+  out_.say(base::level::error,
+           fmt::format(
+               "this arbitrator has seen commits that no member with data has brought back, after a crash or "
+               "a restore: the group goes on without positions {} to {} of history {}, which may have "
+               "been acknowledged",
+               admitting.shares(had) + 1, had.position, to_string(had.history)));
+}
+
 bool seats::note_committed(const view& v) {
   if (v.find(my_.self) != nullptr) {
+    report_lost_messages(v);
     seat_.is_admitted = true;
     seated_in_ = v.number;
     forced_ = {};

@@ -26,7 +26,7 @@ class seats {
   /// Before new entries are held: a seat that an earlier history had is over.
   [[nodiscard]] next_step consider_earlier_admission() const;
 
-  void end() { seat_ = {}; }
+  void end();
   /// A seat never comes back, so every attempt to join after a removal has a new one.
   void take_new() { ++self_.number; }
 
@@ -37,6 +37,7 @@ class seats {
 
  private:
   [[nodiscard]] bool is_being_admitted() const;
+  void report_lost_messages(const view& admitting);
 
   const member_state& my_;
   output& out_;
@@ -44,9 +45,10 @@ class seats {
 
   seat_id& self_;
   position_t removed_at_ = 0;
-  std::uint64_t seated_in_ = 0;  ///< the newest committed view that had a seat of this process
-  uuid forced_;                  ///< a history that was forced since then
-  time_point stuck_since_{};     ///< since when my application keeps me from the newest view
+  std::uint64_t seated_in_ = 0;   ///< the newest committed view that had a seat of this process
+  uuid forced_;                   ///< a history that was forced since then
+  recovered_position witnessed_;  ///< as arbitrator: the last message that an earlier seat saw committed
+  time_point stuck_since_{};      ///< since when my application keeps me from the newest view
 };
 
 }  // namespace hauberk::replica

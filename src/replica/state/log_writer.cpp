@@ -13,7 +13,7 @@ void log_writer::restart_with_noops(position_t position, position_t count, epoch
   own_.log.reset(position - count + 1, 0);
   while (own_.log.end() < position) own_.log.append_noop(epoch, {});
   own_.progress.restart(position);
-  own_.retired = own_.retired_bytes = 0;
+  own_.last_message = own_.retired = own_.retired_bytes = 0;
 }
 
 // An arbitrator never needs what it missed, and continues like one that has just joined. The view with which
@@ -133,6 +133,7 @@ void log_writer::hold_upto(position_t at) {
 
 position_t log_writer::apply_next() {
   const position_t at = own_.progress.apply_next(own_.log.bytes_at(own_.progress.applied() + 1));
+  if (own_.log.at(at).what == kind::message) own_.last_message = at;
   if (own_.log.at(at).what == kind::view) own_.progress.set_durable(own_.log.view_at(at)->keepers.is_on());
   release();
   return at;

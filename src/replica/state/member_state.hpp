@@ -36,6 +36,7 @@ struct log_state {
   class progress progress;
   known_views views;
   std::vector<seat_id> epoch_dead;  ///< named by the first entry of the matched epoch
+  position_t last_message = 0;      ///< that was applied since the log began; 0 = none
   position_t retired = 0;           ///< up to here entries are stable and delivered: they may be trimmed
   std::uint64_t retired_bytes = 0;  ///< of those still in the log
 };

@@ -29,7 +29,10 @@ deposition cut_off_leader(stage& s, std::size_t messages) {
 }
 
 void await_padding(stage& s, const deposition& after) {
-  s.expect([&] { return s.status(after.others[0]).committed > after.committed + replica::tail_entries_max; });
+  s.expect([&] {
+    const replica::status now = s.status(after.others[0]);
+    return now.committed > after.committed && now.committed == now.log_end;
+  });
 }
 
 void lose_power(stage& s) {
@@ -62,6 +65,8 @@ void tail_outranks_a_part_of_the_padding(stage& s) {
   for (const machine_index i : after.others)
     if (i != quick || !is_one_synced) s.at(i).stall_history(s.suspect() * 10);
   await_padding(s, after);
+  // The next leader hears how far that tail is synced, and may count it.
+  if (s.chance().percent(50)) s.release({after.deposed}, after.others);
   s.wait(s.suspect() / 4);
   lose_power(s);
   s.arrive();

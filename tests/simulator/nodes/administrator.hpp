@@ -128,6 +128,7 @@ class administrator {
   // rollbacks.cpp
   void roll_back_volume();
   void roll_back_beside_stale_node();
+  void roll_back_beside_arbitrator();
   void roll_backup_forward();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
 

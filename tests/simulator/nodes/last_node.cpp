@@ -270,7 +270,10 @@ void administrator::crash_and_lose_tables() {
     newest_folders[one] = {one->disk.back_up(), one->data()};
     one->replace_data(chance_.percent(50) ? tables() : older);
     if (!has_new_file && !fails_first) one->disk.remove("grastate.dat");
-    if (last.size() == 1 && !fails_first && chance_.percent(25)) one->disk.remove(one->history_file());
+    // Without that file, tables that have the last view cannot be told from the newest.
+    const bool lacks_last_view = has_new_file || one->data().at.history.is_nil();
+    if (last.size() == 1 && !fails_first && chance_.percent(25) && lacks_last_view)
+      one->disk.remove(one->history_file());
     one->reach(moment::data_restored);
   }
   if (fails_first) {

@@ -63,6 +63,30 @@ void administrator::roll_back_volume() {
   judge(false, false);
 }
 
+// The only server that runs goes back to a snapshot. The arbitrator keeps running, and is the only witness.
+void administrator::roll_back_beside_arbitrator() {
+  node &last = *group_.nodes.front(), &arbitrator = *group_.nodes.back();
+  if (!arbitrator.is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to roll a volume back beside the arbitrator --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  level();
+  for (node* one : shuffled())
+    if (one != &last && one != &arbitrator) stop_in_order(*one);
+  group_.run_for(3s);
+  const backup snapshot{last.disk.back_up(), last.data()};
+  write_at({&last}, 1s);
+  group_.run_for(3s);
+  last.kill();
+  last.disk.restore(snapshot.files);
+  last.replace_data(snapshot.data);
+  group_.book.excuse_loss();
+  bring_up();
+  has_crashed_ = false;  // the arbitrator has not, so a loss has to be told
+  judge(true, true);
+}
+
 // Two nodes are a quorum without the newest commits, and only the third shows that. The operator stops it
 // first.
 void administrator::roll_back_beside_stale_node() {
