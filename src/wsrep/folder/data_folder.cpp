@@ -10,7 +10,7 @@
 namespace hauberk::wsrep {
 
 data_folder::data_folder(const server& host, std::function<void()> fail)
-    : file(host.folder),
+    : file(host.folder, host.recovered),
       checkpoints(host.folder),
       host_(host),
       fail_(std::move(fail)),

@@ -28,7 +28,7 @@ struct aborted_stream {
 /// An empty file that is there from the first byte of a copy until the server has joined with that.
 inline constexpr const char* copy_mark_name = "hauberk.copying.gvwstate.dat";
 /// The same of MariaDB's scripts. It may be left from long ago, so it counts only where no provider's file
-/// does.
+/// fits the tables.
 inline constexpr const char* script_mark_name = "sst_in_progress";
 
 /// What grastate.dat says.

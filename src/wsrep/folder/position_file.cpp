@@ -131,7 +131,10 @@ std::optional<saved_position> position_file::load() const {
   std::optional<saved_position> found = load(path_);
   const bool is_by_hand =
       found && !found->is_own && !found->history.is_nil() && os::is_missing(folder_ + "/galera.cache");
-  if ((!found || is_by_hand) && !os::is_missing(folder_ + "/" + script_mark_name))
+  // An operator has put back the file from before the copy, which has brought the donor's position.
+  const bool is_outdated = found && found->has_stopped && tables_ &&
+                           (tables_->history != found->history || tables_->position > found->tables);
+  if ((!found || is_by_hand || is_outdated) && !os::is_missing(folder_ + "/" + script_mark_name))
     return saved_position{
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
   std::optional<saved_position> own = is_by_hand ? load(doubt_path_) : std::nullopt;

@@ -12,8 +12,10 @@ namespace hauberk::wsrep {
 
 class position_file {
  public:
-  explicit position_file(const std::string& folder)
-      : folder_(folder),
+  /// `tables`: their position when the server started, if that is known.
+  explicit position_file(const std::string& folder, const std::optional<recovered_position>& tables = {})
+      : tables_(tables),
+        folder_(folder),
         path_(folder + "/grastate.dat"),
         outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat"),
         copy_mark_(folder + "/" + copy_mark_name),
@@ -33,6 +35,7 @@ class position_file {
  private:
   [[nodiscard]] std::optional<saved_position> load(const std::string& path) const;
 
+  std::optional<recovered_position> tables_;
   std::string folder_, path_;
   /// Operators write the tables' position into grastate.dat to save a copy, which is wrong for these data.
   std::string outvoted_mark_;

@@ -196,11 +196,22 @@ void administrator::force_with_half_copy() {
   group_.spares_schema = true;
   level();
   stop_in_order(joiner);
+  const volume::image before_copy = joiner.disk.back_up();
   joiner.replace_data({});
   start(joiner);
   const time_point until = group_.time.now() + stop_max;
   while (!joiner.data().is_mixed && !joiner.serves() && group_.time.now() < until) group_.run_for(2ms);
   if (!joiner.data().is_mixed) return bring_up();
+  if (joiner.disk.read("sst_in_progress") && chance_.percent(30)) {  // it hopes to save the copy
+    joiner.kill();
+    tables half = joiner.data();
+    half.at = servers.back()->data().at;  // InnoDB's own files have come first
+    joiner.replace_data(half);
+    joiner.disk.restore(before_copy);
+    joiner.disk.write("sst_in_progress", "");
+    bring_up(force::needless);
+    return judge(false, false);
+  }
   for (node* one : group_.nodes) one->cut_power();
   if (chance_.percent(30)) joiner.disk.remove("grastate.dat");
   if (joiner.disk.read("sst_in_progress") &&
