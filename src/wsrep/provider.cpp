@@ -290,9 +290,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   };
   // Without a replay the engine knows that these may not be the tables with which this server has run.
   const bool has_lost_its_file = found.is_apart && (found.is_file_missing || plan->has_unplaced_state);
-  const bool may_be_other_tables =
-      !plan->may_found && (here ? has_lost_its_file || has_restored_tables(*here) : !found.is_unplaced);
-  const history_replay replay = may_be_other_tables ? history_replay() : rebuild_and_claim;
+  const bool may_be_other_tables = here ? has_lost_its_file || found.is_restored : !found.is_unplaced;
+  const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
   const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
   auto joined =
       forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();
@@ -305,7 +304,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
     joined = join_with_unique_name(again, node_.host, here, hooks, replay);
   }
   if (!joined) return false;
-  if (here && has_later_checkpoint(*here)) os::remove_file(node_.folder.checkpoints.path());
+  if (here) node_.folder.drop_checkpoint_after(*here);
   // A backup may have been rolled forward with wsrep_on=OFF, which leaves its position as it is. So these
   // data replace those of all other servers, also of one that has that position.
   if (plan->may_found && here && is_true(*how.get("pc.restored"))) {
@@ -333,18 +332,6 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   node_.queue_alone([is_done](void* /*applier*/, bool& /*is_last*/) { *is_done = true; });
   while (in.use_count() > 1 || !(*is_done || appliers_ == 0 || node_.has_failed())) os::sleep(1ms);
   return true;
-}
-
-// The tables on the disk are never behind a checkpoint, unless they were replaced.
-bool provider::has_later_checkpoint(const recovered_position& tables) const {
-  const std::optional<wire::Checkpoint> checkpoint = node_.folder.checkpoints.load();
-  return checkpoint && checkpoint->position() > tables.position;
-}
-
-// In memory, the history file need not reach back to such tables. A durable group notices that by itself.
-bool provider::has_restored_tables(const recovered_position& tables) {
-  const bool is_durable = !node_.folder.with(&folder_state::members).empty();
-  return !is_durable && (node_.folder.with(&folder_state::has_older_tables) || has_later_checkpoint(tables));
 }
 
 // The donor wrote its file while that was copied.

@@ -69,8 +69,6 @@ class provider {
   /// With the position of the tables, if the server was given none and grastate.dat has none.
   [[nodiscard]] abi::start with_position(abi::start from);
   void drop_exposed_history() const;
-  [[nodiscard]] bool has_later_checkpoint(const recovered_position& tables) const;
-  [[nodiscard]] bool has_restored_tables(const recovered_position& tables);
   /// One stay in the group. True: the server has left, and needs a copy.
   bool stay(std::string settings, bool founds, const donor_list& donors, std::atomic<stage>& now);
   /// `here` becomes the position of a copy that it takes.

@@ -1,7 +1,5 @@
 // Faults of a dense run that wait for a moment at which a durable group changes, and hit the machine at which
 // that happens.
-#include <cstring>
-
 #include "simulator/faults.hpp"
 
 namespace hauberk::simulator {
@@ -80,13 +78,7 @@ void faults::depose_with_tail(machine_index leader) {
   group_.partition({leader}, rest);
   machine& deposed = group_.at(leader);
   for (std::uint64_t left = chance_.below(3 * replica::tail_entries_max / 2); left != 0; --left) {
-    if (!deposed.is_running() || deposed.is_paused()) break;
-    // What the integrity oracle knows a broadcast by.
-    const std::uint64_t mark = deposed.who()->broadcasts.size() | static_cast<std::uint64_t>(leader + 1)
-                                                                      << 56U;
-    std::string payload(sizeof mark, '.');
-    std::memcpy(payload.data(), &mark, sizeof mark);
-    if (deposed.broadcast({base::buffer::copy(payload)})) break;
+    if (!deposed.broadcast_filled(0)) break;
   }
   const duration suspect = drawn_.settings.suspect_timeout, span = suspect + chance_.below(suspect * 2);
   later(suspect / 2, [this, rest, span] {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <utility>
 
 #include "simulator/codec_check.hpp"
@@ -211,6 +212,15 @@ std::optional<errc> machine::broadcast(std::vector<base::buffer> payloads) {
   if (why == errc::window_full) around_.seen.reach(state::window_full);
   if (why == errc::not_primary) around_.seen.reach(state::not_primary);
   return why;
+}
+
+bool machine::broadcast_filled(std::size_t bytes) {
+  if (!is_running() || is_paused()) return false;
+  // What the integrity oracle knows a broadcast by stands first.
+  const std::uint64_t mark = who()->broadcasts.size() | static_cast<std::uint64_t>(index_ + 1) << 56U;
+  std::string payload(std::max(bytes, sizeof mark), '.');
+  std::memcpy(payload.data(), &mark, sizeof mark);
+  return !broadcast({base::buffer::copy(payload)}).has_value();
 }
 
 void machine::leave() {

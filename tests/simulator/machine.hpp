@@ -145,6 +145,8 @@ class machine {
   void set_appetite(std::size_t events, duration period, std::size_t spool_room = 0);
 
   [[nodiscard]] std::optional<errc> broadcast(std::vector<base::buffer> payloads);
+  /// One message of at least so many bytes. False if it is refused, or the process does not run.
+  bool broadcast_filled(std::size_t bytes);
   void leave();
   /// It has waited long enough for the group to let it go.
   void part() {

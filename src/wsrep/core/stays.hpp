@@ -22,6 +22,7 @@ struct found_data {
   bool is_file_missing = false;
   std::string sst_method{};
   bool has_foreign_commits = false;
+  bool is_restored = false;  ///< see `data_folder::are_restored`
 };
 
 class stays {

@@ -34,6 +34,22 @@ bool data_folder::were_tables_replaced() {
   return at_start && *at_start != stamp_of_tables();
 }
 
+// The tables on the disk are never behind a checkpoint, unless they were replaced.
+bool data_folder::has_checkpoint_after(const recovered_position& tables) const {
+  const std::optional<wire::Checkpoint> checkpoint = checkpoints.load();
+  return checkpoint && checkpoint->position() > tables.position;
+}
+
+// In memory, the history file need not reach back to such tables. A durable group notices that by itself.
+bool data_folder::are_restored(const recovered_position& tables) {
+  const bool is_durable = !with(&folder_state::members).empty();
+  return !is_durable && (with(&folder_state::has_older_tables) || has_checkpoint_after(tables));
+}
+
+void data_folder::drop_checkpoint_after(const recovered_position& tables) const {
+  if (has_checkpoint_after(tables)) os::remove_file(checkpoints.path());
+}
+
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();

@@ -57,6 +57,10 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool were_tables_replaced();
   /// By a copy, which brings its own position.
   void expect_other_tables();
+  /// In a cluster that is not durable: these tables are older than those with which the server last ran.
+  [[nodiscard]] bool are_restored(const recovered_position& tables);
+  /// The server has joined with these, so a later checkpoint is of another line.
+  void drop_checkpoint_after(const recovered_position& tables) const;
 
   const position_file file;
   const checkpoint_file checkpoints;
@@ -68,6 +72,7 @@ class data_folder final : private folder_disk {
   bool note_sync(bool is_done, const std::string& what);
   [[nodiscard]] std::string tables_folder() const;
   [[nodiscard]] std::string stamp_of_tables() const;
+  [[nodiscard]] bool has_checkpoint_after(const recovered_position& tables) const;
   void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;

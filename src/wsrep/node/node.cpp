@@ -23,6 +23,7 @@ found_data node::look_at_data() {
                       state.is_unplaced()};
   });
   data.has_foreign_commits = folder.with(&folder_state::has_foreign_commits);
+  data.is_restored = data.here && folder.are_restored(*data.here);
   data.file = folder.file.load();
   data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
   if (host.names.sst_method != nullptr && *host.names.sst_method != nullptr)

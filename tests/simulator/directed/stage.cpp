@@ -1,7 +1,5 @@
 #include "simulator/directed/stage.hpp"
 
-#include <cstring>
-
 namespace hauberk::simulator::directed {
 namespace {
 
@@ -75,15 +73,7 @@ void stage::split(const std::vector<machine_index>& side, const std::vector<mach
   hold(other, side);
 }
 
-bool stage::broadcast(machine_index which, std::size_t bytes) {
-  machine& home = at(which);
-  if (!home.is_running() || home.is_paused()) return false;
-  // What the integrity oracle knows a broadcast by stands first.
-  const std::uint64_t mark = home.who()->broadcasts.size() | static_cast<std::uint64_t>(which + 1) << 56U;
-  std::string payload(std::max(bytes, sizeof mark), '.');
-  std::memcpy(payload.data(), &mark, sizeof mark);
-  return !home.broadcast({base::buffer::copy(payload)}).has_value();
-}
+bool stage::broadcast(machine_index which, std::size_t bytes) { return at(which).broadcast_filled(bytes); }
 
 void stage::broadcast_some(machine_index which, std::size_t count, std::size_t bytes) {
   while (count-- > 0) (void)broadcast(which, bytes);

@@ -267,7 +267,7 @@ class message_maker {
       case 12:
         return replica::leave{number()};
       case 13:
-        return replica::removed{id(), {seat(), number(), number()}, flag(), number()};
+        return replica::removed{id(), {seat(), number(), number()}, flag(), number(), flag()};
       case 14:
         return replica::handover{number(), number(), number()};
       case 15:
