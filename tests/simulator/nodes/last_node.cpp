@@ -268,7 +268,7 @@ void administrator::crash_and_lose_tables() {
   for (node* one : last) {
     one->kill();
     newest_folders[one] = {one->disk.back_up(), one->data()};
-    one->replace_data(chance_.percent(50) ? tables() : older);
+    one->replace_data(chance_.percent(50) && !fails_first ? tables() : older);
     if (!has_new_file && !fails_first) one->disk.remove("grastate.dat");
     // Without that file, tables that have the last view cannot be told from the newest.
     const bool lacks_last_view = has_new_file || one->data().at.history.is_nil();
@@ -278,6 +278,7 @@ void administrator::crash_and_lose_tables() {
   }
   if (fails_first) {
     group_.book.excuse_loss();
+    last.front()->disk.remove("hauberk.checkpoint.gvwstate.dat");  // it would show that the tables are older
     start(*last.front(), {.cannot_apply = true});
     group_.run_until([&] { return !last.front()->is_up(); }, 10s);
     stop_in_order(*last.front());
