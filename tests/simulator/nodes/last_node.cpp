@@ -284,8 +284,12 @@ void administrator::crash_and_lose_tables() {
     stop_in_order(*last.front());
   }
   for (node* one : shuffled()) start(*one);
-  if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
-    if (!last.front()->has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
+  const bool is_back =
+      group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s);
+  const bool asks_for_tables = last.front()->has_complained_of("Put the newest ones back");
+  // After a failed replay they may wait for another cause, whose advice has to work as usual.
+  if (!is_back && (asks_for_tables || !fails_first)) {
+    if (!asks_for_tables) fail("advice_works", group_.describe());
     for (node* one : last) stop_in_order(*one);
     for (node* one : last) {
       const backup& folder = newest_folders.at(one);
