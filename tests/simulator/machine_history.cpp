@@ -217,7 +217,7 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
       keep_brought(one.from(at.position + 1), line);
     }
     if (!process_->core.handle_past(now, one)) {
-      if (!around_.hostile && around_.record.seen().forced.empty())
+      if (!around_.hostile)
         throw violation("archive", name_ + " is brought what does not go on from what it has");
       is_brought_ = false;  // it has believed a liar
       process_->core.handle_past_end(now, {});

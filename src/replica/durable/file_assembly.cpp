@@ -17,7 +17,7 @@ uuid root_of(const claim& c) {
 }
 
 /// Damage has taken the view with which durability began, and its state file has that only as pending. A file
-/// gets committed entries only, so that view was committed.
+/// gets only committed views, so that view was committed.
 bool has_lost_beginning(const claim& c) {
   const record& known = c.known;
   return known.decided && known.pending && !known.decided->keepers.is_binding() &&
