@@ -76,7 +76,7 @@ struct HAUBERK_API metrics {
   position_t history_start = 0;  ///< the first position in memory; a history file goes further back
   position_t held = 0;           ///< everything up to here is in this node's memory
   position_t committed = 0;      ///< everything up to here is held by a quorum
-  position_t delivered = 0;      ///< everything up to here was delivered to this application
+  position_t delivered = 0;      ///< everything up to here was delivered, or waits for `receive`
   position_t stable = 0;         ///< everything up to here is held by all voting members
 
   std::uint64_t broadcast_messages = 0;  ///< messages accepted from this application

@@ -134,6 +134,7 @@ result<void> core::start() {
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
+  identity.may_bootstrap = !startup::obstacle_to_bootstrap(facts_of_start(std::nullopt));
   // Other programs may rightly come back with less, and a service without a state has advice of its own.
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);

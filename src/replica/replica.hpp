@@ -126,6 +126,7 @@ struct identity {
   bool has_unplaced_state = false;  ///< with `needs_copy` and nothing recovered: it has data all the same
   /// With `needs_copy`: its predecessor was the last to leave, and this one is not told to bootstrap.
   bool has_left_last = false;
+  bool may_bootstrap = true;  ///< without force, as far as its own files say
   /// Its predecessor was the last to leave, or has crashed, and its application may have had the messages up
   /// to here; else 0.
   position_t left_with = 0;

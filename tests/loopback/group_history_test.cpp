@@ -64,8 +64,9 @@ TEST_F(GroupHistory, BringsItToANewNodeWhileTheGroupWritesOn) {
   for (auto& one : nodes) ASSERT_TRUE(one->log().wait_members({"db1", "db2"}) && one->log().wait_settled());
   load(*nodes[0], 10000);
   std::atomic<bool> is_done{false};
+  std::size_t sent = 10000;
   std::thread writing([&] {
-    while (!is_done) {
+    for (; !is_done; sent += 10) {
       load(*nodes[1], 10, 3000);
       std::this_thread::sleep_for(10ms);  // what comes while it asks to join has to fit the window
     }
@@ -76,13 +77,8 @@ TEST_F(GroupHistory, BringsItToANewNodeWhileTheGroupWritesOn) {
   EXPECT_TRUE(nodes[0]->log().wait_members({"db1", "db2", "db3"}) && nodes[0]->log().wait_settled());
   is_done = true;
   writing.join();
-  const auto last = (*nodes[0])->fence(patience);
-  ASSERT_TRUE(last) << last.error().text;
-  const auto has_all = [&](node& one) {
-    const auto all = one.log().messages();
-    return !all.empty() && one->metrics().delivered >= *last;
-  };
-  ASSERT_TRUE(eventually([&] { return has_all(third) && has_all(*nodes[0]); }));
+  ASSERT_TRUE(third.log().wait_messages(sent)) << third.log().messages().size() << " of " << sent;
+  ASSERT_TRUE(nodes[0]->log().wait_messages(sent));
   EXPECT_TRUE(third.log().messages() == nodes[0]->log().messages());
 }
 
@@ -421,10 +417,12 @@ TEST_F(GroupHistoryForLong, NobodyNeedsACopyInWhateverOrderTheyGoAndComeBack) {
     ASSERT_NO_FATAL_FAILURE(expect_all()) << "round " << round;
   }
   all_[1].runs->send("the last one");
-  const auto upto = (*all_[1].runs)->fence(patience);
-  ASSERT_TRUE(upto) << upto.error().text;
   for (keeper& one : all_) {
-    ASSERT_TRUE(eventually([&] { return (*one.runs)->metrics().delivered >= *upto; }));
+    // Not by metrics().delivered, which counts what still waits for `receive`, too.
+    ASSERT_TRUE(eventually([&] {
+      const std::vector<seen_message> all = one.runs->log().messages();
+      return !all.empty() && all.back().text == "the last one";
+    }));
     one.crash(0);
   }
   EXPECT_GT(all_[0].has.size(), 2000U);

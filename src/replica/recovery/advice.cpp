@@ -36,6 +36,8 @@ std::string words_for(advice step, reader of) {
     case advice::force_here:
       return either("start this node with pc.bootstrap=force",
                     "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");
+    case advice::force_waiting:
+      return either("stop this node, and ", "stop this server, ") + words_for(advice::force_here, of);
     case advice::force_running:
       return either("force this node (kill -USR2 or group::force_primary)",
                     "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");

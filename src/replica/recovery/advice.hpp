@@ -21,6 +21,7 @@ enum class advice : std::uint8_t {
   start_all,
   force_newest,  ///< stop it first, if it waits
   force_here,
+  force_waiting,  ///< the same at a node that has to be stopped first
   force_running,  ///< a member that has lost the quorum
   forget_here,    ///< it gets its state from the others then
   forget_policy,  ///< that the state files have

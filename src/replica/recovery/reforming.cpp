@@ -170,8 +170,9 @@ std::optional<reform_plan> reforming::make_plan() {
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
   if (const std::string names = is_unchecked ? those.absent(witnesses_of(*those.base())) : "";
       !names.empty()) {
+    const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
-                   ". To begin without them, " + words_for(advice::bootstrap_here, my_.identity.log_reader));
+                   ". To begin without them, " + words_for(way, my_.identity.log_reader));
     return std::nullopt;
   }
   bring_own();

@@ -136,7 +136,7 @@ votes::tally votes::conclude(position_t at, change kind) {
       "the change at position " + std::to_string(at) + " failed here with error " +
       std::to_string(ballot::error_of(own.code)) +
       ", and no server says how it ended elsewhere. This server ends; at its next start it takes a copy "
-      "of the state, unless no other has newer data");
+      "of the state. If no other has newer data, the cluster goes on without that change");
   return end;
 }
 

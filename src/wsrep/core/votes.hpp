@@ -36,9 +36,9 @@ class votes {
   [[nodiscard]] bool is_decided(position_t at) const;
   void say_who_is_awaited(position_t at);
   enum class change {
-    of_schema,      ///< the transactions in parts that it has aborted, it aborts again if it is repeated
-    of_rows,        ///< its failure has left nothing in the tables
-    among_streams,  ///< of rows, and its failure may have ended a transaction that is sent in parts
+    of_schema,   ///< the transactions in parts that it has aborted, it aborts again if it is repeated
+    of_rows,     ///< its failure has left nothing in the tables
+    later_part,  ///< of a transaction that is sent in parts: its failure has removed the earlier ones
   };
   /// Ends that wait. The server fails, unless the answer is `failed`.
   tally conclude(position_t at, change kind = change::of_schema);

@@ -190,13 +190,24 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
     decide(&votes::say_who_is_awaited, at);
     await_vote(at, os::never);
   }
-  const bool may_have_parts = !folder.with(&folder_state::servers_with_parts).empty();
+  const bool is_later_part = [&] {
+    const std::lock_guard hold(mutex_);
+    return later_parts_.contains(at);
+  }();
   using enum votes::change;
-  const votes::change kind = schema.is_changing() ? of_schema : may_have_parts ? among_streams : of_rows;
+  const votes::change kind = schema.is_changing() ? of_schema : is_later_part ? later_part : of_rows;
   const votes::tally end = decide(&votes::conclude, at, kind);
   if (end == votes::tally::unapplied) unapplied_ = at;
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.
   return end == votes::tally::failed && (schema.is_changing() || keep(&folder_state::end_change));
+}
+
+void node::note_later_part(position_t at, bool is_applying) {
+  const std::lock_guard hold(mutex_);
+  if (is_applying)
+    later_parts_.insert(at);
+  else
+    later_parts_.erase(at);
 }
 
 bool node::await_vote(position_t at, os::instant until) {

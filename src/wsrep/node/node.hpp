@@ -5,6 +5,7 @@
 #pragma once
 
 #include <atomic>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <type_traits>
@@ -107,6 +108,9 @@ class node {
   /// At the end of each change. An error that is not harmless is put to the vote. False, and the server has
   /// failed, where the others had none, or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
+  /// An applier begins or ends a part of a transaction other than its first. If that fails, the server
+  /// removes the earlier ones from its tables.
+  void note_later_part(position_t at, bool is_applying);
 
   /// Changes what grastate.dat says. False, after `fail`, where the disk refuses.
   template <typename Change>
@@ -160,6 +164,7 @@ class node {
   std::atomic<server_life> life_{};
   std::atomic<bool> has_votes_{false};
   std::atomic<position_t> unapplied_{0};  // see `votes::tally`
+  std::set<position_t> later_parts_;      // that appliers work on; under `mutex_`
   os::mutex holders_mutex_;
   static_assert(sizeof(server_life) == 8, "else it is read under a lock");
   static_assert(alignof(server_life) == 8, "else clang needs libatomic");

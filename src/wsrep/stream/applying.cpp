@@ -82,7 +82,10 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const auto in_server = [&] {
     const bool is_ddl = (set.flags & abi::isolated) != 0;
     if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
+    const bool is_later_part = (set.flags & abi::begins) == 0;
+    if (is_later_part) at.note_later_part(set.at, true);
     const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
+    if (is_later_part) at.note_later_part(set.at, false);
     if (is_ddl) at.ddl.end();
     return failure == 0;
   };

@@ -164,6 +164,9 @@ void administrator::bootstrap_here(node& at) {
 
 // A node of another line may stand in its way. Then only the end of that refusal leads on.
 void administrator::begin_without_them(node& at) {
+  const bool asks_for_force = has_said(at, "without them, stop this server, write safe_to_bootstrap") ||
+                              has_said(at, "without them, stop this node, and ");
+  if (asks_for_force) return force_newest(at);
   bootstrap_here(at);
   group_.run_until([&] { return at.serves() || !at.is_up(); }, reads_logs_after);
   if (at.has_failed() && has_said(at, "state anyway, stop ")) force_newest(at);

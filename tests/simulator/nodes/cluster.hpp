@@ -65,7 +65,6 @@ struct cluster {
   bool has_history_apart = false;         ///< a service whose `gcache.dir` is another folder
   bool cannot_write_empty_state = false;  ///< a service whose `snapshot` has `to << part.rdbuf()`
   bool spares_schema = false;             ///< clients send no DDL for now
-  bool spares_streams = false;            ///< nor transactions in parts
   scheduling threads;
 
   /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.

@@ -397,9 +397,7 @@ void administrator::bootstrap_without_positions() {
 void administrator::recover_with_wrong_owner() {
   group_.time.say("", "-- the operator begins to start with files of another user --");
   done_.clear();
-  group_.spares_schema = group_.spares_streams = true;
-  for (node* one : shuffled()) stop_in_order(*one);  // then no tables have parts of transactions
-  bring_up();
+  group_.spares_schema = true;
   level();
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();

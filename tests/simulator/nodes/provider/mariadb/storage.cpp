@@ -205,7 +205,7 @@ int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event
     next_mishap = mishap::none;
     return in_order(set, {}, {1114, "The table is full, Error_code: 1114;"}) ? 0 : 1;
   }
-  if (begins && ends && home.cannot_apply)
+  if (begins && home.cannot_apply)
     return in_order(set, {}, {1146, "Table 'd.t' doesn't exist, Error_code: 1146;"}) ? 0 : 1;
   auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
   if (begins && !ends && !streams_.try_emplace(what.id, me).second)
