@@ -50,7 +50,8 @@ std::string words_for(advice step, reader of) {
           "stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "
           "without their state files",
           "stop all servers in order, delete only the file hauberk.gvwstate.dat at each, and run "
-          "galera_new_cluster at the one that was stopped last");
+          "galera_new_cluster at the one that was stopped last, or after a crash at the one with the newest "
+          "data");
     case advice::forget_all:
       return either("stop all nodes, empty node.state_dir at each, and begin a new group",
                     "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");

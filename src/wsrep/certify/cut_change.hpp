@@ -8,7 +8,7 @@
 
 namespace hauberk::wsrep {
 
-/// A change of the schema that a crash has cut short, in a durable group.
+/// A change of the schema that a crash has cut short. A group in memory knows only `none`.
 struct cut_change {
   /// No change was cut: the data are whole, and were to be replaced by a copy. As if the tables had it.
   static constexpr position_t none = 0;

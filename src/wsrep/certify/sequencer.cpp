@@ -199,7 +199,7 @@ void sequencer::find_way_out() {
     const std::string step =
         is_unjudged
             ? ". None that runs can, as after a crash if grastate.dat was replaced. Start any that is down"
-            : ", whose data may be newer: start it if it is down";
+            : ", whose data may be newer: start it if it is down, or put back its files if it has lost them";
     to_.tell_wait(
         lack + ". This server waits for " + way.whom + step +
         (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"

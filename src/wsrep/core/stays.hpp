@@ -22,6 +22,7 @@ struct found_data {
   bool is_file_missing = false;
   std::string sst_method{};
   bool has_foreign_commits = false;
+  bool tries_again = false;  ///< see `folder_state`
   bool is_restored = false;  ///< see `data_folder::are_restored`
 };
 
@@ -55,7 +56,7 @@ class stays {
   /// With that index: whether the group may go on from the end of that file. `may_skip`: the index may not do
   /// for all of it, and the group would then give up what another server has in its tables.
   [[nodiscard]] bool claims_file(const found_data& data, bool may_skip) const {
-    return stay_.may_found || (!data.is_apart && !may_skip);
+    return stay_.may_found || ((!data.is_apart || data.tries_again) && !may_skip);
   }
 
   // A copy, while it joins.

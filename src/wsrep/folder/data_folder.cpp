@@ -1,6 +1,7 @@
 #include "wsrep/folder/data_folder.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "wsrep/certify/checkpoints.hpp"
@@ -55,7 +56,19 @@ void data_folder::expect_other_tables() {
   stamp_.reset();
 }
 
+// MariaDB takes a table that it cannot read for one that is not there. DDL with IF EXISTS then does nothing
+// here, and reports no error. An unreadable folder need not be a database, so that is only warned of.
 bool data_folder::is_usable() const {
+  constexpr const char* risk =
+      ". This server would pass over changes of the schema there, and differ from the "
+      "others. Let the server's account read it (chown -R mysql:)";
+  if (const std::optional<std::string> path = unreadable_table()) {
+    host_.log(log_level::error, *path + " cannot be read" + risk + ", and start the server again");
+    return false;
+  }
+  if (const std::optional<std::string> name = unreadable_database())
+    host_.log(log_level::warning, "the folder " + *name + " in " + tables_folder() + " cannot be read" +
+                                      risk + ", or move it away if it is no database");
   if (os::is_usable(file.path())) return true;
   host_.log(log_level::error,
             file.path() + " cannot be written: " + os::last_cause() +
@@ -118,11 +131,15 @@ std::string data_folder::tables_folder() const {
 
 bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
 
-bool data_folder::has_unreadable_database() const {
-  const auto may_be_database = [](const std::string& name) {
-    return name != "lost+found" && !name.starts_with('.');
-  };
-  return std::ranges::any_of(os::unreadable_folders_in(tables_folder()), may_be_database);
+std::optional<std::string> data_folder::unreadable_database() const {
+  for (const std::string& name : os::unreadable_folders_in(tables_folder()))
+    if (name != "lost+found" && !name.starts_with('.')) return name;
+  return std::nullopt;
+}
+
+std::optional<std::string> data_folder::unreadable_table() const {
+  constexpr auto endings = std::to_array<std::string_view>({".frm", ".par", ".TRG", ".TRN", ".ibd"});
+  return os::unreadable_file_below(tables_folder(), endings);
 }
 
 bool data_folder::note_sync(bool is_done, const std::string& what) {

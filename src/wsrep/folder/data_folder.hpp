@@ -28,12 +28,13 @@ class data_folder final : private folder_disk {
     const std::lock_guard hold(mutex_);
     return std::invoke(then, state_);
   }
-  /// False, and says why, if the server must not join: its position could not be kept.
+  /// False, and says why, if the server must not join: it could not keep its position, or would overlook a
+  /// table.
   [[nodiscard]] bool is_usable() const;
 
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
-  [[nodiscard]] bool has_unreadable_database() const;
+  [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
   /// The tables on the disk may not be what the system shows.
   [[nodiscard]] bool has_sync_failed() const { return has_sync_failed_; }
 
@@ -66,6 +67,8 @@ class data_folder final : private folder_disk {
   const checkpoint_file checkpoints;
 
  private:
+  [[nodiscard]] std::optional<std::string> unreadable_database() const;
+  [[nodiscard]] std::optional<std::string> unreadable_table() const;
   bool write(const saved_position& now) override;
   bool sync() override;
   bool sync_tables() override;

@@ -43,6 +43,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   has_older_tables_ =
       here_ && now_.joined_at != 0 && (here_->history != now_.history || here_->position < now_.joined_at);
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
+  was_set_back_ = now_.change == cut_change::none;
   // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
   // view.
   const bool is_file_removed = !saved && recovered && recovered->position != 1;
@@ -83,7 +84,7 @@ void folder_state::note_foreign_commits(const saved_position& at_stop, const rec
 }
 
 std::optional<cut_change> folder_state::cut_in() const {
-  if (!is_apart_ || !now_.change || now_.members.empty()) return std::nullopt;
+  if (!is_apart_ || !now_.change || !counts_on_history()) return std::nullopt;
   return cut_change{*now_.change, now_.members};
 }
 
@@ -92,7 +93,7 @@ bool folder_state::save() {
   if (!now_.is_in_doubt) now_.aborted.clear();
   saved_position next = now_;
   next.servers = servers_with_parts();
-  if (!next.is_in_doubt || next.members.empty()) next.change.reset();
+  if (!next.is_in_doubt || !counts_on_history()) next.change.reset();
   if (!next.change) next.is_change_of_source = false;
   if (next.position) now_.joined_at = next.joined_at = 0;
   if (is_copy_ || is_spoiled_) next = {};
@@ -107,7 +108,7 @@ bool folder_state::save() {
 
 bool folder_state::begin_copy() {
   is_copy_ = true;
-  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = has_foreign_commits_ = false;
+  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = has_foreign_commits_ = was_set_back_ = false;
   may_have_earlier_parts_ = true;
   now_ = {};
   reached_ = {};
@@ -220,7 +221,7 @@ bool folder_state::end_change() {
 bool folder_state::take_back_vote() {
   if (!disk_.sync()) return false;
   is_changing_ = false;
-  is_apart_ = true;
+  is_apart_ = was_set_back_ = true;
   now_.change = change_before_vote_;
   return save();
 }
@@ -257,6 +258,7 @@ bool folder_state::set_apart(bool is_so) {
   }
   is_apart_ = is_so;
   has_foreign_commits_ = has_foreign_commits_ && is_so;
+  was_set_back_ = was_set_back_ && is_so;
   return save();
 }
 

@@ -92,6 +92,11 @@ class folder_state {
   [[nodiscard]] bool is_apart() const noexcept { return is_apart_; }
   /// If they are apart, and a change of the schema is all that may be amiss with them.
   [[nodiscard]] std::optional<cut_change> cut_in() const;
+  /// In a group in memory: they are whole, and were set back before a transaction that has failed. Only the
+  /// history file may have that one.
+  [[nodiscard]] bool tries_again() const noexcept {
+    return was_set_back_ && now_.members.empty() && now_.change == cut_change::none;
+  }
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
   /// The server has crashed, and its tables are from before that run.
@@ -187,6 +192,7 @@ class folder_state {
  private:
   void note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered);
   void compare(const recovered_position& recovered);
+  [[nodiscard]] bool counts_on_history() const { return !now_.members.empty() || tries_again(); }
   bool save();
 
   folder_disk& disk_;
@@ -204,6 +210,7 @@ class folder_state {
   unsigned aftermaths_ = 0;
   bool is_apart_ = false;
   bool has_foreign_commits_ = false;
+  bool was_set_back_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;
   bool is_copy_ = false;  // and was shown no view since: whose parts of transactions it has is not known

@@ -23,6 +23,7 @@ found_data node::look_at_data() {
                       state.is_unplaced()};
   });
   data.has_foreign_commits = folder.with(&folder_state::has_foreign_commits);
+  data.tries_again = folder.with(&folder_state::tries_again);
   data.is_restored = data.here && folder.are_restored(*data.here);
   data.file = folder.file.load();
   data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
@@ -172,7 +173,7 @@ application_progress node::progress() const noexcept {
 bool node::is_shared(position_t at, const abi::buffer* words) {
   std::optional<apply_error> failed = ddl.error_at(at, words);
   if (!failed) return true;
-  failed->may_overlook_tables = failed->may_overlook_tables || folder.has_unreadable_database();
+  failed->may_overlook_tables = failed->may_overlook_tables || folder.has_unreadable_tables();
   if (const auto meaning = failed->weigh(); meaning != apply_error::meaning::voted) {
     const bool is_harmless = meaning == apply_error::meaning::harmless;
     if (is_harmless) decide(&votes::pass_over, at, failed->error.code);

@@ -7,6 +7,7 @@
 #include <sys/statfs.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
@@ -94,6 +95,23 @@ std::vector<std::string> unreadable_folders_in(const std::string& folder) {
     if (!is_readable && one->is_directory(unknown)) names.push_back(one->path().filename());
   }
   return names;
+}
+
+std::optional<std::string> unreadable_file_below(const std::string& folder,
+                                                 std::span<const std::string_view> endings) {
+  using enum fs::directory_options;
+  std::error_code failure;
+  for (fs::recursive_directory_iterator
+           one(folder, follow_directory_symlink | skip_permission_denied, failure),
+       end;
+       !failure && one != end; one.increment(failure)) {
+    if (one.depth() == 0) continue;
+    one.disable_recursion_pending();
+    const bool is_wanted = std::ranges::count(endings, one->path().extension().native()) != 0;
+    if (is_wanted && ::faccessat(AT_FDCWD, one->path().c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES)
+      return one->path().lexically_normal();
+  }
+  return std::nullopt;
 }
 
 bool sync_volume(const std::string& folder) {

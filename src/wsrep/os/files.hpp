@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,9 @@ bool remove_file(const std::string& path);
 
 /// The names of those that this process may not list or enter.
 [[nodiscard]] std::vector<std::string> unreadable_folders_in(const std::string& folder);
+/// The path of one that this process may not read, with one of these endings, in a folder within that one.
+[[nodiscard]] std::optional<std::string> unreadable_file_below(const std::string& folder,
+                                                               std::span<const std::string_view> endings);
 
 /// All that was written to the volume of that folder.
 [[nodiscard]] bool sync_volume(const std::string& folder);

@@ -87,6 +87,10 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
     os::end_with(0);
   }
   const std::string text = position_in(*output);
+  if (text.empty() && names.recovery_guess != nullptr && *names.recovery_guess != 0)
+    throw std::runtime_error(
+        "with tc_heuristic_recover MariaDB only recovers its tables, and ends. Remove that option, and start "
+        "this server again");
   if (text.empty() && given) {
     say(abi::log_warning,
         "this server goes by wsrep_start_position, and cannot check it, because mariadbd --wsrep-recover has "

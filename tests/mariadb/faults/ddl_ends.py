@@ -315,6 +315,26 @@ def ddl_unreadable(cluster, given):
     folder.chmod(0o700)
     leaves_and_returns(cluster, third)
     third.query("SELECT * FROM hidden.b")
+    definition = folder / "b.frm"
+    with step("a server that cannot read a table does not join, and names the file"):
+        third.stop()
+        definition.chmod(0)
+        first.query("ALTER TABLE IF EXISTS hidden.b ADD COLUMN added INT")
+        third.restart()
+        third.wait_end()
+        demand("an error names the file", f"{definition} cannot be read" in third.log())
+    with step("once it can, it gets the change"):
+        definition.chmod(0o660)
+        third.restart()
+        cluster.wait_synced()
+        third.query("SELECT added FROM hidden.b", sync=True)
+    with step("it warns of a folder that it cannot read"):
+        third.stop()
+        (third.folder / "data/backup").mkdir(0)
+        third.restart()
+        cluster.wait_synced()
+        demand("a warning names it", "the folder backup in " in third.log())
+        (third.folder / "data/backup").rmdir()
 
 
 @fault("ddl-name-case", "a server is started once with another lower_case_table_names")
@@ -358,5 +378,12 @@ def bypass_options(cluster, given):
         third.start("--tc-heuristic-recover=COMMIT")
         wait("it has ended", lambda: not third.runs())
         demand("it says what to use", "Use ROLLBACK" in third.log())
+    with step("with ROLLBACK it ends after a crash, as MariaDB does, and names the option"):
+        third.restart()
+        cluster.wait_synced()
+        third.kill()
+        third.start("--tc-heuristic-recover=ROLLBACK", "--log-bin")
+        wait("it has ended", lambda: not third.runs())
+        demand("it says what to do", "Remove that option" in third.log())
     third.restart()
     cluster.wait_synced()

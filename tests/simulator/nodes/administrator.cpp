@@ -27,7 +27,7 @@ void administrator::work() {
   group_.cannot_write_empty_state = false;  // it has mended the program by now
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) bootstrap_without_positions();
-  if (group_.is_mariadb && group_.is_durable && chance_.percent(30)) recover_with_wrong_owner();
+  if (group_.is_mariadb && chance_.percent(30)) recover_with_wrong_owner();
   if (group_.is_mariadb && chance_.percent(20)) choose_beside_newer_server();
   if (!group_.is_durable && chance_.percent(30)) force_after_crash();
   if (group_.is_durable && chance_.percent(50)) force_with_file_of_arbitrator();
@@ -55,7 +55,7 @@ void administrator::work() {
   if (group_.is_durable && chance_.percent(15)) force_with_other_policy();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(50)) recover_without_room();
   if (group_.is_mariadb && chance_.percent(10)) return_without_position();
-  if (group_.is_mariadb && !group_.is_durable && chance_.percent(15)) crash_and_lose_tables();
+  if (group_.is_mariadb && !group_.is_durable && chance_.percent(40)) crash_and_lose_tables();
   if (!group_.is_mariadb && chance_.percent(10)) rename_state_files_in_options();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(50)) roll_back_beside_arbitrator();
   while (group_.is_durable && chance_.percent(50)) lose_power_around_election();

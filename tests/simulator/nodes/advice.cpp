@@ -166,8 +166,8 @@ void administrator::bootstrap_here(node& at) {
 void administrator::begin_without_them(node& at) {
   const bool asks_for_force = has_said(at, "without them, stop this server, write safe_to_bootstrap") ||
                               has_said(at, "without them, stop this node, and ");
-  if (asks_for_force) return force_newest(at);
-  bootstrap_here(at);
+  stop_in_order(at);
+  start(at, {.bootstraps = !asks_for_force, .forces = asks_for_force});
   group_.run_until([&] { return at.serves() || !at.is_up(); }, reads_logs_after);
   if (at.has_failed() && has_said(at, "state anyway, stop ")) force_newest(at);
 }

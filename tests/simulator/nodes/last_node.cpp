@@ -276,12 +276,17 @@ void administrator::crash_and_lose_tables() {
       one->disk.remove(one->history_file());
     one->reach(moment::data_restored);
   }
+  // People remove grastate.dat if a server does not start. Then nothing says that its tables are whole.
+  const bool gives_up = fails_first && chance_.percent(40);
   if (fails_first) {
-    group_.book.excuse_loss();
     last.front()->disk.remove("hauberk.checkpoint.gvwstate.dat");  // it would show that the tables are older
     start(*last.front(), {.cannot_apply = true});
     group_.run_until([&] { return !last.front()->is_up(); }, 10s);
     stop_in_order(*last.front());
+  }
+  if (gives_up) {
+    group_.book.excuse_loss();
+    last.front()->disk.remove("grastate.dat");
   }
   for (node* one : shuffled()) start(*one);
   const bool is_back =
@@ -299,7 +304,7 @@ void administrator::crash_and_lose_tables() {
   }
   bring_up(force::needless);
   has_crashed_ = false;  // the history file had all, so a loss has to be told
-  judge(fails_first, fails_first);
+  judge(gives_up, gives_up);
 }
 
 // Only its history file has the last commands, and only the others have a state that they apply to.
