@@ -164,6 +164,7 @@ class core {
   void take(peer& from, const beat& m, bool is_relayed);
   void take(const peer& from, const data& m, bool is_relayed);
   void take(peer& from, const resume& m, bool is_relayed);
+  void tell_progress(const peer& met);
   void take(const peer& from, const order& m);
   void take(const peer& from, const held& m);
   void take(const peer& from, const vote_request& m);

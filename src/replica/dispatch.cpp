@@ -95,6 +95,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
 }
 
 void core::take(peer& from, const beat& m, bool is_relayed) {
+  const bool was_met = from.history == m.history;
   const heartbeats::news heard = heartbeats_.handle(from, m, is_relayed);
   if (heard.have_links_changed) relaying_.note_links_changed();
   if (!heard.is_newest) return;
@@ -106,9 +107,18 @@ void core::take(peer& from, const beat& m, bool is_relayed) {
   judge_primacy();
   rivals_.notice(from);
   if (!my_.in_history() || my_.is_joiner()) return;
+  // A beat that comes over a middle can overtake the `resume` of a new link.
+  if (!was_met && m.history == my_.history.id) tell_progress(from);
   if (m.history == my_.history.id) yields_to(from, m.epoch);
   outsiders_.notice(from);
   carry_out(seats_.notice(from));
+}
+
+// What is committed was told to all who were known to be of this history by then. Where nobody speaks and
+// stable stands still, a newcomer would never hear that its admission was, nor a leaver that its leaving was.
+void core::tell_progress(const peer& met) {
+  out_.send_to(met.process, commits_.holding_now());
+  storing_.announce_again();
 }
 
 void core::take(const peer& from, const data& m, bool is_relayed) {
@@ -121,10 +131,7 @@ void core::take(const peer& from, const data& m, bool is_relayed) {
 void core::take(peer& from, const resume& m, bool is_relayed) {
   const bool is_met = peer_table::note_history(from, m.history);
   if (!my_.in_history() || my_.is_joiner() || m.history != my_.history.id) return;
-  // What is committed was told to all who were of this history by then: where nobody speaks and stable stands
-  // still, a newcomer would never hear that its admission was.
-  if (is_met) out_.send_to(from.process, commits_.holding_now());
-  if (is_met) storing_.announce_again();
+  if (is_met) tell_progress(from);
   if (from.process == my_.leader() && m.of == my_.self) relaying_.take_receipt(m);
   spread_.handle(from, m, is_relayed);
   if (my_.is_leader() && !yields_to(from, m.epoch)) followers_.handle(from, m);
