@@ -344,6 +344,9 @@ TEST_F(ClusterSetup, DoctorDoesNotSayThatAServerCanJoinIfItCannot) {
   EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup"), "warning:wsrep_sst_method ");
   add_program("socat", "");
   EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup"), "");
+  const std::string filter = "\n[mariabackup]\ntables-exclude=shop.logs";
+  EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup" + filter), "warning:tables_exclude ");
+  EXPECT_EQ(doctor_says("wsrep_sst_method=rsync" + filter), "");
 
   for (const std::string& lines :
        std::vector<std::string>{"wsrep_cluster_address=gcomm://", "wsrep-new-cluster",

@@ -199,6 +199,7 @@ server_findings examine_server_file(const config::values& values, const std::str
   const auto lines = all_server_lines(path);
   if (std::ranges::find(lines, "wsrep_provider", &base::options::assignment::key) == lines.end()) return {};
   server_findings server = examine_server(lines, sst_script_lines(path), values.bootstraps(), is_durable);
+  std::ranges::move(examine_backup_filters(lines, path), std::back_inserter(server.all));
   for (const finding& one : server.all) into.add(report::here, one);
   for (const my_cnf::flaw& one : flaws_of(path))
     into.add(report::here, {one.may_be_meant ? grade::warning : grade::bad, "my.cnf",

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <sstream>
 #include <string>
 
@@ -224,6 +225,26 @@ std::vector<base::options::assignment> sst_script_lines(const std::string& path)
   for (const my_cnf::setting& one : file.settings)
     lines.push_back({variable_of(one.name), one.value.value_or("")});
   return lines;
+}
+
+// MariaDB's script overrides only `databases-exclude`.
+std::vector<finding> examine_backup_filters(const std::vector<base::options::assignment>& lines,
+                                            const std::string& path) {
+  if (server_variables(lines).find("wsrep_sst_method") != "mariabackup") return {};
+  const auto is_of_backups = [](std::string_view group) {
+    return group == "mariabackup" || group == "mariadb-backup" || group == "xtrabackup";
+  };
+  const std::set<std::string> filters{"tables", "tables_exclude", "tables_file", "databases",
+                                      "databases_file"};
+  const my_cnf file = read_my_cnf(path, is_of_backups).value_or(my_cnf());
+  std::vector<finding> found;
+  for (const my_cnf::setting& one : file.settings)
+    if (const std::string name = variable_of(one.name); filters.contains(name))
+      found.push_back(
+          {grade::warning, name, "no filter", "'" + one.value.value_or("") + "'",
+           "a server that takes an SST from this one lacks the tables that are left out: move that "
+           "option to the command line of your backups"});
+  return found;
 }
 
 server_findings examine_server(const std::vector<base::options::assignment>& lines,

@@ -22,6 +22,10 @@ struct server_findings {
 /// The lines of `[sst]` in this file, and in those that it includes.
 [[nodiscard]] std::vector<base::options::assignment> sst_script_lines(const std::string& path);
 
+/// Options for backups in this file, which also leave tables out of an SST by mariabackup. `lines`: as below.
+[[nodiscard]] std::vector<tls::finding> examine_backup_filters(
+    const std::vector<base::options::assignment>& lines, const std::string& path);
+
 /// `lines` are those of its option files, with `server_lines::all`. `has_bootstrap_option`: pc.bootstrap.
 /// `is_durable`: pc.durable, by the policy that the server goes by. `script_lines` are those of `[sst]`.
 [[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
