@@ -178,9 +178,13 @@ std::vector<std::string> file_assembly::rolled_back() const {
     if (!decided || decided->keepers.era <= best.era()) continue;
     if (auto names = quorum_below(decided->keepers, {}); !names.empty()) return names;
   }
-  const bool is_mark_stored = has_all_delivered(best_) && best.stored >= best.marks.back().at;
+  // Its newest mark need not be stored: new keepers are named alone only once they have all before that view
+  // (DURABLE 5). But the first view of a history raises the era, and they may lack that one.
+  const std::vector<recovered_position>& forks = best.newest().forks;
+  const bool is_era_stored = best.stored > (forks.empty() ? 0 : forks.back().position);
+  const bool have_synced_it = has_all_delivered(best_) && is_era_stored;
   return quorum_below(best.newest().keepers,
-                      is_mark_stored ? file_rank{best.era(), best.stored} : file_rank{});
+                      have_synced_it ? file_rank{best.era(), best.stored} : file_rank{});
 }
 
 std::optional<file_assembly::witness> file_assembly::witness_of_loss() const {
@@ -295,7 +299,11 @@ std::string file_assembly::missing() const {
         const auto is_clone = [&](const keeper& each) {
           return each.name == other.name && each.id == wanted.id;
         };
-        return other.said->file.id == wanted.id && std::ranges::none_of(*side, is_clone);
+        const record& known = other.said->known;
+        const member* beside = known.is_empty() ? nullptr : known.newest()->find_name(wanted.name);
+        const bool knows_it_as_other = beside != nullptr && !known.has(beside->seat);
+        return other.said->file.id == wanted.id && std::ranges::none_of(*side, is_clone) &&
+               !knows_it_as_other;
       };
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (c != nullptr && has_other_state(*c))

@@ -19,6 +19,12 @@ class recorder {
   recorder(const member_state& my, output& out, disk_state& disk, record past)
       : my_(my), out_(out), disk_(disk), past_seats_(past.seats), known_(std::move(past)) {}
 
+  /// That process has a link with this one. If the file names it as a predecessor, the file is a copy of its
+  /// own, and must not go on to prove it dead.
+  void note_alive(const uuid& process) {
+    std::erase_if(past_seats_, [&](const seat_id& seat) { return seat.process == process; });
+  }
+
   /// What the file says.
   [[nodiscard]] const record& known() const { return known_; }
 

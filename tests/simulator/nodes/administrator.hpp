@@ -101,6 +101,7 @@ class administrator {
   void crash_and_lose_tables();
   void rename_state_files_in_options();
   void return_without_position();
+  void seed_from_running_node();
   void choose_beside_newer_server();
   void force_with_half_copy();
   void rewrite_position_after_crash();

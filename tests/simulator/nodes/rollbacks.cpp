@@ -155,6 +155,34 @@ void administrator::roll_backup_forward() {
   if (first.data().content != cold.data.content) fail("restore_works", group_.describe());
 }
 
+// A node gets the snapshot of one that runs on. Later that one is stopped last, and its clone is started
+// first.
+void administrator::seed_from_running_node() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  if (order.size() < 2 || order[order.size() - 2]->is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to seed a node from one that runs --");
+  node &model = *order.back(), &clone = *order[order.size() - 2];
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  level();
+  stop_in_order(clone);
+  write_for(1s);
+  group_.run_for(3s);
+  clone.disk.restore(model.disk.back_up());
+  clone.replace_data(model.data());
+  clone.history_options = model.history_options;
+  clone.reach(moment::cloned);
+  bring_up(force::needless);
+  level();
+  stop_under_load(order);
+  start(clone);
+  write_for(10s);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // All are stopped. The others join, and the group gets further than it was before.
 void administrator::begin_from_snapshot(node& last, const backup& snapshot, node* overlooked) {
   last.say("is set back to its snapshot");

@@ -179,6 +179,18 @@ TEST_F(claimed_files, do_not_count_one_whose_application_is_in_a_history_that_th
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, show_an_older_copy_at_a_keeper_that_has_just_become_the_only_one) {
+  const view_ptr alone = view_with(7, {2, keepers_of("a"), {}, false});
+  claim& restored = add('a', view_with(5, {2, keepers_of("ab"), {}, false}), 10);
+  claim& leaver = add('b', alone, 21);
+  leaver.file.marks = {{21, alone}};
+  leaver.file.stored = 20;
+  EXPECT_FALSE(those().has_quorum());
+  EXPECT_TRUE(those().missing().starts_with("an older copy has replaced the history file at a"));
+  restored.file.end.position = 20;
+  EXPECT_TRUE(those().has_quorum());
+}
+
 TEST_F(claimed_files, give_no_source_if_all_are_of_an_earlier_group) {
   view later = *three_;
   later.history = later.root = process_of('x');
