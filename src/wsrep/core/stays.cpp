@@ -101,6 +101,14 @@ bool stays::replays(const found_data& data) const {
   return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change || stay_.may_found);
 }
 
+// The script copies only the link, and InnoDB would open the old file behind it.
+std::optional<std::string> obstacle_to_copy(std::string_view method, const std::string& link_to_table) {
+  if (!method.starts_with("rsync") || link_to_table.empty()) return std::nullopt;
+  return "this server needs an SST, and rsync does not copy a table with a DATA DIRECTORY. Set "
+         "wsrep_sst_method=mariabackup, or remove " +
+         link_to_table + " if the cluster no longer has that table";
+}
+
 bool stays::accept_copy(const recovered_position& at, const found_data& data) {
   if (data.has_lone_commits && data.history != at.history) {
     stay_.why =
@@ -110,6 +118,8 @@ bool stays::accept_copy(const recovered_position& at, const found_data& data) {
         path_ + " and start it again";
   } else if (data.sst_method == "skip") {
     stay_.why = skip_refusal;
+  } else if (auto why = obstacle_to_copy(data.sst_method, data.link_to_table)) {
+    stay_.why = std::move(*why);
   } else {
     answer_connect(abi::ok);  // the server starts its script from an applier
     return true;

@@ -22,9 +22,15 @@ struct found_data {
   bool is_file_missing = false;
   std::string sst_method{};
   bool has_foreign_commits = false;
-  bool tries_again = false;  ///< see `folder_state`
-  bool is_restored = false;  ///< see `data_folder::are_restored`
+  bool tries_again = false;     ///< see `folder_state`
+  bool is_restored = false;     ///< see `data_folder::are_restored`
+  std::string link_to_table{};  ///< see `data_folder`
 };
+
+/// Why that method cannot give this server its tables. A server without tables learns that only from its
+/// copy.
+[[nodiscard]] std::optional<std::string> obstacle_to_copy(std::string_view method,
+                                                          const std::string& link_to_table);
 
 class stays {
  public:

@@ -66,6 +66,13 @@ bool data_folder::is_usable() const {
     host_.log(log_level::error, *path + " cannot be read" + risk + ", and start the server again");
     return false;
   }
+  for (const std::string& name : os::broken_links_in(tables_folder())) {
+    if (name.find('.') != name.npos) continue;  // the folder of a database has no dot in its name
+    host_.log(log_level::error, "the link " + name + " in " + tables_folder() +
+                                    " leads nowhere, so this server may lack a database. Mount its disk, or "
+                                    "remove the link if it is no database, and start the server again");
+    return false;
+  }
   if (const std::optional<std::string> name = unreadable_database())
     host_.log(log_level::warning, "the folder " + *name + " in " + tables_folder() + " cannot be read" +
                                       risk + ", or move it away if it is no database");
@@ -139,7 +146,14 @@ std::optional<std::string> data_folder::unreadable_database() const {
 
 std::optional<std::string> data_folder::unreadable_table() const {
   constexpr auto endings = std::to_array<std::string_view>({".frm", ".par", ".TRG", ".TRN", ".ibd"});
-  return os::unreadable_file_below(tables_folder(), endings);
+  for (const std::string& path : os::files_below(tables_folder(), endings))
+    if (os::is_unreadable(path)) return path;
+  return std::nullopt;
+}
+
+std::string data_folder::link_to_table() const {
+  const auto links = os::files_below(tables_folder(), std::to_array<std::string_view>({".isl"}));
+  return links.empty() ? "" : links.front();
 }
 
 bool data_folder::note_sync(bool is_done, const std::string& what) {

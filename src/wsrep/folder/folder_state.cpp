@@ -70,6 +70,11 @@ void folder_state::compare(const recovered_position& recovered) {
               (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
                          : ". This server goes on from the tables");
   }
+  if (is_stale && now_.has_stopped && !now_.is_typed)
+    remark_ = "grastate.dat says that this server was stopped at " + words_for(saved) +
+              ", and its tables are at " + words_for(recovered) +
+              ". If a backup was restored without InnoDB's folders (innodb_data_home_dir), this server lacks "
+              "the rows in between: stop it, and remove grastate.dat. It then takes an SST";
   if (is_stale && now_.is_typed) note_foreign_commits(now_, recovered);
   here_ = recovered;
   now_.position.reset();

@@ -97,21 +97,34 @@ std::vector<std::string> unreadable_folders_in(const std::string& folder) {
   return names;
 }
 
-std::optional<std::string> unreadable_file_below(const std::string& folder,
-                                                 std::span<const std::string_view> endings) {
-  using enum fs::directory_options;
+std::vector<std::string> files_below(const std::string& folder, std::span<const std::string_view> endings) {
+  constexpr auto how =
+      fs::directory_options::follow_directory_symlink | fs::directory_options::skip_permission_denied;
+  std::vector<std::string> paths;
   std::error_code failure;
-  for (fs::recursive_directory_iterator
-           one(folder, follow_directory_symlink | skip_permission_denied, failure),
-       end;
-       !failure && one != end; one.increment(failure)) {
+  for (fs::recursive_directory_iterator one(folder, how, failure), end; !failure && one != end;
+       one.increment(failure)) {
     if (one.depth() == 0) continue;
     one.disable_recursion_pending();
-    const bool is_wanted = std::ranges::count(endings, one->path().extension().native()) != 0;
-    if (is_wanted && ::faccessat(AT_FDCWD, one->path().c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES)
-      return one->path().lexically_normal();
+    if (std::ranges::count(endings, one->path().extension().native()) != 0)
+      paths.push_back(one->path().lexically_normal());
   }
-  return std::nullopt;
+  return paths;
+}
+
+std::vector<std::string> broken_links_in(const std::string& folder) {
+  std::vector<std::string> names;
+  std::error_code failure;
+  for (fs::directory_iterator one(folder, failure), end; !failure && one != end; one.increment(failure)) {
+    std::error_code unknown;
+    if (one->is_symlink(unknown) && !fs::exists(one->path(), unknown))
+      names.push_back(one->path().filename());
+  }
+  return names;
+}
+
+bool is_unreadable(const std::string& path) {
+  return ::faccessat(AT_FDCWD, path.c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES;
 }
 
 bool sync_volume(const std::string& folder) {

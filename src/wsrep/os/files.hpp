@@ -30,9 +30,13 @@ bool remove_file(const std::string& path);
 
 /// The names of those that this process may not list or enter.
 [[nodiscard]] std::vector<std::string> unreadable_folders_in(const std::string& folder);
-/// The path of one that this process may not read, with one of these endings, in a folder within that one.
-[[nodiscard]] std::optional<std::string> unreadable_file_below(const std::string& folder,
-                                                               std::span<const std::string_view> endings);
+/// The paths of the files with one of these endings in the folders within that one.
+[[nodiscard]] std::vector<std::string> files_below(const std::string& folder,
+                                                   std::span<const std::string_view> endings);
+/// The names of the symbolic links that lead nowhere.
+[[nodiscard]] std::vector<std::string> broken_links_in(const std::string& folder);
+/// It is there, and this process may not read it.
+[[nodiscard]] bool is_unreadable(const std::string& path);
 
 /// All that was written to the volume of that folder.
 [[nodiscard]] bool sync_volume(const std::string& folder);

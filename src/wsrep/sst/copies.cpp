@@ -213,6 +213,8 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
                                     std::to_string(end->code) + ": the reason is above");
   }
   way.drain(10s);
+  if (const auto why = obstacle_to_copy(method, of_.folder.link_to_table()))
+    return error(errc::bad_option, *why);
   return of_.decide(&stays::end_copy, at, *end->upto, method);
 }
 

@@ -328,8 +328,17 @@ def ddl_unreadable(cluster, given):
         third.restart()
         cluster.wait_synced()
         third.query("SELECT added FROM hidden.b", sync=True)
-    with step("it warns of a folder that it cannot read"):
+    with step("it does not join while the disk of a database is not mounted"):
         third.stop()
+        disk = third.folder / "disk"
+        folder.rename(disk)
+        folder.symlink_to(third.folder / "unmounted")
+        third.restart()
+        third.wait_end()
+        demand("an error names the link", "the link hidden in " in third.log())
+        folder.unlink()
+        disk.rename(folder)
+    with step("it warns of a folder that it cannot read"):
         (third.folder / "data/backup").mkdir(0)
         third.restart()
         cluster.wait_synced()

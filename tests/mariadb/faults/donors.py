@@ -69,6 +69,32 @@ def failing_donor(cluster, _):
     cluster.check_equal()
 
 
+@fault("table-elsewhere", "rsync does not copy a table with a DATA DIRECTORY: no joiner serves without it")
+def table_elsewhere(cluster, _):
+    first, second, third = cluster.servers
+    third.stop()
+    # The servers share a machine, so the table itself cannot be there.
+    links = [one.folder / "data/hauberk/elsewhere.isl" for one in cluster.servers]
+    for link in links[:2]:
+        link.write_text("/nowhere/hauberk/elsewhere.ibd")
+    refusal = "rsync does not copy a table with a DATA DIRECTORY"
+    third.config = "wsrep_sst_method=rsync"
+    third.wipe()
+    before = copies_by(first) + copies_by(second)
+    for attempt in ("after its copy", "at its next start, without another copy"):
+        with step(f"n3 ends {attempt}"):
+            said = third.log().count(refusal)
+            third.start()
+            third.wait_end()
+            demand("it says why", third.log().count(refusal) > said)
+            demand("it was given one copy", copies_by(first) + copies_by(second) == before + 1)
+    with step("it joins once the table is gone"):
+        for link in links:
+            link.unlink()
+        third.start()
+        cluster.wait_synced()
+
+
 @fault("named-donor", "wsrep_sst_donor names only a server that is down: the joiner says so, and waits for"
        " that server")
 def named_donor(cluster, _):

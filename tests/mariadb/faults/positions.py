@@ -48,6 +48,7 @@ def position_file(cluster, given):
     with step("it goes on from its tables"):
         third.restart()
         cluster.wait_synced()
+        demand("it warns, since more may have been restored", "without InnoDB's folders" in third.log())
         cluster.check_equal()
     with step("also if its unit runs no --wsrep-recover"):
         third.stop()
