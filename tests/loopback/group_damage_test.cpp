@@ -147,6 +147,20 @@ TEST_F(GroupDamage, AFileWithADamagedFirstPageIsReplaced) {
   EXPECT_TRUE(has_keepers(3));
 }
 
+TEST_F(GroupDamage, AFileThatIsCutInItsFirstLineIsReplaced) {
+  form({"db1", "db2", "db3"});
+  for (const std::uintmax_t left : {3U, 17U}) {
+    ASSERT_TRUE(has_keepers(3));
+    at("db2")->isolate();
+    nodes_.erase("db2");
+    std::filesystem::resize_file(file_of("db2"), left);
+    restart("db2");
+    ASSERT_TRUE(at("db2").log().wait_members({"db1", "db2", "db3"}));
+    EXPECT_EQ(bytes_in(folder_ + "/db2/damaged.hauberk.history").size(), left);
+  }
+  EXPECT_TRUE(has_keepers(3));
+}
+
 TEST_F(GroupDamage, AStateThatIsAheadOfAllFilesGoesOn) {
   form({"db1"});
   ASSERT_TRUE(has_keepers(1));

@@ -91,7 +91,12 @@ bool history_disk::has_damaged_first_page(const std::string& path) {
   std::error_code unknown;
   if (!std::filesystem::is_regular_file(path, unknown)) return false;
   std::string bytes(first_page_bytes + two_copies::of_proof.end(), '\0');
-  if (std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes)).gcount() == 0) return false;
+  const auto got = static_cast<std::size_t>(
+      std::ifstream(path, std::ios::binary).read(bytes.data(), std::ssize(bytes)).gcount());
+  if (got == 0) return false;
+  const bool is_cut_in_first_line =
+      got < kind.size() + format.size() && kind.starts_with(bytes.substr(0, std::min(got, kind.size())));
+  if (is_cut_in_first_line) return true;
   if (bytes.starts_with(kind)) return is_of(format_2, bytes) || is_of(format_3, bytes);
   if (bytes.find_first_not_of('\0') >= first_page_bytes) return true;
   const auto has_copy = [&](const two_copies::place& of) {
@@ -125,7 +130,8 @@ result<void> history_disk::identify() {
   if (page.starts_with(kind))
     return error(errc::refused, "the history file " + path_ + " is of a newer version: it is left as it is");
   if (about.st_size != 0)
-    return error(errc::refused, path_ + " is no history file of Hauberk: it is left as it is");
+    return error(errc::refused, path_ + " is no history file of Hauberk: it is left as it is" +
+                                    (is_to_read_ ? "" : ". Move it away, or set another gcache.name"));
   page = std::string(kind).append(format);
   page.resize(first_page_bytes, '\0');
   const auto got = ::pwrite(file_, page.data(), page.size(), 0);
