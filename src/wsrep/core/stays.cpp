@@ -104,7 +104,8 @@ bool stays::replays(const found_data& data) const {
 // The script copies only the link, and InnoDB would open the old file behind it.
 std::optional<std::string> obstacle_to_copy(std::string_view method, const std::string& link_to_table) {
   if (!method.starts_with("rsync") || link_to_table.empty()) return std::nullopt;
-  return "this server needs an SST, and rsync does not copy a table with a DATA DIRECTORY. Set "
+  return "this server needs an SST, and rsync does not copy a table with a DATA DIRECTORY or behind a link. "
+         "Set "
          "wsrep_sst_method=mariabackup, or remove " +
          link_to_table + " if the cluster no longer has that table";
 }

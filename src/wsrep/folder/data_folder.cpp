@@ -152,8 +152,10 @@ std::optional<std::string> data_folder::unreadable_table() const {
 }
 
 std::string data_folder::link_to_table() const {
-  const auto links = os::files_below(tables_folder(), std::to_array<std::string_view>({".isl"}));
-  return links.empty() ? "" : links.front();
+  for (const std::string& path :
+       os::files_below(tables_folder(), std::to_array<std::string_view>({".isl", ".ibd"})))
+    if (path.ends_with(".isl") || os::is_missing(path)) return path;
+  return {};
 }
 
 bool data_folder::note_sync(bool is_done, const std::string& what) {

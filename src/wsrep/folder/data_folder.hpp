@@ -35,7 +35,8 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
   [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
-  /// A file by which InnoDB finds a table that was created with a DATA DIRECTORY; mostly empty.
+  /// A file by which InnoDB finds a table with a DATA DIRECTORY, or a symbolic link to a table that
+  /// leads nowhere, as rsync leaves it. Mostly empty.
   [[nodiscard]] std::string link_to_table() const;
   /// The tables on the disk may not be what the system shows.
   [[nodiscard]] bool has_sync_failed() const { return has_sync_failed_; }
