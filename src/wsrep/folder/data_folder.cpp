@@ -60,8 +60,8 @@ void data_folder::expect_other_tables() {
 // here, and reports no error. An unreadable folder need not be a database, so that is only warned of.
 bool data_folder::is_usable() const {
   constexpr const char* risk =
-      ". This server would pass over changes of the schema there, and differ from the "
-      "others. Let the server's account read it (chown -R mysql:)";
+      ". This server would pass over changes of the schema there, and differ from the others. "
+      "Let the server's account read it (chown -R mysql:)";
   if (const std::optional<std::string> path = unreadable_table()) {
     host_.log(log_level::error, *path + " cannot be read" + risk + ", and start the server again");
     return false;
