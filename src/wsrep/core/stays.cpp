@@ -105,7 +105,7 @@ bool stays::replays(const found_data& data) const {
 std::optional<std::string> obstacle_to_copy(std::string_view method, const std::string& link_to_table) {
   if (!method.starts_with("rsync") || link_to_table.empty()) return std::nullopt;
   return "this server needs an SST, and rsync does not copy a table with a DATA DIRECTORY or behind a link. "
-         "Set wsrep_sst_method=mariabackup, or remove " +
+         "Set wsrep_sst_method=mariabackup, and move that table's old .ibd file away. Or remove " +
          link_to_table + " if the cluster no longer has that table";
 }
 
