@@ -1,6 +1,7 @@
 # With wsrep_gtid_mode all servers log each transaction under the same GTID, however they have joined.
 import contextlib
 import random
+import struct
 import threading
 
 import hot_rows
@@ -17,6 +18,8 @@ wsrep_gtid_mode=ON
 wsrep_gtid_domain_id={DOMAIN}
 """
 OTHER = "server_id=3\nwsrep_gtid_domain_id=7\n"
+FIRST_EVENT_AT = 4
+EVENT_HEAD = struct.Struct("<9xII2x")  # its size, and where it ends
 
 
 def fail_a_statement(server):
@@ -57,16 +60,34 @@ def replay_some(server, other):
             one.join()
 
 
+def whole_events(path):
+    """How many events of a binary log end within that file."""
+    content, count, at = path.read_bytes(), 0, FIRST_EVENT_AT
+    while at + EVENT_HEAD.size <= len(content):
+        size, end = EVENT_HEAD.unpack_from(content, at)
+        demand(f"the event at {at} of {path} follows the one before", size > 0 and at + size == end)
+        count += end <= len(content)
+        at = end
+    return count
+
+
+def events_of_former(client, path):
+    """A kill may cut the last write to a binary log. The server rolls that transaction back, and leaves the file."""
+    events = client.query(f"SHOW BINLOG EVENTS IN '{path.name}' LIMIT {whole_events(path)}")
+    kinds = [row[2] for row in events]
+    last = max((at for at, kind in enumerate(kinds) if kind == "Gtid"), default=len(kinds))
+    is_finished = {"Xid", "Query", "Stop", "Rotate"} & set(kinds[last:])
+    return events if is_finished else events[:last]
+
+
 def logged(server):
     """The GTIDs in its binary logs, in order."""
     server.query("DO 0", sync=True)
     with server.connect() as client:
-        return [
-            row[5].split("GTID ")[1].split()[0]
-            for name, *_ in client.query("SHOW BINARY LOGS")
-            for row in client.query(f"SHOW BINLOG EVENTS IN '{name}'")
-            if row[2] == "Gtid"
-        ]
+        *former, current = [name for name, *_ in client.query("SHOW BINARY LOGS")]
+        events = [row for name in former for row in events_of_former(client, server.folder / "data" / name)]
+        events += client.query(f"SHOW BINLOG EVENTS IN '{current}'")
+    return [row[5].split("GTID ")[1].split()[0] for row in events if row[2] == "Gtid"]
 
 
 def check(cluster, origin=f"{DOMAIN}-1"):
