@@ -134,7 +134,6 @@ result<void> core::start() {
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
-  identity.may_bootstrap = !startup::obstacle_to_bootstrap(facts_of_start(std::nullopt));
   // Other programs may rightly come back with less, and a service without a state has advice of its own.
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
@@ -144,6 +143,7 @@ result<void> core::start() {
     const position_t last_view = kept_.saved().known.line.seen.position;
     identity.left_with = past_.own.newest().position < last_view ? last_view : past_.own.last_message();
   }
+  if (kept_.saved().known.is_empty() && !settings_.is_guest) identity.last_filed = past_.own.last_filed();
   identity.catches_up = *has_file;
   identity.has_unread_file = has_unread_file_;
   // A database goes on through its file only if it says that it can: it may need others for that.
@@ -159,6 +159,9 @@ result<void> core::start() {
   const bool needs_own_line = identity.can_replay && startup::trusts_file_alone(facts_of_file());
   const replica::view_ptr own_line = needs_own_line ? past_.own.adopt_own_line(recovered) : nullptr;
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
+  const bool may_take_file = !identity.on_file.history.is_nil();
+  const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
+  identity.may_bootstrap = !startup::obstacle_to_bootstrap(facts_of_start(on_file));
   // MariaDB's provider sends messages of its own, also in a first start that is interrupted.
   identity.has_lost_state = identity.needs_copy && settings_.reader == replica::reader::program &&
                             startup::has_lost_state(facts_of_start(std::nullopt));
@@ -186,8 +189,6 @@ result<void> core::start() {
   if (const auto at = mesh::split_address(identity.address); at && mesh::is_wildcard(at->host))
     identity.address = base::options::join_address(net::own_host(settings_.meshing.seeds, port), at->port);
   strand_.mesh.emplace(settings_.meshing, draw_seed(), settings_.log);
-  const bool may_take_file = !identity.on_file.history.is_nil();
-  const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this, on_file] { begin(on_file); });
   return {};

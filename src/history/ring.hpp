@@ -135,6 +135,8 @@ class ring final : public durable_store {
   /// The history of its end, with the forks of the newest view after that position: for a node whose state
   /// file no longer tells them.
   [[nodiscard]] replica::view_ptr line_after(position_t position) const;
+  /// Null if it has none that can be read.
+  [[nodiscard]] replica::view_ptr newest_view() const;
   /// A view after that position gives weight to a member of that name.
   [[nodiscard]] bool has_voter_after(position_t position, const std::string& name) const;
   /// Where reading can go on behind damage at `position`; 0 = nowhere.

@@ -79,6 +79,22 @@ replica::view_ptr ring::line_after(position_t position) const {
   }
 }
 
+// Records are read forwards only. So it looks at ever longer ends, and not at all of a large file.
+replica::view_ptr ring::newest_view() const {
+  replica::view_ptr newest;
+  constexpr position_t shortest_end = 1024;
+  for (position_t from = last_ + 1, span = shortest_end; first() != 0 && from > first() && !newest;
+       span *= 2) {
+    from -= std::min(span, from - first());
+    cursor records = read(from);
+    for (auto one = records.next(); one && *one; one = records.next()) {
+      for (const replica::order_item& item : (*one)->what.items)
+        if (const auto* const view = std::get_if<replica::order_view>(&item)) newest = view->what;
+    }
+  }
+  return newest;
+}
+
 bool ring::has_voter_after(position_t position, const std::string& name) const {
   if (first() == 0 || position >= last_) return false;
   for (cursor records = read(std::max(position + 1, first()));;) {

@@ -267,6 +267,8 @@ struct claim {
   bool can_replay = false;  ///< that file has all that follows `recovered`, and the application can take it
   bool is_committing = false;  ///< its group has a quorum of members, and lacks one of keepers
   position_t left_with = 0;    ///< see `identity`
+  /// Of a node without a state file: the last message in its history file, and the newest view there.
+  std::optional<file_mark> last_filed{};
 
   bool operator==(const claim&) const = default;
 };

@@ -130,7 +130,8 @@ struct identity {
   /// Its predecessor was the last to leave, or has crashed, and its application may have had the messages up
   /// to here; else 0.
   position_t left_with = 0;
-  file_state file{};  ///< of the owner's history file
+  file_state file{};                      ///< of the owner's history file
+  std::optional<file_mark> last_filed{};  ///< see `claim`
   /// The position of the application's state, and in which epoch that file has it; 0 = not known (AHEAD 6).
   boundary state_entry{};
   bool can_replay = false;    ///< its application can take entries without the help of other members

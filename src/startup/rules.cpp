@@ -113,8 +113,11 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   if (const auto others = former_peers(before.known, of.name); !before.has_left_last && !others.empty())
     return reason{cause::not_last_to_leave, base::join(others, ", "), last.number, {last.history, 0}};
 
+  // A database has `on_file` only if it has agreed to go through that file, which it does first: START 15.
+  const recovered_position reach = of.needs_copy ? of.on_file.value_or(state) : state;
+
   // START 9. A database acknowledges what only its own tables have, so one that left earlier may have more.
-  const std::vector<std::string> ahead = before.known.ahead_of(state);
+  const std::vector<std::string> ahead = before.known.ahead_of(reach);
   if (of.needs_copy && !of.has_unplaced_state && !ahead.empty())
     return reason{cause::former_member_ahead, base::join(ahead, ", "), 0, state};
 
@@ -137,10 +140,10 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   // START 10. The application has lost messages that those who left earlier had. A keeper's file brings them
   // to an application that begins with nothing.
   const bool begins_empty = of.recovered && !of.has_position() && !of.is_keeper() && has_had_messages(of);
-  const bool is_of_this_history = state.history == before.left_at.history;
-  const bool is_from_before_fork = !is_of_this_history && last.shares(state) != 0;
-  const bool is_behind = (is_of_this_history && state.position < before.last_message) ||
-                         (is_from_before_fork && last.shares(state) < before.last_message);
+  const bool is_of_this_history = reach.history == before.left_at.history;
+  const bool is_from_before_fork = !is_of_this_history && last.shares(reach) != 0;
+  const bool is_behind = (is_of_this_history && reach.position < before.last_message) ||
+                         (is_from_before_fork && last.shares(reach) < before.last_message);
   if (before.has_left_last && (is_behind || begins_empty))
     return reason{
         cause::application_behind, {}, 0, {before.left_at.history, state.position}, before.last_message};

@@ -271,6 +271,7 @@ replica::claim take(taker& with, const Claim& from) {
   made.can_replay = from.can_replay();
   made.is_committing = from.is_committing();
   made.left_with = from.left_with();
+  if (from.has_last_filed()) made.last_filed = take(with, from.last_filed());
   return made;
 }
 

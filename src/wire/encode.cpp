@@ -274,6 +274,7 @@ void put(Frame& frame, const replica::claim& what) {
   into.set_can_replay(what.can_replay);
   into.set_is_committing(what.is_committing);
   into.set_left_with(what.left_with);
+  if (what.last_filed) put(into.mutable_last_filed(), *what.last_filed);
 }
 
 void put(Frame& frame, const replica::synced& what) {

@@ -102,6 +102,13 @@ replica::keeper_set take(taker& with, const Keepers& from) {
 
 }  // namespace
 
+void put(FileMark* into, const replica::file_mark& what) {
+  into->set_at(what.at);
+  put(into->mutable_view(), *what.what);
+}
+
+replica::file_mark take(taker& with, const FileMark& from) { return {from.at(), take(with, from.view())}; }
+
 void put(FileState* into, const replica::file_state& what) {
   put(into->mutable_id(), what.id);
   into->set_promised(what.promised);
@@ -116,11 +123,7 @@ void put(FileState* into, const replica::file_state& what) {
   into->set_former_era(what.former_rank.first);
   into->set_former_position(what.former_rank.second);
   into->set_may_have_tail(what.may_have_tail);
-  for (const replica::file_mark& one : what.marks) {
-    auto& made = *into->add_marks();
-    made.set_at(one.at);
-    put(made.mutable_view(), *one.what);
-  }
+  for (const replica::file_mark& one : what.marks) put(into->add_marks(), one);
 }
 
 replica::file_state take(taker& with, const FileState& from) {
@@ -131,9 +134,7 @@ replica::file_state take(taker& with, const FileState& from) {
           from.first(),
           {with.id(from.end_history()), from.end_position()},
           with.list("the number of marks", from.marks(), replica::file_state::marks_max,
-                    [&](const FileMark& one) {
-                      return replica::file_mark{one.at(), take(with, one.view())};
-                    }),
+                    [&](const FileMark& one) { return take(with, one); }),
           {from.lost_era(), from.lost_position()},
           from.former_id().empty() ? uuid{} : with.id(from.former_id()),
           {from.former_era(), from.former_position()},

@@ -13,6 +13,8 @@ void put(Fork* into, const recovered_position& what);
 void put(View* into, const replica::view& what);
 [[nodiscard]] replica::removal take(taker& with, const Removal& from);
 [[nodiscard]] replica::view_ptr take(taker& with, const View& from);
+void put(FileMark* into, const replica::file_mark& what);
+[[nodiscard]] replica::file_mark take(taker& with, const FileMark& from);
 void put(FileState* into, const replica::file_state& what);
 [[nodiscard]] replica::file_state take(taker& with, const FileState& from);
 void put(Delays* into, const replica::member_delays& what);

@@ -161,6 +161,17 @@ TEST_F(GroupDamage, AFileThatIsCutInItsFirstLineIsReplaced) {
   EXPECT_TRUE(has_keepers(3));
 }
 
+// In memory a file has no label by which it could be known.
+TEST_F(GroupDamage, AFileWithAWrongByteInItsFirstLineIsKnownAsDamaged) {
+  const std::string path = folder_ + "/some.history";
+  ASSERT_TRUE(engine::history_disk::open(path, 8U << 20U));
+  EXPECT_FALSE(engine::history_disk::has_damaged_first_page(path));
+  std::fstream(path, std::ios::in | std::ios::out | std::ios::binary) << 'H';
+  EXPECT_TRUE(engine::history_disk::has_damaged_first_page(path));
+  std::ofstream(path) << "Hauberk history of our cluster, and of its outages\n";
+  EXPECT_FALSE(engine::history_disk::has_damaged_first_page(path));
+}
+
 TEST_F(GroupDamage, AStateThatIsAheadOfAllFilesGoesOn) {
   form({"db1"});
   ASSERT_TRUE(has_keepers(1));

@@ -49,6 +49,14 @@ bool is_deleted(int file) {
          about.stx_nlink == 0;
 }
 
+/// Our first line with a few wrong bytes. Zeros follow it, which no text has.
+bool is_garbled_kind(std::string_view page) {
+  constexpr std::size_t wrong_max = 3;
+  std::size_t wrong = 0;
+  for (std::size_t i = 0; i < kind.size(); ++i) wrong += page[i] == kind[i] ? 0U : 1U;
+  return wrong <= wrong_max && page.substr(0, exponent_at).find('\0', kind.size()) != std::string_view::npos;
+}
+
 }  // namespace
 
 result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path, std::uint64_t bytes) {
@@ -98,6 +106,7 @@ bool history_disk::has_damaged_first_page(const std::string& path) {
       got < kind.size() + format.size() && kind.starts_with(bytes.substr(0, std::min(got, kind.size())));
   if (is_cut_in_first_line) return true;
   if (bytes.starts_with(kind)) return is_of(format_2, bytes) || is_of(format_3, bytes);
+  if (is_garbled_kind(bytes)) return true;
   if (bytes.find_first_not_of('\0') >= first_page_bytes) return true;
   const auto has_copy = [&](const two_copies::place& of) {
     const auto is_at = [&](std::uint64_t at) {

@@ -108,6 +108,13 @@ replica::view_ptr history_file::adopt_own_line(const recovered_position& state) 
   return opened_.decided = line && !state.history.is_nil() && line->continues(state) ? line : nullptr;
 }
 
+std::optional<replica::file_mark> history_file::last_filed() const {
+  const history::ring* const all = writer_.ring();
+  const replica::view_ptr newest = all != nullptr ? all->newest_view() : nullptr;
+  if (!newest) return std::nullopt;
+  return replica::file_mark{opened_.last_message, replica::outline_of(*newest)};
+}
+
 result<void> history_file::change_key(const std::string& key_file) {
   if (!writer_.is_open() || !thread_) return change_history_key(nullptr, key_file, settings_);
   const auto done = std::make_shared<std::promise<result<void>>>();

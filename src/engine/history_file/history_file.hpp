@@ -151,6 +151,8 @@ class history_file {
   /// Right after `open`, without a state file: the file's own views say whether it leads on from that state.
   /// Null if it does not.
   [[nodiscard]] replica::view_ptr adopt_own_line(const recovered_position& state);
+  /// Right after `open`: see `claim::last_filed`.
+  [[nodiscard]] std::optional<replica::file_mark> last_filed() const;
   /// When it was opened: the last of its messages that an application had had.
   [[nodiscard]] position_t last_delivered() const {
     return std::min(opened_.delivered, opened_.last_message);

@@ -55,6 +55,8 @@ class assembly {
   [[nodiscard]] const std::string& missing_data() const { return missing_data_; }
   /// For people: the last node to leave had more than all have now. Mostly empty.
   [[nodiscard]] std::string lost_data() const;
+  /// For people: a history file shows that the group went on beyond all state files. Mostly empty.
+  [[nodiscard]] std::string later_run() const;
   /// Those of these that do not claim; for people.
   [[nodiscard]] std::string absent(std::vector<std::string> names) const;
   /// Nodes of another line of this history could re-form theirs as well, or have begun it from a backup of

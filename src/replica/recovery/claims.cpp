@@ -65,6 +65,7 @@ claim claims::make() const {
   c.epoch_max = std::max(recorder_.known().epoch, my_.epoch());
   add_file(c);
   if (my_.is_joiner() && !c.known.is_empty() && !c.known.has(my_.self)) c.left_with = my_.identity.left_with;
+  if (my_.is_joiner() && recorder_.known().is_empty()) c.last_filed = my_.identity.last_filed;
   // What an arbitrator ordered in an earlier seat is no state from which others could continue.
   if (my_.is_joiner()) {
     if (!my_.identity.arbitrator && !joining_.is_given_up()) c.recovered = reach();

@@ -93,7 +93,9 @@ view founding::by_plan(const reform_plan& plan) {
   next.fork(fresh_history(), my_.log.end());
   for (const auto& [process, p] : my_.peers) {  // until they are in, nothing else says what they may have
     const claim* said = claims_.of(p);
-    if (said != nullptr && said->needs_copy) recorder_.note_departure(p.name, plan.number, next.history);
+    if (said == nullptr || !said->needs_copy) continue;
+    const bool is_new = is_bereft(*said) && said->recovered.history.is_nil() && !said->has_unplaced_state;
+    if (!is_new) recorder_.note_departure(p.name, plan.number, next.history);
   }
   out_.say(base::level::warning, "re-forms view " + std::to_string(plan.base->number) + " of history " +
                                      to_string(plan.base->history) + " as history " +

@@ -213,6 +213,23 @@ std::string assembly::lost_data() const {
   return {};
 }
 
+// A view is in the state files of a quorum before it is in any history file. So those were restored or lost.
+std::string assembly::later_run() const {
+  const position_t most = has(*std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); }));
+  for (const one& c : all_) {
+    const std::optional<file_mark>& filed = c.said->last_filed;
+    if (!filed || !filed->what->goes_on_from(base_->history)) continue;
+    const auto is_known = [&](const view_ptr& v) { return v->number >= filed->what->number; };
+    const bool has_more_messages = filed->at > filed->what->shares({base_->history, most});
+    if (!has_more_messages || std::ranges::any_of(candidates_, is_known)) continue;
+    return fmt::format(
+        "the history file of {} shows that the group went on up to position {}, which no state file in reach "
+        "knows: those were restored or lost",
+        c.name, filed->at);
+  }
+  return {};
+}
+
 std::string assembly::absent(std::vector<std::string> names) const {
   std::erase_if(names, [this](const std::string& name) { return find_named(name) != nullptr; });
   return base::join(names, ", ");

@@ -161,7 +161,8 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why);
     return std::nullopt;
   }
-  if (const std::string why = those.lost_data(); !why.empty()) {
+  if (const std::string why = those.lost_data().empty() ? those.later_run() : those.lost_data();
+      !why.empty()) {
     out_.say_often(waits + why + last_resort(my_.identity.log_reader));
     return std::nullopt;
   }

@@ -25,6 +25,11 @@ bool has_said(const node& one, std::string_view words) {
 
 bool has_ruined_history_file(const node& one) { return one.has_complained_of("is no history file"); }
 
+bool asks_for_force_here(const node& one) {
+  return has_said(one, "without them, stop this server, write safe_to_bootstrap") ||
+         has_said(one, "without them, stop this node, and ");
+}
+
 /// A service's: it never forces then.
 bool lacks_state(const node& one) {
   const auto is_damage = [](const std::string& line) {
@@ -91,7 +96,9 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
   for (const advice& one : known) {
     for (node* at : shuffled()) {
       if (at->serves() || !has_said(*at, one.words)) continue;
-      const bool is_needless = may_need == force::needless && one.follow == &administrator::force_newest;
+      const bool forces = one.follow == &administrator::force_newest ||
+                          (one.follow == &administrator::begin_without_them && asks_for_force_here(*at));
+      const bool is_needless = may_need == force::needless && forces;
       if (is_needless && std::ranges::all_of(group_.nodes, &node::is_up))
         fail("no_force", "they have all that they need, and ask for force:" + group_.describe());
       const bool would_force = !is_needless && one.follow == &administrator::force_newest;
@@ -164,8 +171,7 @@ void administrator::bootstrap_here(node& at) {
 
 // A node of another line may stand in its way. Then only the end of that refusal leads on.
 void administrator::begin_without_them(node& at) {
-  const bool asks_for_force = has_said(at, "without them, stop this server, write safe_to_bootstrap") ||
-                              has_said(at, "without them, stop this node, and ");
+  const bool asks_for_force = asks_for_force_here(at);
   stop_in_order(at);
   start(at, {.bootstraps = !asks_for_force, .forces = asks_for_force});
   group_.run_until([&] { return at.serves() || !at.is_up(); }, reads_logs_after);

@@ -120,8 +120,9 @@ void administrator::start_with_older_state_files() {
   level();
   std::map<node*, std::string> older;
   const bool is_one_by_one = group_.nodes.size() > 2 && chance_.percent(50);
+  node* last = nullptr;
   for (node* one : shuffled()) {
-    stop_in_order(*one);
+    stop_in_order(*(last = one));
     older[one] = one->disk.read(state_file()).value();
     if (is_one_by_one) bring_up();
   }
@@ -131,6 +132,12 @@ void administrator::start_with_older_state_files() {
   for (node* one : group_.nodes) one->kill();
   for (node* one : group_.nodes) one->disk.write(state_file(), older.at(one));
   group_.nodes.front()->reach(moment::file_restored);
+  // Then that node cannot see for itself that its state file is old.
+  if (!is_one_by_one && group_.nodes.size() > 1 && chance_.percent(50)) {
+    last->say("the operator removes its history file");
+    last->disk.remove(last->history_file());
+    done_[last->index].has_lost_files = done_[last->index].has_lost_history = true;
+  }
   // A MariaDB server applies its file only with a state file. A file in another folder, or a bootstrap, makes
   // it look like a restore.
   const bool may_lose = group_.is_mariadb || group_.has_history_apart || keeps_bootstrap_;

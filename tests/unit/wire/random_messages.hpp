@@ -151,14 +151,15 @@ class message_maker {
     }
   }
 
+  replica::file_mark mark() {
+    replica::view made;
+    made.history = id();
+    made.keepers = view()->keepers;
+    return {number(), std::make_shared<const replica::view>(std::move(made))};
+  }
+
   replica::file_state file() {
-    const auto mark = [&] {
-      replica::view made;
-      made.history = id();
-      made.keepers = view()->keepers;
-      return replica::file_mark{number(), std::make_shared<const replica::view>(std::move(made))};
-    };
-    return {id(), number(), id(), number(), number(), {id(), number()}, list(2, mark)};
+    return {id(), number(), id(), number(), number(), {id(), number()}, list(2, [&] { return mark(); })};
   }
 
   replica::order order() {
@@ -275,9 +276,25 @@ class message_maker {
       case 16:
         return replica::fence_answer{number(), number(), number()};
       case 17:
-        return replica::claim{number(),         flag(), weight(), record(), number(), number(),
-                              {id(), number()}, flag(), number(), number(), number(), flag(),
-                              flag(),           flag(), file(),   flag(),   flag(),   number()};
+        return replica::claim{number(),
+                              flag(),
+                              weight(),
+                              record(),
+                              number(),
+                              number(),
+                              {id(), number()},
+                              flag(),
+                              number(),
+                              number(),
+                              number(),
+                              flag(),
+                              flag(),
+                              flag(),
+                              file(),
+                              flag(),
+                              flag(),
+                              number(),
+                              flag() ? std::optional(mark()) : std::nullopt};
       case 18:
         return replica::promise{list(base::limits::claims_max, [&] {
           return replica::claim_id{id(), number()};
