@@ -6,6 +6,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
+#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -227,7 +228,7 @@ void core::flush() {
   ordering_.pump();
   carry_out(fetching_.consider());
   serving_.pump();
-  commits_.announce_held(batching_);
+  commits_.announce_held(batching_, may_acknowledge_with_sync());
   announce_stored();
   lag_.measure(outbox_.in_flight() != 0 || is_throttled(), outbox_.first_uncommitted());
   if (flow_.measure(lag_.paced_by())) heartbeats_.beat_soon();
@@ -278,6 +279,16 @@ void core::commit() {
 
 void core::apply_committed() {
   while (const std::optional<position_t> view_at = commits_.apply_until_view()) put_in_force(*view_at);
+}
+
+// AHEAD 8. Nothing is released before a quorum has synced it, so nobody gains by hearing earlier that it is
+// held. That is otherwise at the holder of a lease, whose word alone is awaited.
+bool core::may_acknowledge_with_sync() const {
+  if (!my_.is_follower() || !my_.progress.is_durable() || !storing_.awaits_sync()) return false;
+  if (read_lease_.is_wanted() || std::ranges::count(my_.holders.seats, my_.self) != 0) return false;
+  const view& now = *my_.views.committed;
+  return lets_write_ahead(now) && are_keepers_the_voters(now) &&
+         history_feed_.writable() == my_.progress.held();
 }
 
 void core::announce_stored() {

@@ -157,6 +157,7 @@ class core {
   [[nodiscard]] bool is_throttled() const;
   void commit();
   void apply_committed();
+  [[nodiscard]] bool may_acknowledge_with_sync() const;
   void announce_stored();
 
   // dispatch.cpp

@@ -26,4 +26,14 @@ inline constexpr position_t tail_entries_max = 128;
   return knows_tails(in) && !in.keepers.is_changing && std::ranges::all_of(in.keepers.now, is_member);
 }
 
+/// AHEAD 8. Those who have synced a stored entry are a quorum of the members, too.
+[[nodiscard]] inline bool are_keepers_the_voters(const view& in) {
+  const auto votes_alike = [&](const keeper& one) {
+    const member* m = in.find_name(one.name);
+    return m != nullptr && m->weight == one.weight;
+  };
+  const auto is_keeper = [&](const member& m) { return m.weight == 0 || in.keepers.names(m.name); };
+  return std::ranges::all_of(in.keepers.now, votes_alike) && std::ranges::all_of(in.members, is_keeper);
+}
+
 }  // namespace hauberk::replica

@@ -18,10 +18,10 @@ class history_feed {
   [[nodiscard]] file_comparison compare(const file_state& file) const;
   /// Up to here the file had everything when it last asked; nothing = there is none.
   [[nodiscard]] std::optional<position_t> taken() const { return taken_; }
-
- private:
   /// What is committed, and the tail that a keeper may write behind that.
   [[nodiscard]] position_t writable() const;
+
+ private:
   [[nodiscard]] bool keeps_end_of(const file_state& file, position_t shared) const;
 
   const member_state& my_;

@@ -92,6 +92,11 @@ void storing::announce() {
   if (!to.empty()) out_.send_many(std::move(to), now, 0);
 }
 
+bool storing::awaits_sync() const {
+  const synced now = mine();
+  return !now.id.is_nil() && now.upto == told_.upto && now.upto < my_.progress.held();
+}
+
 bool storing::has_news_for(const peer& p) const {
   return is_in_durable_view() && stored_told_[p] < my_.progress.released() && my_.is_reachable(p) &&
          p.history == my_.history.id;

@@ -42,6 +42,8 @@ class storing {
   /// A request is on its way to the disk.
   [[nodiscard]] bool is_busy() const { return answered_ < asked_; }
 
+  /// This file lacks entries that are held here, and has synced nothing that `announce` has not told.
+  [[nodiscard]] bool awaits_sync() const;
   /// This file has all that is stored.
   [[nodiscard]] bool keeps_up() const { return mine().upto >= my_.progress.released(); }
   /// How far a quorum of the committed view's keepers has told this member that it has synced.

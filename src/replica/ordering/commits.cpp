@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/limits.hpp"
+#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -100,7 +101,7 @@ held commits::holding_now() const {
 // Members that wait for it are told at once, or with their batch. All others are told with my next beat,
 // while a view is pending, or when much was committed since. If all were told at once, n members would send
 // n² messages about each broadcast.
-void commits::announce_held(batching& batches) {
+void commits::announce_held(batching& batches, bool awaits_sync) {
   if (!my_.in_history() || my_.is_joiner() || my_.matched() == 0) return;
   const bool is_turn = std::exchange(said_.is_turn, false);
   const held now = holding_now();
@@ -112,6 +113,8 @@ void commits::announce_held(batching& batches) {
     said_ = {now, now};
     return out_.send_to_all(now);
   }
+  // The other files write only so far beyond what their members know to be committed.
+  if (awaits_sync && now.upto <= said_.to_some.upto + tail_entries_max / 2) return;
   std::vector<uuid> to;
   for (const member& m : my_.views.newest->members) {
     const peer* p = m.seat == my_.self ? nullptr : my_.find_peer(m.seat.process);

@@ -42,7 +42,8 @@ class commits {
 
   [[nodiscard]] held holding_now() const;
   /// Tells the members that wait for it what is held here; with this member's beat, all members.
-  void announce_held(batching& batches);
+  /// `awaits_sync`: a few entries need not be told before this member's file has them.
+  void announce_held(batching& batches, bool awaits_sync);
   void announce_in_turn() { said_.is_turn = true; }
   /// Says it again to all, since the epoch has changed, or the last message may be lost.
   void announce_again() { said_ = {}; }

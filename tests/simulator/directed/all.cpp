@@ -350,6 +350,7 @@ constexpr scenario all[] = {
     {"tail_outranks_a_part_of_the_padding", tail_outranks_a_part_of_the_padding, plain<3>},
     {"removed_sender_is_not_denied_early", removed_sender_is_not_denied_early, plain<3>},
     {"older_release_waits_for_the_padding", older_release_waits_for_the_padding, plain<4>},
+    {"followers_acknowledge_once", followers_acknowledge_once, plain<3>},
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Keepers whose files have messages that are not committed (AHEAD 1 to 7).
+// Keepers whose files have messages that are not committed (AHEAD 1 to 8).
 #include "replica/write_ahead.hpp"
 
 #include "simulator/directed/durable_steps.hpp"
@@ -117,6 +117,32 @@ void older_release_waits_for_the_padding(stage& s) {
   s.arrive();
   s.demand([&] { return s.weight_in_log(joiner, others[0]) >= 0; }, "it is admitted");
   s.demand([&] { return s.status(others[0]).released > committed; }, "the padding is stored by then", 0s);
+  s.settle();
+}
+
+// The leader hears of the commit together with a sync, unless a beat comes first. Frozen disks still commit.
+void followers_acknowledge_once(stage& s) {
+  machine_list others = form_durable(s);
+  const machine_index leader = s.leader();
+  std::erase(others, leader);
+  const duration sync_takes = s.suspect() / 20;
+  s.arrive();
+  constexpr int messages = 30;
+  int heard_with_sync = 0;
+  for (int i = 0; i < messages; ++i) {
+    s.wait(s.suspect() / 2 + s.chance().below(s.suspect() / 2));
+    const position_t before = s.status(leader).log_end;
+    for (const machine_index one : others) s.at(one).stall_history(sync_takes);
+    s.broadcast_some(leader, 1);
+    s.wait(sync_takes * 3 / 4);
+    heard_with_sync += s.status(leader).committed == before ? 1 : 0;
+    s.demand([&] { return s.status(leader).released > before; }, "the message is stored");
+  }
+  s.demand([&] { return heard_with_sync >= messages / 3; }, "followers acknowledge with their sync", 0s);
+  const position_t before = s.status(leader).log_end;
+  for (const machine_index one : others) s.at(one).stall_history(s.suspect() * 4);
+  s.broadcast_some(leader, 1);
+  s.demand([&] { return s.status(leader).committed > before; }, "a beat says what is held", s.suspect());
   s.settle();
 }
 
