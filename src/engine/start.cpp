@@ -231,8 +231,11 @@ result<bool> core::open_history_file() {
   if (verdict == startup::file_verdict::refuse)
     return error(errc::bad_option, founding_.words_for({.is = startup::cause::restored_option_left,
                                                         .at = *settings_.recovered}));
-  if (verdict == startup::file_verdict::set_aside)
+  if (verdict == startup::file_verdict::set_aside) {
+    if (const auto why = startup::obstacle_to_restore(facts_of_start(std::nullopt)))
+      return error(errc::refused, founding_.words_for(*why));
     past_.own.forget_behind_backup(settings_.recovered->position);
+  }
   // A file in memory leads on only from a state that has a history. All of them have position 0.
   const bool is_first_state =
       settings_.recovered->history.is_nil() && !settings_.needs_copy && !settings_.is_restored;

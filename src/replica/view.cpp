@@ -100,6 +100,13 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
   for (const recovered_position& rival : terms.rivals)
     if (continues(rival))
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
+  // The nodes that were missing at a force may go on by themselves, since nothing tells them of it.
+  const forced_line& its = terms.forced;
+  const bool is_comparable =
+      launches.empty() || std::ranges::count(launches, its.first_launch, &launch::by) != 0;
+  if (!its.history.is_nil() && is_comparable && its.view_number >= number + forced_step / 2)
+    return "it has the data of a group that was forced or restored, and the running group has missed that" +
+           ways + to_string(its.history);
   const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
   if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
   if (terms.any_from != 0 && end >= terms.any_from) return {};
@@ -230,6 +237,10 @@ joining_terms record::terms(const recovered_position& applied, const uuid& accep
   const bool was_durable = !is_empty() && newest()->keepers.is_binding();
   const bool has_data = !applied.history.is_nil() && applied.position != 0 && !given_up;
   if (!was_durable && !has_data) return made;
+  const bool was_forced = !is_empty() && newest()->number >= forced_step;
+  if (was_forced && accepted != newest()->history)
+    made.forced = {newest()->history, newest()->number,
+                   line.launches.empty() ? uuid{} : line.launches.front().by};
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.
   if (!was_durable && !wants_durability) made.any_from = applied.position;

@@ -108,11 +108,21 @@ struct lineage {
 [[nodiscard]] std::optional<position_t> parting(const std::vector<launch>& a, const std::vector<launch>& b,
                                                 position_t at);
 
+/// The newest view of a node whose group has been forced.
+struct forced_line {
+  uuid history;  ///< nil: it never was, or the operator has given it up
+  std::uint64_t view_number = 0;
+  uuid first_launch;  ///< a group that began with another one has numbered its views anew
+
+  bool operator==(const forced_line&) const = default;
+};
+
 /// For which groups a node gives up its data.
 struct joining_terms {
   std::vector<uuid> acceptable;            ///< if there are any, the group has to know one of these histories
   std::vector<recovered_position> rivals;  ///< and it must not continue any of these: see `record::rivals`
   position_t any_from = 0;  ///< unless 0: a group that has got so far need not know any of the `acceptable`
+  forced_line forced{};     ///< and it must not be what that force has left behind
 
   bool operator==(const joining_terms&) const = default;
 };

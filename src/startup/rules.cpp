@@ -150,6 +150,12 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
   return std::nullopt;
 }
 
+// START 1. A bootstrap that is refused must leave the history file as it was.
+std::optional<reason> obstacle_to_restore(facts of) {
+  of.file = {};
+  return of.is_restored && of.wants == intent::bootstrap ? obstacle_to_bootstrap(of) : std::nullopt;
+}
+
 bool overrides_files(const facts& of) {
   // START 11. The provider counts the last server to stop as chosen, too. That one overrules nobody, so the
   // choice counts only where the node could not begin without it.

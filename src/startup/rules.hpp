@@ -37,6 +37,8 @@ enum class file_verdict : std::uint8_t {
 [[nodiscard]] bool has_lost_state(const facts& of);
 /// Why other nodes may have more than this one; nothing if none can.
 [[nodiscard]] std::optional<reason> obstacle_to_bootstrap(const facts& of);
+/// The same for a backup, before what the history file has beyond it is set aside.
+[[nodiscard]] std::optional<reason> obstacle_to_restore(facts of);
 /// It is not told to force, and begins as if it were.
 [[nodiscard]] bool overrides_files(const facts& of);
 /// No peer is in a group, or known to have more.

@@ -219,7 +219,11 @@ replica::join take(taker& with, const Join& from) {
                      [&](const std::string& one) { return with.id(one); }),
            with.list("the number of rival histories", from.rivals(), limits::rivals_max,
                      [&](const Fork& one) { return take(with, one); }),
-           from.any_from()},
+           from.any_from(),
+           from.forced_history().empty()
+               ? replica::forced_line{}
+               : replica::forced_line{with.id(from.forced_history()), from.forced_view_number(),
+                                      with.id(from.forced_first_launch())}},
           from.is_unproven()};
 }
 

@@ -204,6 +204,11 @@ void put(Frame& frame, const replica::join& what) {
   for (const uuid& one : what.terms.acceptable) put(into.add_acceptable(), one);
   for (const recovered_position& one : what.terms.rivals) put(into.add_rivals(), one);
   into.set_any_from(what.terms.any_from);
+  if (const replica::forced_line& forced = what.terms.forced; !forced.history.is_nil()) {
+    put(into.mutable_forced_history(), forced.history);
+    into.set_forced_view_number(forced.view_number);
+    put(into.mutable_forced_first_launch(), forced.first_launch);
+  }
   into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);
   into.set_protocol_max(what.speaks.max);

@@ -304,7 +304,8 @@ section membership_options() {
        .apply = set_accepted_history,
        .meaning = "a node may give up its data for the unrelated or split-off group that has this history",
        .manual = "Lets a node give up its data for an [unrelated "
-                 "group](../durability.md#commits-that-the-group-lacks), or for the other side of a [split "
+                 "group](../durability.md#commits-that-the-group-lacks), for one that has [missed a "
+                 "force](../outage.md#afterwards), or for the other side of a [split "
                  "brain](../outage.md#split-brain). It also saves a restored server an SST in a cluster that "
                  "has [Galera's UUID](../galera.md#change-a-cluster-over)."},
       {.key = "pc.recovery",

@@ -115,7 +115,10 @@ void joining::ask() {
                                       wants_durability(my_.identity.policy.text));
   if (my_.identity.arbitrator) ask.terms.acceptable.clear();
   // Another program is told that it needs a copy, and decides about its state itself.
-  if (!my_.identity.takes_copies && !my_.identity.arbitrator) ask.terms.rivals.clear();
+  if (!my_.identity.takes_copies && !my_.identity.arbitrator) {
+    ask.terms.rivals.clear();
+    ask.terms.forced = {};
+  }
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;

@@ -205,7 +205,24 @@ std::optional<reform_plan> reforming::make_plan() {
     plan.fork = my_.identity.arbitrator ? my_.progress.held() : fork_of(present, claims_.mine());
   }
   if (my_.is_joiner()) std::tie(plan.donor, plan.donor_has) = those.beyond(recovered_of(*plan.base));
+  if (const peer* donor = my_.find_peer(plan.donor);
+      donor != nullptr && has_only_more_views(*donor, *plan.base))
+    plan.donor = {};
   return plan;
+}
+
+// Its state ends with the view by which it left, and this node has all messages before that one.
+bool reforming::has_only_more_views(const peer& p, const view& base) const {
+  const claim& said = *claims_.of(p);
+  const std::vector<departure>& gone = recorder_.known().departures;
+  const auto left = std::ranges::find(gone, p.name, &departure::name);
+  if (left == gone.end() || said.known.is_empty()) return false;
+  const recovered_position& its_view = said.known.line.seen;
+  const bool ends_at_departure = said.known.newest()->number == left->view_number + 1 &&
+                                 said.recovered.history == its_view.history &&
+                                 said.recovered.position <= its_view.position;
+  return ends_at_departure && left->upto.history == its_view.history &&
+         left->upto.position <= recovered_of(base);
 }
 
 // A node that finds its own name among those who left has a copy of the last one's folder, and that one may

@@ -33,6 +33,11 @@ bool ballot::is_like(const ballot& other) const {
   return code == unnamed || is_there(code) || std::ranges::any_of(others, is_there);
 }
 
+bool ballot::agrees_with(const ballot& other) const {
+  return is_like(other) ||
+         (is_unlike_all() && other.is_unlike_all() && error_of(code) == error_of(other.code));
+}
+
 std::vector<ballot> most_alike(const std::vector<ballot>& failures) {
   std::set<std::uint32_t> codes;
   for (const ballot& one : failures) {

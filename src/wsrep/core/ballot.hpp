@@ -41,6 +41,8 @@ struct ballot {
   }
   /// Both have failed.
   [[nodiscard]] bool is_like(const ballot& other) const;
+  /// The same, or both have the same error of the machine.
+  [[nodiscard]] bool agrees_with(const ballot& other) const;
 };
 
 /// The largest number of failures that have one code in common.

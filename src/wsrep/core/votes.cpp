@@ -26,9 +26,10 @@ void forget_oldest(Map& of) {
 
 }  // namespace
 
-// One error can be a failure at one server and harmless at another, by `wsrep_ignore_apply_errors`.
+// One error can be a failure at one server and harmless at another, by `wsrep_ignore_apply_errors`. The only
+// voter is a majority also with an error of the machine, which a server that catches up may repeat.
 bool votes::poll::is_against(const ballot& one) const {
-  const auto is_alike = [&](const ballot& each) { return one.is_like(each); };
+  const auto is_alike = [&](const ballot& each) { return one.agrees_with(each); };
   if (end == tally::failed && !one.has_failed()) return std::ranges::none_of(majority, is_alike);
   if (end == tally::failed)
     return !one.accepts_any_error && !majority.empty() && std::ranges::none_of(majority, is_alike);
@@ -101,7 +102,7 @@ votes::tally votes::conclude(position_t at, change kind) {
   const ballot own = own_[at];
   tally end = one.end.value_or(tally::unknown);
   const bool has_failed_otherwise =
-      end == tally::failed && !one.majority.empty() && !own.is_like(one.majority.front());
+      end == tally::failed && !one.majority.empty() && !own.agrees_with(one.majority.front());
   if (end == tally::failed && one.is_against(own)) end = tally::failed_otherwise;
   if (end == tally::succeeded && !one.is_against(own)) end = tally::failed;
   // It may have succeeded at a server that has gone since.

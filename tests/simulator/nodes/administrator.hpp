@@ -131,13 +131,17 @@ class administrator {
   void roll_back_beside_stale_node();
   void roll_back_beside_arbitrator();
   void roll_backup_forward();
+  void bootstrap_with_restore_option_left();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
 
   // splits.cpp
+  /// The option that the last refusal of this node names; empty if there is none.
+  [[nodiscard]] static std::string option_to_accept(const node& one);
   void replace_first_node();
   void bootstrap_with_other_policy();
   void force_with_other_policy();
   void bootstrap_empty_node();
+  void start_overruled_node_first();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);
 

@@ -302,7 +302,8 @@ void administrator::crash_and_lose_tables() {
       one->disk.write("grastate.dat", folder.files.at("grastate.dat"));
     }
   }
-  bring_up(force::needless);
+  // Without grastate.dat the history file no longer counts, and only force may begin with less than it has.
+  bring_up(gives_up ? force::allowed : force::needless);
   has_crashed_ = false;  // the history file had all, so a loss has to be told
   judge(gives_up, gives_up);
 }

@@ -113,6 +113,7 @@ std::string node::options_of_program(const start_order& how) const {
   if (!how.lists_no_peers) all += ";gmcast.peers=" + group.addresses();
   if (group.has_history_apart) all += ";gcache.dir=" + disk.path_of(volume::other_folder);
   if (how.is_restored) all += ";pc.restored=yes";
+  all += how.option;
   if (how.forces) return all + ";pc.bootstrap=force";
   return how.bootstraps ? all + ";pc.bootstrap=yes" : all;
 }

@@ -24,6 +24,7 @@ struct start_order {
   bool cannot_open = false;           ///< MariaDB waits for a lock on its files
   bool lists_no_peers = false;        ///< as with `wsrep_cluster_address=gcomm://`
   recovered_position old_position{};  ///< a `wsrep_start_position` that is left in the options; nil: none
+  std::string option{};               ///< one more, which begins with a semicolon
 };
 
 /// A grastate.dat, as operators of Galera make it for a backup.

@@ -190,13 +190,17 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   last.replace_data(snapshot.data);
   last.reach(moment::file_restored);
   group_.book.excuse_loss();
-  start(last, {.bootstraps = true, .forces = chance_.percent(50)});
+  const bool forces = chance_.percent(50);
+  start(last, {.bootstraps = true, .forces = forces});
   if (!group_.run_until([&] { return last.serves(); }, stop_max)) fail("restore_works", group_.describe());
   last.await_backlog();
   group_.run_until([&] { return !last.has_client(); }, stop_max);
+  std::map<node*, start_order> orders;
   const auto has_joined = [&](node* one) {
     if (one == overlooked) return true;
-    start(*one);  // one that needs a copy may end first
+    // If it has forced the last time, this start looks like that of a node that has missed the force.
+    if (!forces && !option_to_accept(*one).empty()) orders[one].option = option_to_accept(*one);
+    start(*one, orders[one]);  // one that needs a copy may end first
     return one->serves() && (one->is_arbitrator || one->data().content == last.data().content);
   };
   if (!group_.run_until([&] { return std::ranges::all_of(group_.nodes, has_joined); }, 2 * stop_max))
@@ -204,6 +208,25 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   group_.book.go_on_from(last.data());
   write_for(3s);
   group_.run_for(3s);
+}
+
+// After a power cut it tries a bootstrap at each node. Their options still have `pc.restored=yes`.
+void administrator::bootstrap_with_restore_option_left() {
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to bootstrap with the option of a restore --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  write_for(1s);
+  for (node* one : group_.nodes) one->cut_power();
+  for (node* one : shuffled()) {
+    if (one->is_arbitrator) continue;
+    start(*one, {.bootstraps = true, .is_restored = true});
+    if (!group_.run_until([&] { return !one->is_up(); }, stop_max))
+      fail("silent_loss", one->name + " begins with its older data:" + group_.describe());
+  }
+  bring_up(force::needless);
+  judge(false, false);
 }
 
 }  // namespace hauberk::simulator::nodes

@@ -6,18 +6,14 @@
 #include "simulator/nodes/engine_probe.hpp"
 
 namespace hauberk::simulator::nodes {
-namespace {
 
-/// The option that the last refusal of this node names; empty if there is none.
-std::string option_to_accept(const node& one) {
+std::string administrator::option_to_accept(const node& one) {
   const std::string key = "pc.accept_history=";
   for (const std::string& line : one.complaints)
     if (const std::size_t at = line.find(key); at != std::string::npos)
       return ";" + line.substr(at, key.size() + to_string(uuid{}).size());
   return {};
 }
-
-}  // namespace
 
 // The others run, or wait after a crash. If a firewall hides them at first, there are two groups.
 void administrator::replace_first_node() {
@@ -129,6 +125,45 @@ void administrator::bootstrap_empty_node() {
   judge(false, false);
 }
 
+// The last node does not come back, and another one is forced. After the next stop that node is the first.
+void administrator::start_overruled_node_first() {
+  std::vector<node*> others = shuffled();
+  std::ranges::stable_partition(others, &node::is_arbitrator);
+  if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to start a node first that has missed a force --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  level();
+  for (node* one : others) stop_in_order(*one);
+  node& overruled = *others.back();
+  others.pop_back();
+  node& chosen = *others.back();
+  start(chosen, {.forces = true});
+  const auto have_joined = [&] {
+    for (node* one : chosen.serves() ? others : std::vector<node*>()) start(*one);
+    return std::ranges::all_of(others, [](node* one) { return one->is_arbitrator || one->serves(); });
+  };
+  if (!group_.run_until(have_joined, 2 * stop_max)) fail("advice_works", "force fails:" + group_.describe());
+  write_at({&chosen}, 1s);
+  group_.run_for(3s);
+  for (node* one : others) stop_in_order(*one);
+
+  start(overruled, {.bootstraps = chance_.percent(30)});
+  group_.run_until([&] { return overruled.serves() || !overruled.is_up(); }, 10s);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  const auto asks_to_stop_it = [](node* one) { return one->has_complained_of("stop the running group"); };
+  if (std::ranges::any_of(others, asks_to_stop_it)) {
+    for (node* one : shuffled()) stop_in_order(*one);
+    start(chosen, {.bootstraps = true});
+    group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
+  }
+  done_[overruled.index].has_lost_files = true;  // it knows which side is meant
+  bring_up();
+  judge(false, false);
+}
+
 // It hopes that restarts help, before it reads the logs and gives up one of the groups.
 void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
   founder.reach(moment::group_split);
@@ -164,7 +199,6 @@ void administrator::restart_during_split(node& founder, const std::vector<node*>
 
 // By the option that their errors name.
 void administrator::give_up_for(node& founder, const std::vector<node*>& others) {
-  const std::string usual = group_.options;
   const std::uint32_t wanted = founder.data().content;
   group_.book.excuse_loss();
   for (node* one : others) stop_in_order(*one);
@@ -173,13 +207,12 @@ void administrator::give_up_for(node& founder, const std::vector<node*>& others)
     if (!group_.run_until([&] { return !option_to_accept(*one).empty(); }, stop_max))
       fail("advice_works", one->name + " does not say how to give up its data:" + group_.describe());
     stop_in_order(*one);
-    group_.options = usual + option_to_accept(*one);
+    const start_order accepting{.option = option_to_accept(*one)};
     const auto has_joined = [&] {
-      start(*one);  // one that needs a copy may end first
+      start(*one, accepting);  // one that needs a copy may end first
       return one->serves();
     };
     if (!group_.run_until(has_joined, 2 * stop_max)) fail("advice_works", group_.describe());
-    group_.options = usual;
   }
   bring_up(force::needless);
   judge(true, false);

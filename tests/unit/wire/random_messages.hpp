@@ -151,6 +151,11 @@ class message_maker {
     }
   }
 
+  replica::forced_line forced_line() {
+    const replica::forced_line made{id(), number(), id()};
+    return flag() && !made.history.is_nil() ? made : replica::forced_line{};
+  }
+
   replica::file_mark mark() {
     replica::view made;
     made.history = id();
@@ -260,7 +265,7 @@ class message_maker {
                              line(),
                              flag(),
                              number(),
-                             {{id()}, {{id(), number()}}, number()},
+                             {{id()}, {{id(), number()}}, number(), forced_line()},
                              flag()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),

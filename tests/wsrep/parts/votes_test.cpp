@@ -185,6 +185,18 @@ TEST_F(Votes, AServerThatLeavesAfterAllHaveFailedCastsNoDoubtOnWhoCatchesUp) {
   EXPECT_EQ(ask(5, unknown_engine.unlike_all(4)), votes::tally::failed);
 }
 
+TEST_F(Votes, WhoCatchesUpMayRepeatTheErrorOfTheOnlyVoter) {
+  view alone = three();
+  alone.members.resize(1);
+  one.begin(alone, false);
+  const ballot no_plugin{1126};
+  one.count("a", 5, no_plugin.unlike_all(1), 4);
+  one.count("a", 6, no_plugin.unlike_all(2), 4);
+  EXPECT_EQ(ask(5, no_plugin.unlike_all(3)), votes::tally::failed);
+  EXPECT_FALSE(shared.life().has_failed());
+  EXPECT_EQ(ask(6, ballot{1114}.unlike_all(4)), votes::tally::failed_otherwise);
+}
+
 TEST_F(Votes, ServersWithDifferentErrorsOutvoteNobodyTogether) {
   one.begin(three(), true);
   for (const position_t at : {5U, 6U, 7U}) {
