@@ -218,7 +218,9 @@ result<bool> core::open_history_file() {
       !former.empty() && startup::may_have_more(facts_of_file())) {
     settings_.log(base::level::warning,
                   "the history file of this node's last run is " + former +
-                      ", which it does not open, since gcache.dir and gcache.name now name " +
+                      ", which it does not open, since " +
+                      (settings_.data_folder.empty() ? "" : "wsrep_data_home_dir, ") +
+                      "gcache.dir and gcache.name now name " +
                       (settings_.history_file.empty() ? "none" : settings_.history_file) +
                       ". To use it, stop this node, and move it there, or correct these options");
     has_unread_file_ = true;

@@ -41,10 +41,16 @@ std::optional<position_t> kept_state::history_end() const {
 }
 
 std::string kept_state::former_history_file() const {
-  if (saved_.history_file.empty() || saved_.history_file == history_file_) return {};
+  // A new `wsrep_data_home_dir` leaves the state file behind, too.
+  const bool may_lie_with_tables = saved_.known.is_empty() && !settings_.data_folder.empty();
+  const bool is_named = !saved_.history_file.empty() && saved_.history_file != history_file_;
+  if (!is_named && !may_lie_with_tables) return {};
+  using std::filesystem::path;
   std::error_code unknown;
-  const std::filesystem::path former = std::filesystem::weakly_canonical(
-      std::filesystem::path(settings_.state_dir) / saved_.history_file, unknown);
+  const path former = std::filesystem::weakly_canonical(
+      is_named ? path(settings_.state_dir) / saved_.history_file
+               : settings_.data_folder / path(settings_.history_file).filename(),
+      unknown);
   const bool is_there = std::filesystem::is_regular_file(former, unknown);
   return is_there && !std::filesystem::equivalent(former, settings_.history_file, unknown) ? former : "";
 }

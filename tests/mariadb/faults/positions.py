@@ -469,3 +469,22 @@ def restore_beside_binlog(cluster, given):
         wait("it says why", lambda: "the binary log has later transactions" in third.log())
         cluster.wait_synced()
         demand("it has taken one copy", cluster.full_copies() == copies + 1)
+
+
+@fault("new-home", "a server whose history file lies in its former wsrep_data_home_dir is not forced without it",
+       options="pc.durable=yes")
+def new_home(cluster, given):
+    first = cluster.servers[0]
+    for one in cluster.servers:
+        one.kill()
+    home = first.folder / "data/.home"
+    home.mkdir()
+    home.chmod(0o777)
+    with step("n1 refuses to bootstrap, and names the file"):
+        first.restart("--wsrep-new-cluster", f"--wsrep-data-home-dir={home}")
+        first.wait_end()
+        demand("it says where the file is", "data/hauberk.galera.cache, which it does not open" in first.log())
+    with step("without the option all go on"):
+        for one in cluster.servers:
+            one.restart()
+        cluster.wait_synced()
