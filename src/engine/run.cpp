@@ -357,7 +357,10 @@ void core::publish_state() {
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());
   if (waits_.was_primary()) return;
-  if (const std::string why = founding_.trouble(); !why.empty()) {
+  constexpr const char* catches_up =
+      "this node was still catching up from history files: start it again, or raise that option";
+  if (const std::string why = past_.to_replica.is_under_way() ? catches_up : founding_.trouble();
+      !why.empty()) {
     waits_.note_troubles({why});
     has_new_troubles_ = true;
   } else if (std::exchange(has_new_troubles_, false)) {

@@ -93,20 +93,32 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
+// The nodes that were away then may go on by themselves later, since nothing tells them of it.
+bool view::has_missed(const own_view& its) const {
+  const std::vector<launch>& others = its.line.launches;
+  const bool is_numbered_alike =
+      launches.empty() || std::ranges::find_first_of(launches, others) != launches.end();
+  if (!is_numbered_alike) {  // one of the two was begun without a state file, from a backup of the other
+    if (others.empty()) return false;
+    return origin() == its.origin ? others.front().behind > launches.front().behind
+                                  : goes_on_from(its.origin);
+  }
+  if (its.number >= number + forced_step / 2) return true;
+  const bool was_chosen_since = number >= its.number + forced_step / 2 ||
+                                (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
+  return !was_chosen_since && !others.empty() && std::ranges::count(launches, others.back()) == 0;
+}
+
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
   const std::string ways =
       ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
       "up, start it once with pc.accept_history=";
+  if (terms.own && has_missed(*terms.own))
+    return "it has the data of a group that was forced or restored, and the running group has missed that" +
+           ways + to_string(terms.own->line.seen.history);
   for (const recovered_position& rival : terms.rivals)
     if (continues(rival))
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
-  // The nodes that were missing at a force may go on by themselves, since nothing tells them of it.
-  const forced_line& its = terms.forced;
-  const bool is_comparable =
-      launches.empty() || std::ranges::count(launches, its.first_launch, &launch::by) != 0;
-  if (!its.history.is_nil() && is_comparable && its.view_number >= number + forced_step / 2)
-    return "it has the data of a group that was forced or restored, and the running group has missed that" +
-           ways + to_string(its.history);
   const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
   if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
   if (terms.any_from != 0 && end >= terms.any_from) return {};
@@ -232,15 +244,15 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
 joining_terms record::terms(const recovered_position& applied, const uuid& accepted,
                             bool wants_durability) const {
   joining_terms made;
+  // The option names one history, and several terms may stand in the way. So to give up one's own ends all.
+  if (!is_empty() && !accepted.is_nil() && accepted == line.seen.history) return made;
   // A rival that has restarted is there under several names.
-  if (std::ranges::count(rivals, accepted, &recovered_position::history) == 0) made.rivals = rivals;
+  const bool accepts_rival = std::ranges::count(rivals, accepted, &recovered_position::history) != 0;
+  if (!accepts_rival) made.rivals = rivals;
   const bool was_durable = !is_empty() && newest()->keepers.is_binding();
   const bool has_data = !applied.history.is_nil() && applied.position != 0 && !given_up;
   if (!was_durable && !has_data) return made;
-  const bool was_forced = !is_empty() && newest()->number >= forced_step;
-  if (was_forced && accepted != newest()->history)
-    made.forced = {newest()->history, newest()->number,
-                   line.launches.empty() ? uuid{} : line.launches.front().by};
+  if (!is_empty() && !accepts_rival) made.own = {line, newest()->number, newest()->origin()};
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.
   if (!was_durable && !wants_durability) made.any_from = applied.position;

@@ -108,13 +108,13 @@ struct lineage {
 [[nodiscard]] std::optional<position_t> parting(const std::vector<launch>& a, const std::vector<launch>& b,
                                                 position_t at);
 
-/// The newest view of a node whose group has been forced.
-struct forced_line {
-  uuid history;  ///< nil: it never was, or the operator has given it up
-  std::uint64_t view_number = 0;
-  uuid first_launch;  ///< a group that began with another one has numbered its views anew
+/// As much of a node's newest view as shows what operators have done to its group.
+struct own_view {
+  lineage line;
+  std::uint64_t number = 0;
+  uuid origin;
 
-  bool operator==(const forced_line&) const = default;
+  bool operator==(const own_view&) const = default;
 };
 
 /// For which groups a node gives up its data.
@@ -122,7 +122,7 @@ struct joining_terms {
   std::vector<uuid> acceptable;            ///< if there are any, the group has to know one of these histories
   std::vector<recovered_position> rivals;  ///< and it must not continue any of these: see `record::rivals`
   position_t any_from = 0;  ///< unless 0: a group that has got so far need not know any of the `acceptable`
-  forced_line forced{};     ///< and it must not be what that force has left behind
+  std::optional<own_view> own{};  ///< and it must not have missed what led to this: see `view::has_missed`
 
   bool operator==(const joining_terms&) const = default;
 };
@@ -170,6 +170,8 @@ struct view {
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group, whose log ends at `end`; empty if it may.
   [[nodiscard]] std::string refusal_for(const joining_terms& terms, position_t end) const;
+  /// That node's group was forced or bootstrapped without this one, which no operator has chosen since.
+  [[nodiscard]] bool has_missed(const own_view& its) const;
   /// The launch by which the group has taken its history over from another system; mostly null.
   [[nodiscard]] const launch* take_over() const;
   /// The position of that, if this state lies behind it. Other nodes may have gone further in that system,

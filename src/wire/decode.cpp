@@ -220,10 +220,10 @@ replica::join take(taker& with, const Join& from) {
            with.list("the number of rival histories", from.rivals(), limits::rivals_max,
                      [&](const Fork& one) { return take(with, one); }),
            from.any_from(),
-           from.forced_history().empty()
-               ? replica::forced_line{}
-               : replica::forced_line{with.id(from.forced_history()), from.forced_view_number(),
-                                      with.id(from.forced_first_launch())}},
+           from.has_own_line()
+               ? std::optional(replica::own_view{take(with, from.own_line()), from.own_view_number(),
+                                                 with.id(from.own_origin())})
+               : std::nullopt},
           from.is_unproven()};
 }
 

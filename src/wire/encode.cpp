@@ -204,10 +204,10 @@ void put(Frame& frame, const replica::join& what) {
   for (const uuid& one : what.terms.acceptable) put(into.add_acceptable(), one);
   for (const recovered_position& one : what.terms.rivals) put(into.add_rivals(), one);
   into.set_any_from(what.terms.any_from);
-  if (const replica::forced_line& forced = what.terms.forced; !forced.history.is_nil()) {
-    put(into.mutable_forced_history(), forced.history);
-    into.set_forced_view_number(forced.view_number);
-    put(into.mutable_forced_first_launch(), forced.first_launch);
+  if (const std::optional<replica::own_view>& own = what.terms.own) {
+    put(into.mutable_own_line(), own->line);
+    into.set_own_view_number(own->number);
+    put(into.mutable_own_origin(), own->origin);
   }
   into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);

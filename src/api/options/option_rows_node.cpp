@@ -305,7 +305,7 @@ section membership_options() {
        .meaning = "a node may give up its data for the unrelated or split-off group that has this history",
        .manual = "Lets a node give up its data for an [unrelated "
                  "group](../durability.md#commits-that-the-group-lacks), for one that has [missed a "
-                 "force](../outage.md#afterwards), or for the other side of a [split "
+                 "force](../outage.md#afterwards) or a restore, or for the other side of a [split "
                  "brain](../outage.md#split-brain). It also saves a restored server an SST in a cluster that "
                  "has [Galera's UUID](../galera.md#change-a-cluster-over)."},
       {.key = "pc.recovery",

@@ -117,7 +117,7 @@ void joining::ask() {
   // Another program is told that it needs a copy, and decides about its state itself.
   if (!my_.identity.takes_copies && !my_.identity.arbitrator) {
     ask.terms.rivals.clear();
-    ask.terms.forced = {};
+    ask.terms.own.reset();
   }
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;

@@ -55,6 +55,8 @@ void administrator::bring_up(force may_need) {
   for (int step = 0; !await_level(reads_logs_after); ++step) {
     if (step < steps_max && follow_advice(may_need)) continue;
     if (await_level(3 * reads_logs_after)) return;
+    const auto has_timed_out = [](node* one) { return has_said(*one, "was still catching up"); };
+    if (step < steps_max && std::ranges::any_of(group_.nodes, has_timed_out)) continue;
     fail("advice_works",
          (step < steps_max ? "no node says what to do:" : "it does not help:") + group_.describe());
   }
@@ -251,12 +253,13 @@ void administrator::stop_wrong_line(node& /*at*/) {
     if (one->is_up() && has_said(*one, "is gone for good, ")) return force_newest(*one);
 }
 
-// The other one has begun at a node that had lost its files.
+// The other one has begun at a node that had lost its files. Or it is a restore, and meant to replace these
+// data.
 void administrator::keep_newer_group(node& at) {
   const bool has_nothing_to_keep =
       lacks_state(at) && std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
   const bool is_running_one_right =
-      has_nothing_to_keep ||
+      has_nothing_to_keep || (done_[at.index].is_rolled_back && is_sound(at)) ||
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   std::vector<node*> wrong{&at};

@@ -56,7 +56,7 @@ void node::start(const start_order& how) {
   stop_ = std::stop_source();
   process& made = start_process(group.threads);
   if (is_arbitrator)
-    made.start_thread([this] { arbitrate(); });
+    made.start_thread([this, option = how.option] { arbitrate(option); });
   else
     start_program(made, how);
 }
@@ -119,13 +119,14 @@ std::string node::options_of_program(const start_order& how) const {
 }
 
 // As `hauberk arbitrator` does. Its unit starts it again however it ends, which does not help a bad file.
-void node::arbitrate() {
+void node::arbitrate(const std::string& option) {
   host hooks;
   hooks.log = [this](log_level level, std::string_view text) { log(level, std::string(text)); };
   hooks.stop = stop_token();
   const std::string more =
       group.is_mariadb ? ";pc.arbitrator=yes;node.profile=mariadb" : ";pc.arbitrator=yes";
-  auto seat = hauberk::group::join(config::parse(options_of_program({}) + more).value(), std::nullopt, hooks);
+  auto seat = hauberk::group::join(config::parse(options_of_program({.option = option}) + more).value(),
+                                   std::nullopt, hooks);
   if (!seat) log(log_level::error, seat.error().text);
   while (seat && !seat->closed() && !hooks.stop.stop_requested()) seat->receive(100ms);
   if (seat) static_cast<void>(seat->leave(10s));

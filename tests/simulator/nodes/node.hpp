@@ -96,7 +96,7 @@ class node : public machine {
   [[nodiscard]] virtual bool takes_clients() = 0;
 
  private:
-  void arbitrate();
+  void arbitrate(const std::string& option);
 
   std::stop_source stop_;
   bool has_failed_ = false, is_told_to_stop_ = false;

@@ -125,21 +125,42 @@ void administrator::bootstrap_empty_node() {
   judge(false, false);
 }
 
-// The last node does not come back, and another one is forced. After the next stop that node is the first.
+// The last node does not come back, and another one is forced, or restored. After the next stop that node is
+// the first.
 void administrator::start_overruled_node_first() {
   std::vector<node*> others = shuffled();
   std::ranges::stable_partition(others, &node::is_arbitrator);
   if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
-  group_.time.say("", "-- the operator begins to start a node first that has missed a force --");
+  group_.time.say("", "-- the operator begins to start a node first that has missed a force or a restore --");
   done_.clear();
   keeps_bootstrap_ = false;
   group_.spares_schema = true;
-  level();
-  for (node* one : others) stop_in_order(*one);
   node& overruled = *others.back();
   others.pop_back();
   node& chosen = *others.back();
-  start(chosen, {.forces = true});
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  enum class way : std::uint8_t { force, backup_of_data, backup_of_folder };
+  const auto how = pick<way>(chance_, {way::force, way::backup_of_data, way::backup_of_folder});
+  backup cold;
+  if (how != way::force) {
+    stop_in_order(overruled);
+    for (node* one : others) stop_in_order(*one);
+    cold = {chosen.disk.back_up(), chosen.data()};
+    start(chosen, {.bootstraps = true});
+    bring_up();
+    level();
+  }
+  for (node* one : others) stop_in_order(*one);
+  stop_in_order(overruled);
+  if (how != way::force) {
+    wipe(chosen);
+    done_.clear();
+    chosen.replace_data(cold.data);
+    if (!group_.is_mariadb) chosen.disk.write(snapshot_file, cold.files.at(snapshot_file));
+    if (how == way::backup_of_folder) chosen.disk.restore(cold.files);
+  }
+  start(chosen, {.forces = true, .is_restored = how != way::force});
   const auto have_joined = [&] {
     for (node* one : chosen.serves() ? others : std::vector<node*>()) start(*one);
     return std::ranges::all_of(others, [](node* one) { return one->is_arbitrator || one->serves(); });

@@ -151,9 +151,8 @@ class message_maker {
     }
   }
 
-  replica::forced_line forced_line() {
-    const replica::forced_line made{id(), number(), id()};
-    return flag() && !made.history.is_nil() ? made : replica::forced_line{};
+  std::optional<replica::own_view> own_view() {
+    return flag() ? std::optional(replica::own_view{line(), number(), id()}) : std::nullopt;
   }
 
   replica::file_mark mark() {
@@ -265,7 +264,7 @@ class message_maker {
                              line(),
                              flag(),
                              number(),
-                             {{id()}, {{id(), number()}}, number(), forced_line()},
+                             {{id()}, {{id(), number()}}, number(), own_view()},
                              flag()};
       case 11:
         return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),

@@ -41,7 +41,7 @@ mariadb::mariadb(process& in, const start_order& how)
       store_(in, provider_),
       source_(store_, around_.has_source && home_.index == 0),
       is_new_cluster_(how.bootstraps || how.forces),
-      is_restored_(how.is_restored),
+      more_options_(how.option + (how.is_restored ? ";pc.restored=yes" : "")),
       tables_folder_(home_.disk.folder()),
       server_id_(home_.index + 1),
       gtid_domain_(static_cast<std::uint32_t>(100 + home_.index)) {
@@ -73,8 +73,7 @@ void mariadb::load(const recovered_position& given) {
   from.name = home_.name.c_str();
   from.address = home_.address.c_str();
   from.folder = tables_folder_.c_str();
-  const std::string options =
-      around_.options + home_.history_options.text() + (is_restored_ ? ";pc.restored=yes" : "");
+  const std::string options = around_.options + home_.history_options.text() + more_options_;
   from.options = options.c_str();
   from.protocol = 4;
   from.recovered = &recovered;
