@@ -178,7 +178,9 @@ decision found_group(const facts& of) {
     return checked(of, {.what = decision::step::refuse, .why = why});
   }
 
-  // START 1. The files of a backup say nothing about the group as it is now.
+  // START 1. The files of a backup say nothing about the group as it is now. As force, the restore also
+  // outranks a later bootstrap at a node that has missed it.
+  made.is_forced = made.is_forced || (of.is_restored && of.wants == intent::chosen);
   if (of.is_restored) return checked(of, made);
 
   // START 13. The first node after another replication system continues that history.

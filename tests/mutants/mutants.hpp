@@ -349,6 +349,10 @@
   M(start_older_tables_unnoticed, "a crashed server does not notice tables from before its last run")       \
   M(start_clone_keeps_seat, "a copy of a running node's state file goes on to prove that node dead")        \
   M(start_ignores_later_file, "re-forms from old state files beside a history file of a later run")         \
+  M(start_gives_up_forced_line, "a node of a forced group joins one that has missed the force")             \
+  M(start_gives_up_restored_data, "the same after a bootstrap from a backup without a state file")          \
+  M(start_gives_up_restored_folder, "the same after a bootstrap from a restored folder")                    \
+  M(start_refusal_cuts_file, "a bootstrap with pc.restored cuts the history file, and is then refused")     \
   M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
   M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \

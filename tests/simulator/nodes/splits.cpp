@@ -160,7 +160,11 @@ void administrator::start_overruled_node_first() {
     if (!group_.is_mariadb) chosen.disk.write(snapshot_file, cold.files.at(snapshot_file));
     if (how == way::backup_of_folder) chosen.disk.restore(cold.files);
   }
-  start(chosen, {.forces = true, .is_restored = how != way::force});
+  // In memory a mere bootstrap shows, too. But a later one at the other node is then as good.
+  const bool says_nothing = how == way::backup_of_folder && !group_.is_durable && chance_.percent(50);
+  start(chosen, {.bootstraps = says_nothing,
+                 .forces = !says_nothing,
+                 .is_restored = how != way::force && !says_nothing});
   const auto have_joined = [&] {
     for (node* one : chosen.serves() ? others : std::vector<node*>()) start(*one);
     return std::ranges::all_of(others, [](node* one) { return one->is_arbitrator || one->serves(); });
@@ -170,7 +174,7 @@ void administrator::start_overruled_node_first() {
   group_.run_for(3s);
   for (node* one : others) stop_in_order(*one);
 
-  start(overruled, {.bootstraps = chance_.percent(30)});
+  start(overruled, {.bootstraps = !says_nothing && chance_.percent(30)});
   group_.run_until([&] { return overruled.serves() || !overruled.is_up(); }, 10s);
   for (node* one : others) start(*one);
   group_.run_for(10s);
