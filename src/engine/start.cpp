@@ -128,6 +128,7 @@ result<void> core::start() {
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
+  identity.ignores_split_brain = settings_.ignores_split_brain;
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
   identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one

@@ -134,9 +134,10 @@ struct identity {
   std::optional<file_mark> last_filed{};  ///< see `claim`
   /// The position of the application's state, and in which epoch that file has it; 0 = not known (AHEAD 6).
   boundary state_entry{};
-  bool can_replay = false;    ///< its application can take entries without the help of other members
-  uuid accepted_history{};    ///< see `record::terms`
-  bool guards_state = false;  ///< its terms also hold if it was in no durable group
+  bool can_replay = false;           ///< its application can take entries without the help of other members
+  uuid accepted_history{};           ///< see `record::terms`
+  bool guards_state = false;         ///< its terms also hold if it was in no durable group
+  bool ignores_split_brain = false;  ///< its owner chooses between two sides that were forced
   /// It would have a state file if it had been a member with its state: see `join::is_unproven`.
   bool has_to_prove_line = false;
   /// Another replication system has moved its position, which may thus be the highest and lack commits.

@@ -106,7 +106,11 @@ bool view::has_missed(const own_view& its) const {
   if (its.number >= number + forced_step / 2) return true;
   const bool was_chosen_since = number >= its.number + forced_step / 2 ||
                                 (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
-  return !was_chosen_since && !others.empty() && std::ranges::count(launches, others.back()) == 0;
+  if (was_chosen_since) return false;
+  const bool has_missed_launch = !others.empty() && std::ranges::count(launches, others.back()) == 0;
+  // A durable group keeps all that is stored, unless it has come back from an older copy of its files.
+  const bool may_have_forgotten = forks.size() >= base::limits::forks_max && shares(its.stored) == 0;
+  return has_missed_launch || (keepers.is_on() && !continues(its.stored) && !may_have_forgotten);
 }
 
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
@@ -114,7 +118,8 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
       ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
       "up, start it once with pc.accept_history=";
   if (terms.own && has_missed(*terms.own))
-    return "it has the data of a group that was forced or restored, and the running group has missed that" +
+    return "it has data that the running group lacks, which has gone on from old files, or has missed a "
+           "force or a restore" +
            ways + to_string(terms.own->line.seen.history);
   for (const recovered_position& rival : terms.rivals)
     if (continues(rival))
@@ -253,6 +258,7 @@ joining_terms record::terms(const recovered_position& applied, const uuid& accep
   const bool has_data = !applied.history.is_nil() && applied.position != 0 && !given_up;
   if (!was_durable && !has_data) return made;
   if (!is_empty() && !accepts_rival) made.own = {line, newest()->number, newest()->origin()};
+  if (made.own && is_stored(applied)) made.own->stored = applied;
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.
   if (!was_durable && !wants_durability) made.any_from = applied.position;
@@ -263,6 +269,11 @@ joining_terms record::terms(const recovered_position& applied, const uuid& accep
   }
   std::erase(made.acceptable, uuid{});
   return made;
+}
+
+bool record::is_stored(const recovered_position& delivered) const {
+  return !is_empty() && newest()->keepers.is_binding() && delivered.position != 0 &&
+         newest()->continues(delivered);
 }
 
 void record::give_up(position_t upto, position_t shared) {

@@ -113,6 +113,7 @@ struct own_view {
   lineage line;
   std::uint64_t number = 0;
   uuid origin;
+  recovered_position stored{};  ///< that node knows its durable group to have stored this; nil = nothing
 
   bool operator==(const own_view&) const = default;
 };
@@ -170,7 +171,7 @@ struct view {
   [[nodiscard]] bool goes_on_from(const uuid& older) const;
   /// Why a node must not give up its data for this group, whose log ends at `end`; empty if it may.
   [[nodiscard]] std::string refusal_for(const joining_terms& terms, position_t end) const;
-  /// That node's group was forced or bootstrapped without this one, which no operator has chosen since.
+  /// That node's group has gone on without this one, which no operator has chosen since.
   [[nodiscard]] bool has_missed(const own_view& its) const;
   /// The launch by which the group has taken its history over from another system; mostly null.
   [[nodiscard]] const launch* take_over() const;
@@ -269,6 +270,8 @@ struct record {
   /// been activated meanwhile (`prepared`). So it can have links by either.
   [[nodiscard]] group_policy policy() const;
   /// Its newest view, committed or not.
+  /// That position is of this line, and the line is durable.
+  [[nodiscard]] bool is_stored(const recovered_position& delivered) const;
   [[nodiscard]] const view_ptr& newest() const { return pending ? pending : decided; }
   bool operator==(const record& other) const;
 };

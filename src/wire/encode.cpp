@@ -208,6 +208,7 @@ void put(Frame& frame, const replica::join& what) {
     put(into.mutable_own_line(), own->line);
     into.set_own_view_number(own->number);
     put(into.mutable_own_origin(), own->origin);
+    put(into.mutable_own_stored(), own->stored);
   }
   into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);

@@ -119,6 +119,12 @@ void joining::ask() {
     ask.terms.rivals.clear();
     ask.terms.own.reset();
   }
+  if (my_.identity.ignores_split_brain) ask.terms.own.reset();
+  if (ask.terms.own && my_.identity.has_foreign_state) ask.terms.own->stored = {};
+  if (ask.terms.own && my_.file.can_claim() && my_.file.stored > ask.terms.own->stored.position) {
+    const recovered_position filed{my_.file.newest().history_at(my_.file.stored), my_.file.stored};
+    if (recorder_.known().is_stored(filed)) ask.terms.own->stored = filed;
+  }
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;

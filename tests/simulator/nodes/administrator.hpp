@@ -131,6 +131,7 @@ class administrator {
   void roll_back_beside_stale_node();
   void roll_back_beside_arbitrator();
   void roll_backup_forward();
+  void boot_old_machine();
   void bootstrap_with_restore_option_left();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);
 

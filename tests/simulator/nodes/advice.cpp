@@ -259,7 +259,7 @@ void administrator::keep_newer_group(node& at) {
   const bool has_nothing_to_keep =
       lacks_state(at) && std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
   const bool is_running_one_right =
-      has_nothing_to_keep || (done_[at.index].is_rolled_back && is_sound(at)) ||
+      has_nothing_to_keep || (done_[at.index].is_rolled_back && !done_[at.index].has_lost_files) ||
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   std::vector<node*> wrong{&at};

@@ -51,7 +51,9 @@ void node::start(const start_order& how) {
                         : "") +
       (how.lacks_position ? " without its position" : "") +
       (how.fails_recovery ? ", and cannot recover it" : ""));
-  complaints.clear();
+  // The unit of an arbitrator starts it again at once, and a person still sees why it has ended.
+  const bool was_refused = is_arbitrator && !is_told_to_stop_ && has_complained_of("To keep the data, stop");
+  complaints.erase(complaints.begin(), complaints.end() - (was_refused ? 1 : 0));
   has_failed_ = is_told_to_stop_ = false;
   stop_ = std::stop_source();
   process& made = start_process(group.threads);

@@ -198,8 +198,10 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   std::map<node*, start_order> orders;
   const auto has_joined = [&](node* one) {
     if (one == overlooked) return true;
-    // If it has forced the last time, this start looks like that of a node that has missed the force.
-    if (!forces && !option_to_accept(*one).empty()) orders[one].option = option_to_accept(*one);
+    // Nothing tells this start from that of an old machine. A server that was the last to stop does not
+    // force.
+    if ((!forces || group_.is_mariadb) && !option_to_accept(*one).empty())
+      orders[one].option = option_to_accept(*one);
     start(*one, orders[one]);  // one that needs a copy may end first
     return one->serves() && (one->is_arbitrator || one->data().content == last.data().content);
   };
@@ -208,6 +210,43 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   group_.book.go_on_from(last.data());
   write_for(3s);
   group_.run_for(3s);
+}
+
+// The node that stops last is moved to a new machine. After the next stop the old machine is the first to
+// boot.
+void administrator::boot_old_machine() {
+  std::vector<node*> others = shuffled();
+  std::ranges::stable_partition(others, &node::is_arbitrator);
+  if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to boot an old machine --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : others) one->history_options.names_all_keys = true;
+  level();
+  for (node* one : others) stop_in_order(*one);
+  node& moved = *others.back();
+  const backup old_machine{moved.disk.back_up(), moved.data()};
+  bring_up(force::needless);
+  write_for(1s);
+  level();
+  if (chance_.percent(50)) {
+    for (node* one : others) one->cut_power();
+  } else {
+    for (node* one : others) stop_in_order(*one);
+  }
+  const backup new_machine{moved.disk.back_up(), moved.data()};
+  moved.disk.restore(old_machine.files);
+  moved.replace_data(old_machine.data);
+  start(moved);
+  group_.run_until([&] { return moved.serves(); }, 10s);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  for (node* one : others) stop_in_order(*one);
+  moved.disk.restore(new_machine.files);
+  moved.replace_data(new_machine.data);
+  bring_up(force::needless);
+  judge(false, false);
 }
 
 // After a power cut it tries a bootstrap at each node. Their options still have `pc.restored=yes`.

@@ -152,7 +152,7 @@ class message_maker {
   }
 
   std::optional<replica::own_view> own_view() {
-    return flag() ? std::optional(replica::own_view{line(), number(), id()}) : std::nullopt;
+    return flag() ? std::optional(replica::own_view{line(), number(), id(), {id(), number()}}) : std::nullopt;
   }
 
   replica::file_mark mark() {
