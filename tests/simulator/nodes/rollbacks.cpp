@@ -195,13 +195,12 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   if (!group_.run_until([&] { return last.serves(); }, stop_max)) fail("restore_works", group_.describe());
   last.await_backlog();
   group_.run_until([&] { return !last.has_client(); }, stop_max);
+  // Only the first force outranks the others. A server that was the last to stop does not force.
+  const bool may_be_refused = !forces || group_.is_mariadb || overlooked != nullptr;
   std::map<node*, start_order> orders;
   const auto has_joined = [&](node* one) {
     if (one == overlooked) return true;
-    // Nothing tells this start from that of an old machine. A server that was the last to stop does not
-    // force.
-    if ((!forces || group_.is_mariadb) && !option_to_accept(*one).empty())
-      orders[one].option = option_to_accept(*one);
+    if (may_be_refused && !option_to_accept(*one).empty()) orders[one].option = option_to_accept(*one);
     start(*one, orders[one]);  // one that needs a copy may end first
     return one->serves() && (one->is_arbitrator || one->data().content == last.data().content);
   };
