@@ -96,8 +96,9 @@ bool view::goes_on_from(const uuid& older) const {
 // The nodes that were away then may go on by themselves later, since nothing tells them of it.
 bool view::has_missed(const own_view& its) const {
   const std::vector<launch>& others = its.line.launches;
-  const bool is_numbered_alike =
-      launches.empty() || std::ranges::find_first_of(launches, others) != launches.end();
+  const bool is_numbered_alike = launches.empty()
+                                     ? origin() == its.origin
+                                     : std::ranges::find_first_of(launches, others) != launches.end();
   if (!is_numbered_alike) {  // one of the two was begun without a state file, from a backup of the other
     if (others.empty()) return false;
     return origin() == its.origin ? others.front().behind > launches.front().behind
@@ -117,13 +118,13 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
   const std::string ways =
       ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
       "up, start it once with pc.accept_history=";
+  for (const recovered_position& rival : terms.rivals)
+    if (continues(rival))
+      return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
   if (terms.own && has_missed(*terms.own))
     return "it has data that the running group lacks, which has gone on from old files, or has missed a "
            "force or a restore" +
            ways + to_string(terms.own->line.seen.history);
-  for (const recovered_position& rival : terms.rivals)
-    if (continues(rival))
-      return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
   const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
   if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
   if (terms.any_from != 0 && end >= terms.any_from) return {};
@@ -249,15 +250,15 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
 joining_terms record::terms(const recovered_position& applied, const uuid& accepted,
                             bool wants_durability) const {
   joining_terms made;
-  // The option names one history, and several terms may stand in the way. So to give up one's own ends all.
-  if (!is_empty() && !accepted.is_nil() && accepted == line.seen.history) return made;
   // A rival that has restarted is there under several names.
   const bool accepts_rival = std::ranges::count(rivals, accepted, &recovered_position::history) != 0;
   if (!accepts_rival) made.rivals = rivals;
   const bool was_durable = !is_empty() && newest()->keepers.is_binding();
   const bool has_data = !applied.history.is_nil() && applied.position != 0 && !given_up;
   if (!was_durable && !has_data) return made;
-  if (!is_empty() && !accepts_rival) made.own = {line, newest()->number, newest()->origin()};
+  // The option names one history: that of a rival, or else the one that this node is to give up.
+  const bool gives_up_own = accepts_rival || accepted == line.seen.history;
+  if (!is_empty() && !gives_up_own) made.own = {line, newest()->number, newest()->origin()};
   if (made.own && is_stored(applied)) made.own->stored = applied;
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.

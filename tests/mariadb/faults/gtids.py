@@ -72,7 +72,7 @@ def whole_events(path):
 
 
 def events_of_former(client, path):
-    """A kill may cut the last write to a binary log. The server rolls that transaction back, and leaves the file."""
+    """A kill may cut the last write. The server rolls that transaction back, and leaves the file as it is."""
     events = client.query(f"SHOW BINLOG EVENTS IN '{path.name}' LIMIT {whole_events(path)}")
     kinds = [row[2] for row in events]
     last = max((at for at, kind in enumerate(kinds) if kind == "Gtid"), default=len(kinds))

@@ -471,7 +471,7 @@ def restore_beside_binlog(cluster, given):
         demand("it has taken one copy", cluster.full_copies() == copies + 1)
 
 
-@fault("new-home", "a server whose history file lies in its former wsrep_data_home_dir is not forced without it",
+@fault("new-home", "a server is not forced without the history file in its former wsrep_data_home_dir",
        options="pc.durable=yes")
 def new_home(cluster, given):
     first = cluster.servers[0]
@@ -483,7 +483,7 @@ def new_home(cluster, given):
     with step("n1 refuses to bootstrap, and names the file"):
         first.restart("--wsrep-new-cluster", f"--wsrep-data-home-dir={home}")
         first.wait_end()
-        demand("it says where the file is", "data/hauberk.galera.cache, which it does not open" in first.log())
+        demand("it names the file", "data/hauberk.galera.cache, which it does not open" in first.log())
     with step("without the option all go on"):
         for one in cluster.servers:
             one.restart()

@@ -248,7 +248,8 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
 // The leader does not hear what the others have synced, and they hear it of each other. A fence need not wait
 // for its message. It has to for that of a follower, which counts by itself.
 void fence_passes_the_leaders_unstored_messages(stage& s) {
-  machine_list others = form_durable(s);
+  // Only there the leader always hears of a commit before it hears of a sync (AHEAD 8).
+  machine_list others = form_durable(s, replica::write_ahead_protocol - 1);
   const machine_index leader = s.leader();
   std::erase(others, leader);
   s.wait_below(s.suspect());

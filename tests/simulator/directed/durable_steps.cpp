@@ -21,8 +21,9 @@ void await_keepers(stage& s, std::size_t count) {
   });
 }
 
-machine_list form_durable(stage& s) {
+machine_list form_durable(stage& s, std::uint32_t protocol) {
   configure_durable(s);
+  s.speak(protocol);
   s.form(s.count());
   await_keepers(s, s.count());
   s.broadcast_some(0, 5);
