@@ -108,7 +108,9 @@ bool view::has_missed(const own_view& its) const {
   const bool was_chosen_since = number >= its.number + forced_step / 2 ||
                                 (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
   if (was_chosen_since) return false;
-  const bool has_missed_launch = !others.empty() && std::ranges::count(launches, others.back()) == 0;
+  // A group that was re-formed without any state file knows no launches.
+  const bool has_missed_launch =
+      !launches.empty() && !others.empty() && std::ranges::count(launches, others.back()) == 0;
   // A durable group keeps all that is stored, unless it has come back from an older copy of its files.
   const bool may_have_forgotten = forks.size() >= base::limits::forks_max && shares(its.stored) == 0;
   return has_missed_launch || (keepers.is_on() && !continues(its.stored) && !may_have_forgotten);

@@ -269,9 +269,9 @@ struct record {
   /// The policy with which a process starts that has this record: the one in force, and one that may have
   /// been activated meanwhile (`prepared`). So it can have links by either.
   [[nodiscard]] group_policy policy() const;
-  /// Its newest view, committed or not.
   /// That position is of this line, and the line is durable.
   [[nodiscard]] bool is_stored(const recovered_position& delivered) const;
+  /// Its newest view, committed or not.
   [[nodiscard]] const view_ptr& newest() const { return pending ? pending : decided; }
   bool operator==(const record& other) const;
 };

@@ -150,7 +150,13 @@ TEST_P(BrokenRotation, IsInForceEverywhereOrNowhere) {
     const std::size_t victim = static_cast<std::size_t>(i) % 2;
     const auto later = std::chrono::milliseconds(i * 211 % 600);
     const char* another = number % 2 == 1 ? "TLS_AES_256_GCM_SHA384" : "TLS_CHACHA20_POLY1305_SHA256";
-    if (change(another, victim, later)) ++number;
+    if (change(another, victim, later)) {
+      ++number;
+    } else {
+      // The refusal comes before the view without the victim. Until then an old view would pass for its
+      // return.
+      ASSERT_TRUE(eventually([&] { return !is_whole(2); })) << nodes_[2]->err();
+    }
     bring_back(victim);
     expect_all_count();
     for (std::size_t at = 0; at < 3; ++at)
