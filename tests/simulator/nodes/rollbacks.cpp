@@ -215,7 +215,7 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
 // boot.
 void administrator::boot_old_machine() {
   std::vector<node*> others = shuffled();
-  std::ranges::stable_partition(others, &node::is_arbitrator);
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
   if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
   group_.time.say("", "-- the operator begins to boot an old machine --");
   done_.clear();

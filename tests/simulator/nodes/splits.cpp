@@ -129,7 +129,7 @@ void administrator::bootstrap_empty_node() {
 // the first.
 void administrator::start_overruled_node_first() {
   std::vector<node*> others = shuffled();
-  std::ranges::stable_partition(others, &node::is_arbitrator);
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
   if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
   group_.time.say("", "-- the operator begins to start a node first that has missed a force or a restore --");
   done_.clear();
