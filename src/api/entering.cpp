@@ -174,9 +174,11 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const replica::record& file = (*guest)->begun_with();
     const recovered_position has = who.has.value_or(recovered_position{});
     const recovered_position at_stake{has.history, how.guards_state() ? has.position : 0};
-    replica::joining_terms terms = file.terms(at_stake, how.accepted_history, how.common.is_durable);
-    if (how.ignores_split_brain) terms.own.reset();
-    if (terms.own && hooks.has_unplaced_state) terms.own->stored = {};  // Galera may have moved that position
+    const replica::joining_terms terms = file.terms({.applied = at_stake,
+                                                     .accepted = how.accepted_history,
+                                                     .wants_durability = how.common.is_durable,
+                                                     .is_foreign = hooks.has_unplaced_state,
+                                                     .ignores_split_brain = how.ignores_split_brain});
     if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
       // Its own group may be in reach, too. Those that have failed are asked last.
       (*source)->close("the joiner belongs to another group");

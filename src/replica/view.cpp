@@ -93,27 +93,38 @@ bool view::goes_on_from(const uuid& older) const {
                      [&](const recovered_position& fork) { return fork.history == older; });
 }
 
+// A view names only its last histories. The forgotten ones have ended before those.
+bool view::lacks(const recovered_position& point) const {
+  const bool may_have_forgotten = forks.size() >= base::limits::forks_max && shares(point) == 0 &&
+                                  point.position <= forks.front().position;
+  return !continues(point) && !may_have_forgotten;
+}
+
 // The nodes that were away then may go on by themselves later, since nothing tells them of it.
 bool view::has_missed(const own_view& its) const {
   const std::vector<launch>& others = its.line.launches;
   const bool is_numbered_alike = launches.empty()
                                      ? origin() == its.origin
                                      : std::ranges::find_first_of(launches, others) != launches.end();
+  const bool was_chosen_since = !is_numbered_alike || number >= its.number + forced_step / 2 ||
+                                (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
+  // In memory a group may go on without the last views that a node has seen, but not without their history.
+  const bool lacks_applied = lacks(its.applied) && (was_chosen_since || shares(its.applied) == 0);
+  // An operator's choice overrules newer data only until that group stops. Nothing shows later whether the
+  // choice was taken back, and these data were written after it.
+  if (is_resumed && (lacks_applied || (was_chosen_since && lacks(its.stored)))) return true;
   if (!is_numbered_alike) {  // one of the two was begun without a state file, from a backup of the other
     if (others.empty()) return false;
     return origin() == its.origin ? others.front().behind > launches.front().behind
                                   : goes_on_from(its.origin);
   }
   if (its.number >= number + forced_step / 2) return true;
-  const bool was_chosen_since = number >= its.number + forced_step / 2 ||
-                                (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
   if (was_chosen_since) return false;
   // A group that was re-formed without any state file knows no launches.
   const bool has_missed_launch =
       !launches.empty() && !others.empty() && std::ranges::count(launches, others.back()) == 0;
   // A durable group keeps all that is stored, unless it has come back from an older copy of its files.
-  const bool may_have_forgotten = forks.size() >= base::limits::forks_max && shares(its.stored) == 0;
-  return has_missed_launch || (keepers.is_on() && !continues(its.stored) && !may_have_forgotten);
+  return has_missed_launch || (keepers.is_on() && lacks(its.stored));
 }
 
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
@@ -124,8 +135,8 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
     if (continues(rival))
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
   if (terms.own && has_missed(*terms.own))
-    return "it has data that the running group lacks, which has gone on from old files, or has missed a "
-           "force or a restore" +
+    return "it has data that the running group lacks: one of the two has gone on without the other, by "
+           "force, from a backup or from old files" +
            ways + to_string(terms.own->line.seen.history);
   const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
   if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
@@ -217,6 +228,7 @@ view_ptr outline_of(const view& of) {
   made.removed.clear();
   made.dead.clear();
   made.launches.clear();
+  made.is_resumed = false;
   made.policy.step = policy_step::none;
   made.policy.culprit.clear();
   made.policy.words.clear();
@@ -249,8 +261,9 @@ std::vector<std::string> record::ahead_of(const recovered_position& has) const {
   return names;
 }
 
-joining_terms record::terms(const recovered_position& applied, const uuid& accepted,
-                            bool wants_durability) const {
+joining_terms record::terms(const stake& brought) const {
+  const recovered_position& applied = brought.applied;
+  const uuid& accepted = brought.accepted;
   joining_terms made;
   // A rival that has restarted is there under several names.
   const bool accepts_rival = std::ranges::count(rivals, accepted, &recovered_position::history) != 0;
@@ -260,11 +273,15 @@ joining_terms record::terms(const recovered_position& applied, const uuid& accep
   if (!was_durable && !has_data) return made;
   // The option names one history: that of a rival, or else the one that this node is to give up.
   const bool gives_up_own = accepts_rival || accepted == line.seen.history;
-  if (!is_empty() && !gives_up_own) made.own = {line, newest()->number, newest()->origin()};
-  if (made.own && is_stored(applied)) made.own->stored = applied;
+  if (!is_empty() && !gives_up_own && !brought.ignores_split_brain)
+    made.own = {line, newest()->number, newest()->origin()};
+  if (made.own && !brought.is_foreign) {
+    if (is_stored(applied)) made.own->stored = applied;
+    if (has_data && newest()->continues(applied)) made.own->applied = applied;
+  }
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.
-  if (!was_durable && !wants_durability) made.any_from = applied.position;
+  if (!was_durable && !brought.wants_durability) made.any_from = applied.position;
   made.acceptable = {applied.history, accepted};
   if (!is_empty()) {
     made.acceptable.insert(made.acceptable.end(), {newest()->root, newest()->history});

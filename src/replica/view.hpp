@@ -113,7 +113,8 @@ struct own_view {
   lineage line;
   std::uint64_t number = 0;
   uuid origin;
-  recovered_position stored{};  ///< that node knows its durable group to have stored this; nil = nothing
+  recovered_position stored{};   ///< that node knows its durable group to have stored this; nil = nothing
+  recovered_position applied{};  ///< its application's state, if that is of this line; otherwise nil
 
   bool operator==(const own_view&) const = default;
 };
@@ -126,6 +127,15 @@ struct joining_terms {
   std::optional<own_view> own{};  ///< and it must not have missed what led to this: see `view::has_missed`
 
   bool operator==(const joining_terms&) const = default;
+};
+
+/// What a node brings to a group, and what its options say of that.
+struct stake {
+  recovered_position applied;  ///< its application's state
+  uuid accepted{};             ///< `pc.accept_history`
+  bool wants_durability = false;
+  bool is_foreign = false;  ///< another system may have moved the position of that state
+  bool ignores_split_brain = false;
 };
 
 struct view {
@@ -146,6 +156,7 @@ struct view {
   group_policy policy;
   std::vector<launch> launches{};  ///< newest last, at most limits::launches_max. An older leader drops them
   keeper_set keepers{};
+  bool is_resumed = false;  ///< the group has begun this history by itself, with no bootstrap and no force
 
   bool operator==(const view&) const = default;
 
@@ -173,6 +184,8 @@ struct view {
   [[nodiscard]] std::string refusal_for(const joining_terms& terms, position_t end) const;
   /// That node's group has gone on without this one, which no operator has chosen since.
   [[nodiscard]] bool has_missed(const own_view& its) const;
+  /// It does not continue that point, and has not merely forgotten its history.
+  [[nodiscard]] bool lacks(const recovered_position& point) const;
   /// The launch by which the group has taken its history over from another system; mostly null.
   [[nodiscard]] const launch* take_over() const;
   /// The position of that, if this state lies behind it. Other nodes may have gone further in that system,
@@ -204,7 +217,7 @@ inline void forget_words(member& gone) {
 }
 
 /// `of` without what only its own log and links need: who joins, who is gone, addresses, cards,
-/// launches.
+/// launches, how it began.
 [[nodiscard]] view_ptr outline_of(const view& of);
 
 /// A node that was a member with data, and whose application may have more than those that stayed.
@@ -244,10 +257,9 @@ struct record {
   /// Forgets the group, see `given_up`.
   void give_up(position_t upto, position_t shared);
   /// A node gives up its data only for a group that knows one of these histories: its own, that of its
-  /// application, or the one that an operator has `accepted`. If it is not durable, any group will do that
-  /// has got as far as `applied`. No node does so for a rival, unless that is the accepted one.
-  [[nodiscard]] joining_terms terms(const recovered_position& applied, const uuid& accepted,
-                                    bool wants_durability) const;
+  /// application, or the one that an operator has accepted. If it is not durable, any group will do that has
+  /// got as far as its state. No node does so for a rival, unless that is the accepted one.
+  [[nodiscard]] joining_terms terms(const stake& brought) const;
   /// The application's state is a fresh copy from a member in the view `donor`, which is null if that was not
   /// told. True if the record has changed: it was of another line.
   bool note_copy(const view* donor);

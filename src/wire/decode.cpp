@@ -222,7 +222,8 @@ replica::join take(taker& with, const Join& from) {
            from.any_from(),
            from.has_own_line()
                ? std::optional(replica::own_view{take(with, from.own_line()), from.own_view_number(),
-                                                 with.id(from.own_origin()), take(with, from.own_stored())})
+                                                 with.id(from.own_origin()), take(with, from.own_stored()),
+                                                 take(with, from.own_applied())})
                : std::nullopt},
           from.is_unproven()};
 }

@@ -209,6 +209,7 @@ void put(Frame& frame, const replica::join& what) {
     into.set_own_view_number(own->number);
     put(into.mutable_own_origin(), own->origin);
     put(into.mutable_own_stored(), own->stored);
+    put(into.mutable_own_applied(), own->applied);
   }
   into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);

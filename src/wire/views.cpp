@@ -205,6 +205,7 @@ void put(View* into, const replica::view& what) {
   into->set_protocol(what.protocol);
   if (what.policy != replica::group_policy()) put(into->mutable_policy(), what.policy);
   if (what.keepers != replica::keeper_set()) put(into->mutable_keepers(), what.keepers);
+  into->set_is_resumed(what.is_resumed);
   put(into->mutable_root(), what.root);
   put_launches(into, what.launches);
   for (const auto& fork : what.forks) put(into->add_forks(), fork);
@@ -227,6 +228,7 @@ replica::view_ptr take(taker& with, const View& from) {
                          [&](const Fork& one) { return take(with, one); });
   made.launches = take_launches(with, from);
   made.protocol = from.protocol();
+  made.is_resumed = from.is_resumed();
   made.evicted = with.list("the number of evicted members", from.evicted(), limits::members_max, member);
   made.bans = with.list("the number of bans", from.bans(), limits::bans_max, [&](const Ban& one) {
     return replica::ban{with.name(one.name()), with.name(one.by()), with.ban_text(one.text())};

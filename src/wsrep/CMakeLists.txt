@@ -12,6 +12,7 @@ foreach(target hauberk_wsrep_parts hauberk_wsrep_os)
   hauberk_unite(${target})
 endforeach()
 target_compile_definitions(hauberk_wsrep_parts PRIVATE HAUBERK_VERSION="${PROJECT_VERSION}")
+target_link_libraries(hauberk_wsrep_parts PRIVATE Boost::headers)
 hauberk_proto(hauberk_wsrep_parts wsrep)
 hauberk_edited_often(hauberk_wsrep_parts)
 

@@ -29,17 +29,6 @@ galera_cache settled_cache(const abi::start& from) {
   return cache;
 }
 
-// Of a grastate.dat that does not say where the tables were. Galera counts changes of membership, which need
-// not have reached them. And if they could not be read, a lower position is rather left over in the options.
-bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
-                      const std::optional<recovered_position>& given, const galera_cache& cache) {
-  const auto tables = found.position ? from_abi(*found.position) : given;
-  if (saved.tables || !saved.position || found.has_none || !tables || tables->history != saved.history)
-    return false;
-  const position_t needed = found.position ? cache.last_transaction({saved.history, *saved.position}) : 0;
-  return tables->position >= needed && tables->position < *saved.position;
-}
-
 // With sync_binlog=1 and synced commits a transaction is prepared on the disk before it is logged, so no
 // crash leaves the log ahead. Beside older tables, recovery has committed what was prepared there, although
 // earlier ones may not have been. InnoDB's setting cannot be read yet, so without synced commits a crash can
@@ -96,7 +85,8 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
   node_.out.refusals.keep_in(page);
   judged_page earlier;
   earlier.use(page);
-  node_.decide(&stays::load, saved, cache_.exists(), earlier.load().has_value());
+  const bool was_member = earlier.load().has_value() || has_history_file(node_.host.folder);
+  node_.decide(&stays::load, saved, cache_.exists(), was_member);
 }
 
 abi::start provider::with_position(abi::start from) {

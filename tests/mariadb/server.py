@@ -51,6 +51,7 @@ class Server:
         self.cluster, self.number, self.name, self.ports = cluster, number, f"n{number}", ports
         self.folder = cluster.folder / self.name
         self.process = None
+        self.kills = 0
         self.provider = cluster.provider
         self.config = ""   # lines of my.cnf for this one alone
         self.options = ""  # options of the provider for this one alone
@@ -89,6 +90,7 @@ class Server:
             demand(f"{self.name} has ended within {patience} s", False)
 
     def kill(self):
+        self.kills += 1
         self.process.kill()
         self.process.wait()
 

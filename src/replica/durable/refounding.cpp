@@ -266,6 +266,7 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
   history.perhaps_committed = pending_within(those, newest, made.end.position);
   history.base = std::make_shared<const view>(std::move(base));
   history.leader = my_.self.process;
+  history.is_forced = is_insisting_;
   history.number = number - 1;
   history.epoch = std::max(history.epoch, number);  // also above the epochs in the files
   return made;

@@ -111,16 +111,17 @@ void joining::ask() {
   ask.is_unproven = my_.identity.has_to_prove_line && !is_state_known &&
                     my_.identity.accepted_history != recovered_.history;
   const recovered_position at_stake{recovered_.history, my_.identity.guards_state ? recovered_.position : 0};
-  ask.terms = recorder_.known().terms(at_stake, my_.identity.accepted_history,
-                                      wants_durability(my_.identity.policy.text));
+  ask.terms = recorder_.known().terms({.applied = at_stake,
+                                       .accepted = my_.identity.accepted_history,
+                                       .wants_durability = wants_durability(my_.identity.policy.text),
+                                       .is_foreign = my_.identity.has_foreign_state,
+                                       .ignores_split_brain = my_.identity.ignores_split_brain});
   if (my_.identity.arbitrator) ask.terms.acceptable.clear();
   // Another program is told that it needs a copy, and decides about its state itself.
   if (!my_.identity.takes_copies && !my_.identity.arbitrator) {
     ask.terms.rivals.clear();
     ask.terms.own.reset();
   }
-  if (my_.identity.ignores_split_brain) ask.terms.own.reset();
-  if (ask.terms.own && my_.identity.has_foreign_state) ask.terms.own->stored = {};
   if (ask.terms.own && my_.file.can_claim() && my_.file.stored > ask.terms.own->stored.position) {
     const recovered_position filed{my_.file.newest().history_at(my_.file.stored), my_.file.stored};
     if (recorder_.known().is_stored(filed)) ask.terms.own->stored = filed;

@@ -29,6 +29,7 @@ struct reform_plan {
   position_t fork = 0;  ///< the founder's alone: the last position that both histories share
   uuid donor;           ///< a node outside the view that has more than the founder; mostly nil
   position_t donor_has = 0;
+  bool is_forced = false;
   bool is_left_out = false;  ///< this node is one of `assembly::left_out`: nothing else counts
 };
 

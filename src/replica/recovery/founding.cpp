@@ -74,6 +74,7 @@ view founding::by_plan(const reform_plan& plan) {
     next.launches = recorder_.known().line.launches;
   }
   next.number = plan.number + 1;
+  next.is_resumed = !plan.is_forced;
   if (!my_.is_joiner() && my_.is_member()) {
     lose_others(next);
   } else {

@@ -317,6 +317,7 @@ result<reform_plan> reforming::force_plan() {
   if (catch_up_.is_under_way())
     return refused(
         "its history file has more than its application, which takes that first: try again in a moment");
+  plan.is_forced = true;
   plan.number += forced_step;
   plan.epoch += forced_step;
   plan.fork = my_.committed();

@@ -36,6 +36,8 @@ struct ballot {
   }
 
   [[nodiscard]] bool has_failed() const noexcept { return code != 0; }
+  /// It has failed for a cause at that server, such as a time limit, and has had no effect.
+  [[nodiscard]] bool was_in_vain() const noexcept { return is_unlike_all() && accepts_any_error; }
   [[nodiscard]] bool may_have(std::uint32_t error) const {
     return code == unnamed || code == error || others.contains(error);
   }

@@ -35,9 +35,9 @@ void views::take_nothing(position_t at) {
     common_.add(effect::pass{before + 1, at - 1});
 }
 
-bool views::take_set(position_t at, bool has_passed, bool is_part, position_t seen) {
-  stay_.last = at;
-  votes_.hear_set(seen);
+bool views::take_set(const ordered& one, bool has_passed, bool is_part, position_t seen) {
+  stay_.last = one.at;
+  votes_.hear_set(one.sender, seen);
   has_had_parts_ = has_had_parts_ || is_part;
   if (!has_passed) return false;
   if (!std::exchange(stay_.has_set, true)) queue_change(&folder_state::run);

@@ -44,7 +44,7 @@ class views {
   // The sequence.
   void take_nothing(position_t at);
   /// True: grastate.dat is changed for it, which may fail.
-  bool take_set(position_t at, bool has_passed, bool is_part, position_t seen);
+  bool take_set(const ordered& one, bool has_passed, bool is_part, position_t seen);
   /// True: a view is shown at its position.
   bool take_note(const ordered& one, const wire::Message& said, position_t applied);
   void take_view(const view& now, const surroundings& around);

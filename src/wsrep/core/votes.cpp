@@ -51,13 +51,41 @@ ballot votes::success_at(position_t at) const {
   return harmless == harmless_.end() ? ballot() : ballot{0, {harmless->second}};
 }
 
-void votes::cast(position_t at, const ballot& own) {
+void votes::begin_wait() {
   common_.add(effect::order::read_on);
+  ++waiting_;
+}
+
+void votes::end_wait() {
+  if (--waiting_ == 0) common_.add(effect::order::read_as_usual);
+}
+
+void votes::look_ahead() { begin_wait(); }
+
+// No server commits a change that has failed there before it has cast its ballot.
+bool votes::shows_end(position_t at) const {
+  return is_member_ || seen_by_any_ >= at || is_stopping_ || common_.life().has_failed();
+}
+
+// An error that follows from the data has to come up here, too: otherwise these data differ.
+bool votes::skips(position_t at) {
+  end_wait();
+  const auto one = polls_.find(at);
+  if (one == polls_.end() || !one->second.in_vain) return false;
+  const ballot& failure = own_[at] = *one->second.in_vain;
+  common_.say(log_level::info, "skips the change at position " + std::to_string(at) +
+                                   ", which has failed in the cluster with error " +
+                                   std::to_string(ballot::error_of(failure.code)));
+  forget_oldest(own_);
+  return true;
+}
+
+void votes::cast(position_t at, const ballot& own) {
+  begin_wait();
   own_[at] = owed_[at] = own;
   forget_oldest(own_);
   polls_.try_emplace(at);
   is_quiet_ = false;
-  ++waiting_;
   pay(0);
 }
 
@@ -97,7 +125,7 @@ void votes::say_who_is_awaited(position_t at) {
 
 votes::tally votes::conclude(position_t at, change kind) {
   HAUBERK_ASSERT(waiting_ != 0 && is_decided(at), "a vote ends that is open, or that nobody waits for");
-  if (--waiting_ == 0) common_.add(effect::order::read_as_usual);
+  end_wait();
   const poll& one = polls_[at];
   const ballot own = own_[at];
   tally end = one.end.value_or(tally::unknown);
@@ -154,8 +182,8 @@ void votes::fail_alone(position_t at, std::uint32_t code) {
 void votes::start(const recovered_position& here) {
   history_ = here.history;
   started_at_ = here.position;
-  voter_gone_at_ = seen_by_any_ = admitted_at_ = 0;
-  is_stopping_ = false;
+  voter_gone_at_ = seen_by_any_ = admitted_at_ = first_view_at_ = 0;
+  is_stopping_ = is_member_ = false;
   polls_.clear();
   voters_.clear();
   seen_.clear();
@@ -167,7 +195,9 @@ void votes::start(const recovered_position& here) {
 
 void votes::begin(const view& now, bool is_own) {
   history_ = now.history;
+  is_member_ = is_own;
   if (is_own && admitted_at_ == 0) admitted_at_ = now.start;
+  if (first_view_at_ == 0) first_view_at_ = now.start;
   std::map<std::string, position_t, std::less<>> voters;
   for (const member& one : now.members) {
     if (one.arbitrator) continue;
@@ -188,6 +218,17 @@ void votes::begin(const view& now, bool is_own) {
     return since == voters_.end() || since->second == now.start;
   });
   for (auto& [at, one] : polls_) decide(at, one);
+}
+
+// A server that has joined again since its ballot may have other data.
+void votes::hear_set(std::string_view sender, position_t seen) {
+  for (auto one = polls_.upper_bound(seen_by_any_); one != polls_.end() && one->first <= seen; ++one) {
+    auto& [at, each] = *one;
+    const auto cast = each.ballots.find(sender);
+    const bool has_stayed = !voters_.contains(sender) || is_voter(sender, at);
+    if (has_stayed && cast != each.ballots.end() && cast->second.was_in_vain()) each.in_vain = cast->second;
+  }
+  seen_by_any_ = std::max(seen_by_any_, seen);
 }
 
 void votes::hear_answer(std::string_view voter, position_t seen) {
@@ -249,6 +290,8 @@ void votes::decide(position_t at, poll& one) {
   const auto is_of_client = [](const auto& each) { return each.second.is_of_client; };
   const bool shows_success = seen_by_any_ >= at || std::ranges::any_of(one.ballots, is_success);
   one.spares_it = one.lacks_a_voter && !shows_success && std::ranges::any_of(one.ballots, is_of_client);
+  const bool has_heard_all = first_view_at_ < at && !one.lacks_a_voter && failures.size() == voters;
+  if (has_heard_all && std::ranges::all_of(failures, &ballot::was_in_vain)) one.in_vain = failures.front();
   if (is_majority) one.majority = std::move(alike);
   for (const auto& [name, cast] : one.ballots)
     if (one.is_against(cast)) unlike_.emplace(std::pair(at, name), cast.code);

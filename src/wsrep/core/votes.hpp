@@ -3,7 +3,6 @@
 // rest. Ballots are messages of the group, so all count the same.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -42,6 +41,14 @@ class votes {
   };
   /// Ends that wait. The server fails, unless the answer is `failed`.
   tally conclude(position_t at, change kind = change::of_schema);
+
+  // DDL that has failed while this server was away might succeed here, and then this server would differ. So
+  // it reads on before it runs such a change, until the log `shows_end`.
+  void look_ahead();
+  [[nodiscard]] bool shows_end(position_t at) const;
+  /// Ends that wait. True: the group has gone on without that change, so this server must not run it.
+  bool skips(position_t at);
+
   [[nodiscard]] bool is_waited_for() const { return waiting_ != 0; }
   /// `pay` may have something to do.
   [[nodiscard]] bool is_open() const { return !is_quiet_; }
@@ -58,7 +65,7 @@ class votes {
   /// That member answers a view, and has committed everything up to `seen`.
   void hear_answer(std::string_view voter, position_t seen);
   /// A transaction comes from a server that had committed everything up to `seen`.
-  void hear_set(position_t seen) { seen_by_any_ = std::max(seen_by_any_, seen); }
+  void hear_set(std::string_view sender, position_t seen);
   /// More was applied: ballots that are owed go out.
   void pay(position_t applied);
   /// This server's own ballot has come back.
@@ -80,6 +87,7 @@ class votes {
     bool is_final_owed = true, is_final = false;  // see `ballot::is_final`
     bool is_by_code = true;                       // at all that have voted
     std::vector<ballot> majority;                 // more than half of the voters, if they have failed alike
+    std::optional<ballot> in_vain;                // of a server that is known to go on with this failure
 
     /// Once it has ended.
     [[nodiscard]] bool is_against(const ballot& one) const;
@@ -89,6 +97,8 @@ class votes {
   [[nodiscard]] bool is_voter(std::string_view name, position_t at) const;
   [[nodiscard]] bool awaits_final(position_t at, const poll& one) const;
   [[nodiscard]] ballot success_at(position_t at) const;
+  void begin_wait();
+  void end_wait();
   void fail_alone(position_t at, std::uint32_t code);
 
   common& common_;
@@ -107,7 +117,9 @@ class votes {
   position_t started_at_ = 0;
   position_t voter_gone_at_ = 0;  // the last view that has ended a voter's membership
   position_t seen_by_any_ = 0;
-  position_t admitted_at_ = 0;  // its own first view in this stay
+  position_t admitted_at_ = 0;    // its own first view in this stay
+  position_t first_view_at_ = 0;  // before that one, the voters are not known
+  bool is_member_ = false;        // of the last view that was read
   int waiting_ = 0;
   bool is_stopping_ = false;
 };

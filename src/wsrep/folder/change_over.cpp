@@ -2,6 +2,7 @@
 
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/os/files.hpp"
+#include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
 
@@ -28,6 +29,20 @@ result<void> settle_change_over(const std::string& folder, const galera_cache& c
 
 void drop_outdated_cache(const position_file& file, const galera_cache& cache) {
   if (const auto saved = file.load(); saved && saved->is_own) cache.discard();
+}
+
+// A backup is restored into an empty folder, while a file in another `gcache.dir` may have stayed.
+bool has_history_file(const std::string& folder) { return !os::is_missing(folder + "/hauberk.galera.cache"); }
+
+// Galera counts changes of membership, which need
+// not have reached them. And if they could not be read, a lower position is rather left over in the options.
+bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
+                      const std::optional<recovered_position>& given, const galera_cache& cache) {
+  const auto tables = found.position ? from_abi(*found.position) : given;
+  if (saved.tables || !saved.position || found.has_none || !tables || tables->history != saved.history)
+    return false;
+  const position_t needed = found.position ? cache.last_transaction({saved.history, *saved.position}) : 0;
+  return tables->position >= needed && tables->position < *saved.position;
 }
 
 }  // namespace hauberk::wsrep

@@ -3,11 +3,13 @@
 // anew.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "hauberk/result.hpp"
 #include "wsrep/folder/galera_cache.hpp"
 #include "wsrep/folder/position_file.hpp"
+#include "wsrep/server/own_recovery.hpp"
 
 namespace hauberk::wsrep {
 
@@ -17,5 +19,13 @@ namespace hauberk::wsrep {
 
 /// If this provider has taken the data over.
 void drop_outdated_cache(const position_file& file, const galera_cache& cache);
+
+/// It shows that this provider has run on these tables, also if its other files were removed.
+[[nodiscard]] bool has_history_file(const std::string& folder);
+
+/// Of a grastate.dat that does not say where the tables were: its position counts, although it is higher.
+[[nodiscard]] bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
+                                    const std::optional<recovered_position>& given,
+                                    const galera_cache& cache);
 
 }  // namespace hauberk::wsrep

@@ -204,6 +204,16 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   return end == votes::tally::failed && (schema.is_changing() || keep(&folder_state::end_change));
 }
 
+bool node::has_failed_in_vain(position_t at) {
+  decide(&votes::look_ahead);
+  {
+    std::unique_lock hold(mutex_);
+    decided_.wait(
+        hold, [&] { return core_.handle(&votes::shows_end, at); }, os::never);
+  }
+  return decide(&votes::skips, at);
+}
+
 void node::note_later_part(position_t at, bool is_applying) {
   const std::lock_guard hold(mutex_);
   if (is_applying)

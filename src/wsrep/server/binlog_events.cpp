@@ -1,6 +1,7 @@
 #include "wsrep/server/binlog_events.hpp"
 
 #include <algorithm>
+#include <boost/crc.hpp>
 #include <cstddef>
 #include <fstream>
 #include <vector>
@@ -38,6 +39,25 @@ std::string_view text_of_query(std::string_view body, std::size_t checksum_bytes
   const std::size_t begin = fixed_bytes + little_endian(body.substr(11, 2)) + database_bytes;
   if (body.size() < begin + checksum_bytes) return {};
   return body.substr(begin, body.size() - begin - checksum_bytes);
+}
+
+struct query {
+  std::string_view body, text;
+  std::size_t checksum_bytes = 0;
+};
+
+// The event that describes the format ends with the kind of the checksums, and with room for its own.
+query last_query(const abi::buffer& events) {
+  constexpr std::size_t crc_bytes = 4;
+  std::size_t checksum_bytes = 0;
+  query last;
+  each_event(events, [&](std::size_t type, std::string_view body) {
+    if (type == format_event && body.size() > crc_bytes)
+      checksum_bytes = body[body.size() - crc_bytes - 1] == 1 ? crc_bytes : 0;
+    if (type == query_event) last = {body, text_of_query(body, checksum_bytes), checksum_bytes};
+    if (type == compressed_query_event) last = {};
+  });
+  return last;
 }
 
 /// A crash may have cut the last event.
@@ -80,18 +100,28 @@ bool has_statement(const abi::buffer& events) {
   return has_one;
 }
 
-// The event that describes the format ends with the kind of the checksums, and with room for its own.
-std::string_view last_statement(const abi::buffer& events) {
-  constexpr std::size_t crc_bytes = 4;
-  std::size_t checksum_bytes = 0;
-  std::string_view text;
-  each_event(events, [&](std::size_t type, std::string_view body) {
-    if (type == format_event && body.size() > crc_bytes)
-      checksum_bytes = body[body.size() - crc_bytes - 1] == 1 ? crc_bytes : 0;
-    if (type == query_event) text = text_of_query(body, checksum_bytes);
-    if (type == compressed_query_event) text = {};
-  });
-  return text;
+std::string_view last_statement(const abi::buffer& events) { return last_query(events).text; }
+
+std::string without_last_statement(const abi::buffer& events) {
+  constexpr std::string_view nothing = "DO 0";
+  const std::string_view all(static_cast<const char*>(events.bytes), events.size);
+  const auto offset_of = [&](std::string_view part) {
+    return static_cast<std::size_t>(part.data() - all.data());
+  };
+  std::string made(all);
+  const query last = last_query(events);
+  if (last.text.size() < nothing.size()) return made;
+  std::string blank(nothing);
+  blank.resize(last.text.size(), ' ');
+  made.replace(offset_of(last.text), blank.size(), blank);
+
+  const std::size_t begin = offset_of(last.body) - event_head_bytes,
+                    end = offset_of(last.text) + blank.size();
+  boost::crc_32_type checksum;
+  checksum.process_bytes(&made[begin], end - begin);
+  for (std::size_t i = 0; i < last.checksum_bytes; ++i)
+    made[end + i] = static_cast<char>(checksum.checksum() >> (8 * i));
+  return made;
 }
 
 }  // namespace hauberk::wsrep

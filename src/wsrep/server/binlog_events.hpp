@@ -1,5 +1,5 @@
-// The data of a write set are events of the binary log. The provider passes them on, and looks only for
-// statements in them. In the files of the binary log it looks only for the last commit.
+// The data of a write set are events of the binary log. The provider passes them on, and deals only with
+// the statements in them. In the files of the binary log it looks only for the last commit.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,9 @@ namespace hauberk::wsrep {
 
 /// The text of the last statement, within `events`. Empty if there is none, or if it is compressed.
 [[nodiscard]] std::string_view last_statement(const abi::buffer& events);
+
+/// A copy in which that statement does nothing. The server still takes a GTID for it, as for one that fails.
+[[nodiscard]] std::string without_last_statement(const abi::buffer& events);
 
 /// The XID of the last commit in the files that `index` lists, which in a cluster is its position. Nothing if
 /// they have none, or are encrypted.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
@@ -61,13 +62,16 @@ bool warn_of_other_name_case(node& at, const remote_set& set) {
 // The source's position is written before its transaction, which the stream brings again after a crash in
 // between. A change of the schema may be voided then, so it goes first.
 void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
-  const bool is_change = (set.flags & abi::isolated) != 0 || set.creates_table;
+  const bool is_ddl = (set.flags & abi::isolated) != 0, is_change = is_ddl || set.creates_table;
   const bool waits_its_turn = at.prepares.is_needed(at.is_durable) || set.source;
   if (waits_its_turn && at.applied.wait(set.at - 1) != gate::end::passed) return at.lose(set.at);
   if (set.source && !await_source_position(at)) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
+  abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
+  const std::string skipped = is_ddl && at.has_failed_in_vain(set.at) ? without_last_statement(data) : "";
+  if (!skipped.empty()) data = {skipped.data(), skipped.size()};
   if (at.has_failed() || (is_change && !at.begin_change(set.at, set.source.has_value())))
     return at.lose(set.at);
   if (set.source && !at.keep(&folder_state::pass_change_of_source)) return at.lose(set.at);
@@ -75,12 +79,10 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   at.counted.apply_window.add(ahead);
   if (ahead > 1) ++at.counted.began_early;
   const abi::handle handle{set.about.from.transaction, nullptr};
-  const abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   if ((set.flags & abi::rolls_back) != 0 && from_abi(set.about.from.server) == at.host.card.server)
     at.voided.note_applied(set.about.from.transaction);
   const bool has_other_name_case = warn_of_other_name_case(at, set);
   const auto in_server = [&] {
-    const bool is_ddl = (set.flags & abi::isolated) != 0;
     if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
     const bool is_later_part = (set.flags & abi::begins) == 0;
     if (is_later_part) at.note_later_part(set.at, true);

@@ -223,7 +223,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     of_.fail("a streamed transaction commits whose fragments this server has dropped after its crash");
     return of_.lose(at);
   }
-  if (of_.decide(&views::take_set, at, has_passed, is_part(said.flags()), said.seen()) && of_.has_failed())
+  if (of_.decide(&views::take_set, one, has_passed, is_part(said.flags()), said.seen()) && of_.has_failed())
     return of_.lose(at);
   if (has_passed) {
     of_.counted.distance.add(at - judged.after);

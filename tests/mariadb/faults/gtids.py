@@ -8,6 +8,7 @@ import hot_rows
 import writer
 from client import ROLLED_BACK, SqlError
 from faults import fault, fragments, load
+from faults.ddl_ends import error_of
 from steps import demand, step, wait
 
 DOMAIN = 100
@@ -61,19 +62,19 @@ def replay_some(server, other):
 
 
 def whole_events(path):
-    """How many events of a binary log end within that file."""
+    """How many events of a binary log end within that file, and whether a piece of one follows."""
     content, count, at = path.read_bytes(), 0, FIRST_EVENT_AT
     while at + EVENT_HEAD.size <= len(content):
         size, end = EVENT_HEAD.unpack_from(content, at)
         demand(f"the event at {at} of {path} follows the one before", size > 0 and at + size == end)
         count += end <= len(content)
         at = end
-    return count
+    return count, at != len(content)
 
 
 def events_of_former(client, path):
     """A kill may cut the last write. The server rolls that transaction back, and leaves the file as it is."""
-    events = client.query(f"SHOW BINLOG EVENTS IN '{path.name}' LIMIT {whole_events(path)}")
+    events = client.query(f"SHOW BINLOG EVENTS IN '{path.name}' LIMIT {whole_events(path)[0]}")
     kinds = [row[2] for row in events]
     last = max((at for at, kind in enumerate(kinds) if kind == "Gtid"), default=len(kinds))
     is_finished = {"Xid", "Query", "Stop", "Rotate"} & set(kinds[last:])
@@ -85,7 +86,10 @@ def logged(server):
     server.query("DO 0", sync=True)
     with server.connect() as client:
         *former, current = [name for name, *_ in client.query("SHOW BINARY LOGS")]
-        events = [row for name in former for row in events_of_former(client, server.folder / "data" / name)]
+        paths = [server.folder / "data" / name for name in former]
+        cut = [path.name for path in paths if whole_events(path)[1]]
+        demand(f"only a kill cuts a binary log of {server.name}: {cut}", len(cut) <= server.kills)
+        events = [row for path in paths for row in events_of_former(client, path)]
         events += client.query(f"SHOW BINLOG EVENTS IN '{current}'")
     return [row[5].split("GTID ")[1].split()[0] for row in events if row[2] == "Gtid"]
 
@@ -281,3 +285,24 @@ def after_failure(cluster, given):
         streamed.commit()
     second.query("SET GLOBAL master_verify_checksum = ON")
     demand("its binary log is whole", logged(second))
+
+
+@fault("gtids-skipped", "a server that catches up skips DDL that has run out of time at all others",
+       config=CONFIG)
+def skipped(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.slow (id INT PRIMARY KEY) SELECT seq id FROM hauberk.seq_1_to_60000")
+    with alike(cluster, "it fails while two servers are away, and they would succeed"):
+        second.query("DO 0", sync=True)
+        third.query("DO 0", sync=True)
+        third.kill()
+        first.wait_synced(2)
+        second.stop()
+        first.wait_synced(1)
+        code = error_of(first, "SET max_statement_time=0.02", "ALTER TABLE slow ADD x INT, ALGORITHM=COPY")
+        demand(f"the client's time is over, not {code}", code == 1969)
+        first.query("INSERT INTO hauberk.slow VALUES (0)")
+        second.restart()
+        third.restart()
+    cluster.check_equal()
+    demand("both say so", all("skips the change at position" in one.log() for one in (second, third)))

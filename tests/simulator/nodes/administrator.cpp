@@ -59,9 +59,10 @@ void administrator::work() {
   if (!group_.is_mariadb && chance_.percent(10)) rename_state_files_in_options();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(50)) roll_back_beside_arbitrator();
   if (chance_.percent(20)) seed_from_running_node();
-  if (group_.is_durable && chance_.percent(20)) boot_old_machine();
+  if (chance_.percent(20)) boot_old_machine();
   if (chance_.percent(25)) start_overruled_node_first();
   if (group_.is_durable && chance_.percent(10)) bootstrap_with_restore_option_left();
+  if (chance_.percent(25)) leave_wrong_force_behind();
   while (group_.is_durable && chance_.percent(50)) lose_power_around_election();
 }
 

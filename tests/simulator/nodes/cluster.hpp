@@ -33,7 +33,8 @@ namespace hauberk::simulator::nodes {
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
   M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) M(group_split) \
   /* rare, or only with one kind of program */ \
-  M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history)
+  M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history) \
+  M(failed_change_skipped)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,

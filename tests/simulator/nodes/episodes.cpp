@@ -248,6 +248,10 @@ void administrator::rewrite_position_after_crash() {
   group_.aim = nullptr;
   group_.run_for(100ms);
   if (has_crashed) first.disk.write("grastate.dat", written_by_hand(first.data().at));
+  const bool tidies_up =
+      has_crashed && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);
+  for (const auto& [name, content] : tidies_up ? first.disk.back_up() : volume::image())
+    if (name.ends_with("gvwstate.dat")) first.disk.remove(name);
   bring_up(force::needless);
   judge(false, false);
 }
@@ -418,6 +422,7 @@ void administrator::recover_with_wrong_owner() {
 }
 
 // Only the arbitrator's file has what a server has missed, and at first that server cannot run the DDL in it.
+// Or the server that is lost could not.
 void administrator::recover_without_room() {
   std::vector<node*> all = shuffled();
   std::stable_partition(all.begin(), all.end(), [](node* one) { return one->is_arbitrator; });
@@ -427,6 +432,12 @@ void administrator::recover_without_room() {
   done_.clear();
   group_.spares_schema = true;
   level();
+  const bool has_failed_before = chance_.percent(50);
+  if (has_failed_before) {
+    stop_in_order(lost);
+    start(lost, {.cannot_alter = true});
+    level();
+  }
   behind.kill();
   group_.spares_schema = false;
   write_at({&lost}, 3s);
@@ -434,7 +445,7 @@ void administrator::recover_without_room() {
   lost.kill();
   arbitrator.kill();
   start(arbitrator);
-  for (std::uint64_t tries = chance_.between(1, 2); tries != 0; --tries) {
+  for (std::uint64_t tries = has_failed_before ? 0 : chance_.between(1, 2); tries != 0; --tries) {
     start(behind, {.cannot_alter = true});
     group_.run_for(8s);
     stop_in_order(behind);

@@ -229,7 +229,7 @@ void administrator::boot_old_machine() {
   bring_up(force::needless);
   write_for(1s);
   level();
-  if (chance_.percent(50)) {
+  if (group_.is_durable && chance_.percent(50)) {
     for (node* one : others) one->cut_power();
   } else {
     for (node* one : others) stop_in_order(*one);

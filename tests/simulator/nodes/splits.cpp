@@ -194,6 +194,51 @@ void administrator::start_overruled_node_first() {
   judge(false, false);
 }
 
+// A stale node is forced by mistake, and stopped again. The others go on. After the next outage it is the
+// first to boot.
+void administrator::leave_wrong_force_behind() {
+  std::vector<node*> others = shuffled();
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
+  if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to leave a wrong force behind --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  node& stale = *others.back();
+  others.pop_back();
+  node& last = *others.back();
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  stop_in_order(stale);
+  write_at({&last}, 500ms);
+  for (node* one : others) stop_in_order(*one);
+  start(stale, {.forces = true});
+  if (!group_.run_until([&] { return stale.serves(); }, stop_max))
+    fail("advice_works", "force fails:" + group_.describe());
+  group_.run_for(3s);
+  chance_.percent(50) ? stale.kill() : stop_in_order(stale);
+  done_[stale.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+
+  start(last, {.bootstraps = true});
+  const auto have_joined = [&] {
+    for (node* one : last.serves() ? others : std::vector<node*>()) start(*one);
+    return std::ranges::all_of(others, &node::serves);
+  };
+  if (!group_.run_until(have_joined, 2 * stop_max))
+    fail("advice_works", "a force cannot be taken back:" + group_.describe());
+  write_at({&last}, 1s);
+  group_.run_for(3s);
+  const bool is_crash = group_.outlives_crash() && chance_.percent(50);
+  for (node* one : others) is_crash ? one->kill() : stop_in_order(*one);
+
+  start(stale);
+  group_.run_until([&] { return stale.serves() || !stale.is_up(); }, 10s);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  bring_up();
+  judge(false, false);
+}
+
 // It hopes that restarts help, before it reads the logs and gives up one of the groups.
 void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
   founder.reach(moment::group_split);

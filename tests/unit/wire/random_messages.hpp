@@ -111,6 +111,7 @@ class message_maker {
     made.forks = list(base::limits::forks_max, [&] { return recovered_position{id(), number()}; });
     made.policy = policy();
     made.launches = line().launches;
+    made.is_resumed = flag();
     const auto keeper = [&] { return replica::keeper{name(), id(), weight()}; };
     if (flag()) made.keepers = {number(), list(5, keeper), list(5, keeper), flag()};
     return std::make_shared<const replica::view>(std::move(made));
@@ -152,7 +153,9 @@ class message_maker {
   }
 
   std::optional<replica::own_view> own_view() {
-    return flag() ? std::optional(replica::own_view{line(), number(), id(), {id(), number()}}) : std::nullopt;
+    return flag()
+               ? std::optional(replica::own_view{line(), number(), id(), {id(), number()}, {id(), number()}})
+               : std::nullopt;
   }
 
   replica::file_mark mark() {

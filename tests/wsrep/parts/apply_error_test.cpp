@@ -118,6 +118,15 @@ TEST(BinlogEvents, HaveTheTextOfTheLastStatement) {
   }
 }
 
+// The checksum is zlib's CRC-32 of that event.
+TEST(BinlogEvents, AreCopiedWithAStatementThatDoesNothing) {
+  const std::string plain = events_of("DROP TABLE t", false), summed = events_of("DROP TABLE t", true);
+  EXPECT_EQ(without_last_statement({plain.data(), plain.size()}), events_of("DO 0        ", false));
+  std::string expected = events_of("DO 0        ", true);
+  expected.replace(expected.size() - 4, 4, "\x71\x7a\xe0\x0a");
+  EXPECT_EQ(without_last_statement({summed.data(), summed.size()}), expected);
+}
+
 TEST(BinlogEvents, ThatAreDamagedAreReadWithinTheirBounds) {
   const std::string whole = events_of("ALTER TABLE /*! `a``b` */ DROP 'c\\'', -- d\n LOCK=NONE # e", true);
   for (unsigned seed = 0; seed < 20000; ++seed) {
@@ -126,6 +135,7 @@ TEST(BinlogEvents, ThatAreDamagedAreReadWithinTheirBounds) {
     for (int count = 0; count < 3; ++count) events[chance() % events.size()] = static_cast<char>(chance());
     const std::string_view text = last_statement({events.data(), events.size()});
     ASSERT_THAT(events, testing::HasSubstr(std::string(text))) << "seed " << seed;
+    ASSERT_EQ(without_last_statement({events.data(), events.size()}).size(), events.size());
     const ddl_kind kind = ddl_kind::of(text);
     ASSERT_FALSE(kind.only_drops && kind.changes_nothing) << "seed " << seed;
   }

@@ -156,9 +156,78 @@ TEST_F(VotesWithoutOne, GoOnOnceThatOneCanLearnOfIt) {
 
 TEST_F(VotesWithoutOne, StopIfATransactionMayRelyOnItsSuccess) {
   one.begin(three(), true);
-  one.hear_set(5);
+  one.hear_set("a", 5);
   fail_and_lose_a();
   EXPECT_EQ(one.conclude(5), votes::tally::unknown);
+}
+
+/// This server catches up. DDL at position 5 has run out of time at a.
+class VotesOfThePast : public Votes {
+ protected:
+  VotesOfThePast() {
+    timed_out.accepts_any_error = true;
+    one.look_ahead();
+  }
+  static view a_alone(position_t start) {
+    view made = three();
+    made.members.resize(1);
+    made.start = start;
+    return made;
+  }
+
+  ballot timed_out = ballot{1969}.unlike_all(1);
+};
+
+TEST_F(VotesOfThePast, SkipDdlThatHasFailedAtAllVoters) {
+  one.begin(a_alone(1), false);
+  one.count("a", 5, timed_out, 4);
+  EXPECT_FALSE(one.shows_end(5));
+  one.begin(a_alone(9), true);
+  ASSERT_TRUE(one.shows_end(5));
+  EXPECT_TRUE(one.skips(5));
+  one.pay(9);
+  EXPECT_FALSE(shared.life().has_failed());
+  EXPECT_THAT(take<effect::send_ballot>(), testing::IsEmpty());
+}
+
+TEST_F(VotesOfThePast, SkipDdlWithoutWhichAServerHasGoneOn) {
+  one.count("a", 5, timed_out, 4);
+  one.hear_set("a", 4);
+  EXPECT_FALSE(one.shows_end(5));
+  one.hear_set("a", 6);
+  ASSERT_TRUE(one.shows_end(5));
+  EXPECT_TRUE(one.skips(5));
+}
+
+TEST_F(VotesOfThePast, RunDdlThatMayHaveSucceededAtAServerThatIsGone) {
+  one.count("a", 5, timed_out, 4);
+  one.begin(a_alone(9), true);
+  EXPECT_FALSE(one.skips(5));
+}
+
+TEST_F(VotesOfThePast, RunDdlWhoseLoserHasTakenACopy) {
+  one.count("a", 5, timed_out, 4);
+  view again = three();
+  again.start = 9;
+  again.joined = {"a"};
+  one.begin(again, false);
+  one.hear_set("a", 9);
+  EXPECT_FALSE(one.skips(5));
+}
+
+TEST_F(VotesOfThePast, RunDdlThatHasFailedByTheData) {
+  ballot duplicate{1062};
+  duplicate.accepts_any_error = true;
+  one.count("a", 5, duplicate, 4);
+  one.hear_set("a", 6);
+  EXPECT_FALSE(one.skips(5)) << "a success here shows that the data differ";
+}
+
+TEST_F(VotesOfThePast, RunDdlThatMayHaveTakenEffectInPart) {
+  timed_out.accepts_any_error = false;
+  one.count("a", 5, timed_out, 4);
+  one.hear_set("a", 6);
+  EXPECT_FALSE(one.skips(5));
 }
 
 TEST_F(Votes, DdlThatFailsInARecoveryForLackOfRoomIsRunAgain) {

@@ -109,10 +109,10 @@ TEST_F(going, a_group_says_when_another_runs_beside_it) {
   view theirs = view_of("c");
   theirs.history = process_of('G');
   theirs.fork(process_of('F'), 20);
-  EXPECT_THAT(theirs.refusal_for(recorder_.known().terms({the_history, 1}, {}, false), 9),
+  EXPECT_THAT(theirs.refusal_for(recorder_.known().terms({{the_history, 1}}), 9),
               testing::HasSubstr("split brain"));
-  EXPECT_EQ(theirs.refusal_for(recorder_.known().terms({the_history, 1}, process_of('G'), false), 9), "");
-  EXPECT_EQ(my_.views.committed->refusal_for(recorder_.known().terms({the_history, 1}, {}, false), 9), "");
+  EXPECT_EQ(theirs.refusal_for(recorder_.known().terms({{the_history, 1}, process_of('G')}), 9), "");
+  EXPECT_EQ(my_.views.committed->refusal_for(recorder_.known().terms({{the_history, 1}}), 9), "");
 }
 
 }  // namespace

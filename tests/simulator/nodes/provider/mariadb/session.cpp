@@ -14,6 +14,15 @@ constexpr duration lock_wait_max = 2s;
 
 std::string table_of(std::size_t row) { return "t" + std::to_string(row / rows_per_table); }
 
+/// As the binary log has it, with no variables and no default database.
+std::string query_event(const std::string& text) {
+  constexpr std::size_t bytes_before_text = 19 + 13 + 1;
+  std::string made = std::string(bytes_before_text, '\0') + text;
+  made[4] = 2;
+  made[9] = static_cast<char>(made.size());
+  return made;
+}
+
 }  // namespace
 
 session::session(storage& at, statement kind)
@@ -53,7 +62,10 @@ session::answer session::alter() {
   const std::array parts{abi::buffer{"db", 2}, abi::buffer{table.data(), table.size()}};
   const abi::key key{parts.data(), parts.size()};
   const event_bytes what = unsent_rows();
-  const abi::buffer data{&what, sizeof what};
+  std::string events(sizeof what, '\0');
+  std::memcpy(events.data(), &what, sizeof what);
+  if (plan_.kind == statement::alter) events += query_event("ALTER TABLE " + table + " FORCE");
+  const abi::buffer data{events.data(), events.size()};
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)
     return answer::refused;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "simulator/nodes/provider/server.hpp"
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/server.hpp"
 #include "wsrep/server/statement.hpp"
 
@@ -191,6 +192,12 @@ int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffe
   std::memcpy(&what, bytes.bytes, sizeof what);
   if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
     return apply_rows(set, flags, what, is_replay);
+  if (wsrep::last_statement(bytes).starts_with("DO 0")) {
+    ++counter.number;
+    ddl_error = 0;
+    home.reach(moment::failed_change_skipped);
+    return in_order(set, {}) ? 0 : 1;
+  }
   const failure error = change_schema(what.id, set.about);
   if (error.words.empty()) ddl_error = 0;  // an applier forgets what it ignores
   return in_order(set, {}, error) ? 0 : 1;
