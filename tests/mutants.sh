@@ -144,6 +144,8 @@ for name in "${names[@]}"; do
       start=(--operator --mutant "$name" --from "$round" --seeds $((round == 1 ? 100 : seeds)) --jobs 2)
       { look "$provider" --service "${start[@]}" || look "$provider" "${start[@]}" ||
         look "$provider" --durable "${start[@]}"; } && break
+      # These rules overlap, so few seeds need each alone.
+      [[ $name == start_gives_up_* ]] && look env HAUBERK_MUTANT="$name" "$unit" && break
       [ "$round" = 1 ] || unnoticed+=("$name")
     done
   elif [[ $name == guest_* ]]; then

@@ -354,6 +354,9 @@
   M(start_gives_up_restored_folder, "the same after a bootstrap from a restored folder")                    \
   M(start_refusal_cuts_file, "a bootstrap with pc.restored cuts the history file, and is then refused")     \
   M(start_gives_up_stored_data, "a durable node joins a group that has gone on from an old copy")           \
+  M(start_force_outlasts_stop, "a forced group that has resumed by itself still overrules newer data")      \
+  M(start_repeats_failed_ddl, "a server that catches up runs DDL that has failed at all others")            \
+  M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
   M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
   M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \

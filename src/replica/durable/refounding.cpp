@@ -57,7 +57,7 @@ std::string words_for_rivals(const std::vector<assembly::one>& theirs) {
          "this history could go on. One of them is at " +
          base::join(names, ", ") +
          ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
-         "data";
+         "data, or name the option for that";
 }
 
 std::vector<assembly::one> launched_with(const record& mine, std::vector<assembly::one> all) {

@@ -268,5 +268,77 @@ TEST(lineage, what_a_view_has_forgotten_is_not_taken_to_be_shared) {
   EXPECT_FALSE(now.parts_from(old)) << "an older leader has dropped them";
 }
 
+/// Two lines that have parted at position 50 of one history: a running group, and a node that asks to join.
+class two_lines : public testing::Test {
+ protected:
+  two_lines() {
+    group_.history = chance_.id();
+    group_.number = 7;
+    group_.add_launch({chance_.id(), 0});
+    node_ = group_;
+  }
+  void resume(view& line) {
+    line.fork(chance_.id(), 50);
+    line.is_resumed = true;
+  }
+  void force(view& line) {
+    line.fork(chance_.id(), 50);
+    line.number += forced_step;
+    line.is_resumed = false;
+  }
+  [[nodiscard]] bool is_refused(position_t applied) const {
+    record known;
+    known.decided = outline_of(node_);
+    known.line = {node_.launches, {node_.history, applied}};
+    return !group_.refusal_for(known.terms({{node_.history, applied}}), 1000).empty();
+  }
+
+  base::random chance_{1};
+  view group_, node_;
+};
+
+TEST_F(two_lines, force_overrules_newer_data_until_its_group_stops) {
+  force(group_);
+  EXPECT_FALSE(is_refused(80));
+  resume(group_);
+  EXPECT_TRUE(is_refused(80));
+  EXPECT_FALSE(is_refused(50)) << "it has nothing to lose";
+}
+
+TEST_F(two_lines, a_group_in_memory_resumes_without_last_views_but_not_without_a_history) {
+  resume(group_);
+  EXPECT_FALSE(is_refused(51));
+  resume(node_);
+  EXPECT_TRUE(is_refused(51));
+}
+
+TEST_F(two_lines, a_bootstrap_does_not_undo_a_force_that_it_has_missed) {
+  force(node_);
+  group_.fork(chance_.id(), 50);
+  group_.add_launch({chance_.id(), 50});
+  EXPECT_TRUE(is_refused(80));
+}
+
+TEST_F(two_lines, a_group_that_has_run_on_does_not_undo_a_restore) {
+  node_.fork(chance_.id(), 50);
+  node_.add_launch({chance_.id(), 50});
+  EXPECT_TRUE(is_refused(80));
+  node_.launches.erase(node_.launches.begin());  // the backup had no state file
+  EXPECT_TRUE(is_refused(80));
+}
+
+TEST_F(two_lines, a_durable_group_does_not_resume_without_what_is_stored) {
+  group_.keepers = node_.keepers = {1, {{"a", chance_.id(), 1}}};
+  resume(group_);
+  EXPECT_TRUE(is_refused(51));
+  EXPECT_FALSE(is_refused(50));
+}
+
+TEST_F(two_lines, a_history_is_forgotten_only_if_it_has_ended_before_those_that_are_known) {
+  for (std::size_t i = 0; i <= base::limits::forks_max; ++i) resume(group_);
+  EXPECT_FALSE(is_refused(50));
+  EXPECT_TRUE(is_refused(80));
+}
+
 }  // namespace
 }  // namespace hauberk::replica
