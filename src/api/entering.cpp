@@ -119,7 +119,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.set_common = options::set_common;
   made.entry = {from.sockets.door, from.handshake_timeout};
   if (from.is_server && !from.arbitrator) made.data_folder = ".";  // MariaDB works in its datadir
-  made.follows_timing = made.waits_for_donors = from.is_server;
+  made.follows_timing = made.waits_for_donors = made.pages_payloads_out = from.is_server;
   if (from.is_server)
     made.broadcast_bytes_max =
         std::exchange(made.replication.payload_bytes_max, base::limits::payload_bytes_max);

@@ -85,6 +85,10 @@ class buffer {
   /// The `count` bytes from `offset` on; both must lie within this slice.
   [[nodiscard]] buffer slice(std::size_t offset, std::size_t count) const;
 
+  /// Of a payload that is written once, front to back: the stretches (pages.hpp) that are whole with `filled`
+  /// bytes, and were not with `before`. Empty for any but a very large one.
+  [[nodiscard]] buffer finished_stretches(std::size_t before, std::size_t filled) const;
+
   /// Makes this slice longer by `next`, if that begins where this one ends.
   [[nodiscard]] bool extend(const buffer& next) {
     if (next.block_ != block_ || next.data_ != data_ + size_) return false;

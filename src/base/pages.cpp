@@ -112,11 +112,26 @@ void give_slot(void* slot) noexcept {
 }
 
 void* take_large(std::size_t bytes) {
-  void* const memory = ::operator new(bytes, std::align_val_t(huge_bytes));
+  void* const memory = bytes < mapped_bytes ? ::operator new(bytes, std::align_val_t(huge_bytes))
+                                            : ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE,
+                                                     MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+  if (memory == MAP_FAILED) throw std::bad_alloc();
   (void)::madvise(memory, bytes, MADV_HUGEPAGE);
   return memory;
 }
 
-void give_large(void* memory) noexcept { ::operator delete(memory, std::align_val_t(huge_bytes)); }
+void give_large(void* memory, std::size_t bytes) noexcept {
+  if (bytes < mapped_bytes) return ::operator delete(memory, std::align_val_t(huge_bytes));
+  (void)::munmap(memory, bytes);
+}
+
+// A fixed `mmap` that the file system refuses would leave a hole. So the file is mapped elsewhere first.
+void replace_by_file(std::span<const std::byte> stretches, int file) noexcept {
+  const std::size_t bytes = stretches.size();
+  void* const mapped = ::mmap(nullptr, bytes, PROT_READ, MAP_SHARED, file, 0);
+  if (mapped == MAP_FAILED) return;
+  if (::mremap(mapped, bytes, bytes, MREMAP_MAYMOVE | MREMAP_FIXED, stretches.data()) == MAP_FAILED)
+    (void)::munmap(mapped, bytes);
+}
 
 }  // namespace hauberk::base::pages

@@ -77,6 +77,7 @@ struct settings : node_options {
   bool takes_copies = false;               ///< by `host::take_state`
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
+  bool pages_payloads_out = false;         ///< see `page_out`; then a broadcast may wait for the disk
   bool has_foreign_state = false;          ///< see `identity::has_foreign_state`
   std::string history_file;                ///< empty = history is kept in memory alone
   std::string data_folder;                 ///< of a database; empty = none is known

@@ -206,8 +206,13 @@ struct copy_file {
   position_t first = 0;        ///< of that file
   bool may_have_tail = false;  ///< likewise
 };
-using effect =
-    std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history, label_file, copy_file>;
+/// These bytes of a large payload have arrived. They may move to a file.
+struct page_out {
+  base::buffer stretches;
+  std::uint64_t total = 0;  ///< of that payload
+};
+using effect = std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history, label_file,
+                            copy_file, page_out>;
 
 // ---- events: what the application sees, in this order ----
 

@@ -3,6 +3,7 @@ import argparse, pathlib, signal, sys
 
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
 import faults.lag
+import faults.large
 import faults.leases
 import faults.patience
 import faults.aborted_streams

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/limits.hpp"
+#include "base/pages.hpp"
 #include "engine/calls/waiting.hpp"
 
 namespace hauberk::engine {
@@ -76,6 +77,22 @@ base::buffer copy_of(parts_t parts, std::size_t bytes) {
   return mine.copy(parts, bytes);
 }
 
+base::buffer paged_copy_of(parts_t parts, std::size_t bytes, const submissions::pager& page_out) {
+  base::block* const own = base::block::allocate(bytes);
+  base::buffer made = base::buffer::adopt(own, {own->data(), bytes});
+  std::size_t filled = 0;
+  for (submissions::payload_t rest : parts) {
+    while (!rest.empty()) {
+      const std::size_t count = std::min(rest.size(), base::pages::stretch_bytes);
+      std::memcpy(own->data() + filled, rest.data(), count);
+      page_out(made.finished_stretches(filled, filled + count), bytes);
+      filled += count;
+      rest = rest.subspan(count);
+    }
+  }
+  return made;
+}
+
 }  // namespace
 
 error not_primary() {
@@ -104,7 +121,8 @@ result<std::uint64_t> submissions::add_gathered(std::span<const payload_t> parts
   const std::uint64_t bytes = bytes_in(parts);
   if (auto room = admit(1, bytes, bytes, is_urgent); !room) return room.error();
   reservation reserved{*this, bytes};
-  base::buffer made = copy_of(parts, bytes);
+  const bool is_paged = bytes >= base::pages::mapped_bytes && page_out_;
+  base::buffer made = is_paged ? paged_copy_of(parts, bytes, page_out_) : copy_of(parts, bytes);
   return queue({&made, 1}, reserved, note);
 }
 

@@ -32,6 +32,7 @@ pool::verdict pool::put_chunk(sequence_t sequence, std::uint64_t total, std::uin
     return verdict::gap;
   }
   std::memcpy(into_ + partial_bytes_, piece.data(), piece.size());
+  finished_ = whole_.finished_stretches(partial_bytes_, partial_bytes_ + piece.size());
   partial_bytes_ += piece.size();
   bytes_ += piece.size();
   if (partial_bytes_ < total) return verdict::taken;

@@ -31,6 +31,8 @@ class pool {
   }
   /// One piece of a payload of `total` bytes; pieces must come in order, but what is here may come again.
   verdict put_chunk(sequence_t sequence, std::uint64_t total, std::uint64_t offset, base::buffer piece);
+  /// After each `put_chunk`: see `buffer::finished_stretches`.
+  [[nodiscard]] base::buffer take_finished() { return std::move(finished_); }
   /// Forgets a begun chunked payload.
   void drop_partial();
   /// How much of `sequence` has come in chunks.
@@ -88,7 +90,7 @@ class pool {
   std::uint64_t partial_bytes_ = 0, partial_total_ = 0;
   /// Its bytes, copied in as they come: joined at the end, 1 GiB would hold up heartbeats for seconds. Memory
   /// that nothing was written to yet costs none.
-  base::buffer whole_;
+  base::buffer whole_, finished_;
   std::byte* into_ = nullptr;
 };
 

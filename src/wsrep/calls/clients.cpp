@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "wsrep/options/live_options.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
 
@@ -18,6 +19,12 @@ using namespace std::chrono_literals;
 constexpr auto refused_wait_max = 30s;
 
 transaction* own(const abi::handle& handle) { return static_cast<transaction*>(handle.ours); }
+
+// A file that is read as memory cannot be encrypted.
+bool may_use_files(const group& in) {
+  return !option_of(in, "gcache.dir").empty() && option_of(in, "gcache.encryption_key_file").empty() &&
+         option_of(in, "gcache.spool_size") != "0";
+}
 
 void seal(transaction& one, const server& host, counters& counted) {
   const uuid& id = host.card.server;
@@ -54,7 +61,11 @@ void clients::add_key(abi::handle& handle, std::span<const abi::buffer> parts, a
 
 void clients::add_data(abi::handle& handle, const abi::buffer& data) {
   if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
-  own(handle)->content.add(data.bytes, data.size);
+  write_set& content = own(handle)->content;
+  const bool was_small = content.size() < write_set::large_bytes;
+  content.add(data.bytes, data.size);
+  const auto in = was_small && content.size() >= write_set::large_bytes ? of_.out.to() : nullptr;
+  if (in && may_use_files(*in)) content.move_to_file(option_of(*in, "gcache.dir"));
 }
 
 void clients::describe(const transaction& one, abi::meta& about) const {

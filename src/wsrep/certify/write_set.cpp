@@ -19,7 +19,29 @@ constexpr std::size_t head_bytes = 1 + length_bytes;
 
 write_set::write_set() : bytes_(head_bytes, '\0') {}
 
+void write_set::add(const void* data, std::size_t size) {
+  bytes_.append(static_cast<const char*>(data), size);
+  flush();
+}
+
+void write_set::move_to_file(const std::string& folder) {
+  if (!file_) file_ = os::scratch_file::make_in(folder);
+  flush();
+  bytes_.shrink_to_fit();
+}
+
+void write_set::flush() {
+  if (!file_) return;
+  file_->write(file_->bytes().size(), bytes_) ? bytes_.clear() : move_to_memory();
+}
+
+void write_set::move_to_memory() {
+  bytes_.insert(0, file_->bytes());
+  file_.reset();
+}
+
 void write_set::clear() {
+  file_.reset();
   constexpr std::size_t kept_max = 1U << 20U;
   if (bytes_.capacity() > kept_max) std::string().swap(bytes_);
   bytes_.resize(head_bytes);
@@ -28,11 +50,13 @@ void write_set::clear() {
 }
 
 void write_set::seal(wire::Message& rest) {
-  data_ends_ = bytes_.size();
-  bytes_[0] = static_cast<char>(data_tag);
+  data_ends_ = all().size();
+  std::array<char, head_bytes> head{static_cast<char>(data_tag)};
   std::size_t size = data_ends_ - head_bytes;
   for (std::size_t i = 1; i <= length_bytes; ++i, size >>= 7U)
-    bytes_[i] = static_cast<char>((size & 0x7fU) | (i < length_bytes ? 0x80U : 0U));
+    head.at(i) = static_cast<char>((size & 0x7fU) | (i < length_bytes ? 0x80U : 0U));
+  if (file_ && !file_->write(0, {head.data(), head.size()})) move_to_memory();
+  if (!file_) std::ranges::copy(head, bytes_.begin());
   for (const touched& one : keys.merged()) {
     switch (one.how) {
       case abi::shared:
@@ -50,17 +74,19 @@ void write_set::seal(wire::Message& rest) {
     }
   }
   rest.AppendToString(&bytes_);
-  sealed_ = bytes_.size();
+  flush();
+  sealed_ = all().size();
 }
 
 std::span<const std::byte> write_set::payload(const wire::Message& last) {
-  bytes_.resize(sealed_);
+  file_ ? file_->cut(sealed_) : bytes_.resize(sealed_);
   last.AppendToString(&bytes_);
-  return std::as_bytes(std::span(bytes_));
+  flush();
+  return std::as_bytes(std::span(all()));
 }
 
 abi::buffer write_set::data() const noexcept {
-  return {bytes_.data() + head_bytes, (sealed_ == 0 ? bytes_.size() : data_ends_) - head_bytes};
+  return {all().data() + head_bytes, (sealed_ == 0 ? size() : data_ends_) - head_bytes};
 }
 
 lasting_bytes lasting_bytes::of(const received_set& set, std::span<const std::byte> bytes) {

@@ -7,10 +7,12 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
 #include "wsrep/certify/key_path.hpp"
+#include "wsrep/os/scratch_file.hpp"
 
 namespace hauberk::wsrep {
 
@@ -20,7 +22,11 @@ class write_set {
   write_set();
 
   key_paths keys;
-  void add(const void* data, std::size_t size) { bytes_.append(static_cast<const char*>(data), size); }
+  void add(const void* data, std::size_t size);
+  /// From this size on it is worth a file.
+  static constexpr std::size_t large_bytes = 16U << 20U;
+  /// It goes on in a file in that folder, for as long as that works.
+  void move_to_file(const std::string& folder);
   /// Nothing of it is left, but for the memory.
   void clear();
 
@@ -29,11 +35,16 @@ class write_set {
   /// All of it, and then `last`, which is another one with the next call.
   [[nodiscard]] std::span<const std::byte> payload(const wire::Message& last);
 
-  [[nodiscard]] std::size_t size() const noexcept { return bytes_.size(); }
+  [[nodiscard]] std::size_t size() const noexcept { return all().size(); }
   [[nodiscard]] abi::buffer data() const noexcept;
 
  private:
-  std::string bytes_;
+  [[nodiscard]] std::string_view all() const noexcept { return file_ ? file_->bytes() : bytes_; }
+  void flush();
+  void move_to_memory();
+
+  std::string bytes_;  // with a file, only on their way there
+  std::unique_ptr<os::scratch_file> file_;
   std::size_t data_ends_ = 0;
   std::size_t sealed_ = 0;
 };

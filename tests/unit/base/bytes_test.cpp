@@ -3,11 +3,14 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstring>
 #include <fstream>
 #include <string>
 #include <thread>
 #include <vector>
+
+#include "base/pages.hpp"
 
 namespace hauberk::base {
 namespace {
@@ -106,6 +109,24 @@ TEST(Buffers, OnlyNeighboursInOneBlockBecomeOne) {
   EXPECT_FALSE(part.extend(buffer::copy("cd")));
   EXPECT_TRUE(part.extend(whole.slice(2, 3)));
   EXPECT_EQ(part.text(), "abcde");
+}
+
+TEST(Buffer, FinishedStretchesAreWholePagesAndLeaveNoGap) {
+  constexpr std::size_t size = pages::mapped_bytes + 1000, step = 3'000'001;
+  block* const own = block::allocate(size);
+  const buffer whole = buffer::adopt(own, {own->data(), size});
+  const std::byte* next = own->data() - sizeof(block) + pages::stretch_bytes;
+  for (std::size_t filled = 0; filled < size; filled += step) {
+    const std::size_t end = std::min(size, filled + step);
+    const buffer done = whole.finished_stretches(filled, end);
+    if (done.empty()) continue;
+    EXPECT_EQ(done.data(), next);
+    EXPECT_EQ(done.size() % pages::stretch_bytes, 0U);
+    next += done.size();
+    EXPECT_LE(next, whole.data() + end);
+  }
+  EXPECT_EQ(next, own->data() - sizeof(block) + pages::mapped_bytes);
+  EXPECT_TRUE(whole.slice(0, pages::mapped_bytes - 1).finished_stretches(0, pages::mapped_bytes - 1).empty());
 }
 
 }  // namespace
