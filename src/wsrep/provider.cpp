@@ -280,7 +280,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   };
   // Without a replay the engine knows that these may not be the tables with which this server has run.
   const bool has_lost_its_file = found.is_apart && (found.is_file_missing || plan->has_unplaced_state);
-  const bool may_be_other_tables = here ? has_lost_its_file || found.is_restored : !found.is_unplaced;
+  // A server serves no client from the start of a copy on, and its donor had all that came before.
+  const bool has_lost_tables = !found.is_unplaced && !(found.file && found.file->is_half_copy);
+  const bool may_be_other_tables = here ? has_lost_its_file || found.is_restored : has_lost_tables;
   const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
   const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
   auto joined =

@@ -152,12 +152,19 @@ void stream_reader::take(event& one) {
   if (const auto* now = std::get_if<view>(&one)) take(*now);
   if (const auto* step = std::get_if<policy>(&one)) order_.take(filler{step->position});
   if (const auto* none = std::get_if<filler>(&one)) order_.take(*none);
-  if (const auto* mine = std::get_if<outcome>(&one)) of_.out.lose(mine->cookie, mine->result);
+  if (const auto* mine = std::get_if<outcome>(&one)) take(*mine);
   if (const auto* last = std::get_if<farewell>(&one)) end(*last);
   if (auto* asked = std::get_if<state_request>(&one))
     if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose())))
       copies_.give(std::move(*asked));
   pay();
+}
+
+// It may have been a rollback. A client that tries again must not overtake that: it may have those rows by
+// now.
+void stream_reader::take(const outcome& mine) {
+  if (mine.cookie == 0) of_.voided.lose_sent();
+  of_.out.lose(mine.cookie, mine.result);
 }
 
 // The server may never be shown this view, as when an unknown option ends it while it opens its tables.

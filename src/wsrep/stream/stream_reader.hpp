@@ -41,6 +41,7 @@ class stream_reader final : private sequence_taker {
   void take(event& one);
   void check_take_over(const event& next);
   void take(const view& now);
+  void take(const outcome& mine);
   void take(const message& one);
   void end(const farewell& last);
   /// What this server has to tell the others.
