@@ -119,6 +119,7 @@ class core final : private net::handler {
 
   /// Whether there is one.
   [[nodiscard]] result<bool> open_history_file();
+  [[nodiscard]] bool has_own_tables_on_file() const;
   [[nodiscard]] bool has_lost_tables_since_crash() const;
   [[nodiscard]] startup::file_facts facts_of_file() const;
   [[nodiscard]] startup::facts facts_of_start(const std::optional<recovered_position>& on_file) const;

@@ -131,6 +131,7 @@ result<void> core::start() {
   identity.ignores_split_brain = settings_.ignores_split_brain;
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
+  identity.repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;
   identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
@@ -138,7 +139,8 @@ result<void> core::start() {
   // Other programs may rightly come back with less, and a service without a state has advice of its own.
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
-  if (keeps_what_it_applies && kept_.saved().is_safe) identity.left_with = kept_.saved().applied;
+  if (keeps_what_it_applies && kept_.saved().is_safe && !has_own_tables_on_file())
+    identity.left_with = kept_.saved().applied;
   if (has_lost_tables_since_crash()) {
     // A history file that ends before the last view is damaged or replaced, and says too little.
     const position_t last_view = kept_.saved().known.line.seen.position;
@@ -193,6 +195,13 @@ result<void> core::start() {
   strand_.replica.emplace(replication(), std::move(identity), draw_seed(), settings_.log);
   transport_->post([this, on_file] { begin(on_file); });
   return {};
+}
+
+// A server may be killed after it has left, while it still applies. In DDL it then rightly has less than it
+// was given, and cannot replay.
+bool core::has_own_tables_on_file() const {
+  if (settings_.reader != replica::reader::mariadb || !settings_.replay || !settings_.recovered) return false;
+  return past_.own.range_around(*settings_.recovered).second >= kept_.saved().applied;
 }
 
 // The provider offers no replay for tables that were removed, or that may have been restored. After a crash

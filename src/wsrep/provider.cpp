@@ -282,7 +282,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const bool has_lost_its_file = found.is_apart && (found.is_file_missing || plan->has_unplaced_state);
   // A server serves no client from the start of a copy on, and its donor had all that came before.
   const bool has_lost_tables = !found.is_unplaced && !(found.file && found.file->is_half_copy);
-  const bool may_be_other_tables = here ? has_lost_its_file || found.is_restored : has_lost_tables;
+  const bool was_sound_at_stop = found.file && found.file->has_stopped && !found.file->is_in_doubt;
+  const bool has_gone_back = found.is_restored || (found.is_apart && was_sound_at_stop);
+  const bool may_be_other_tables = here ? has_lost_its_file || has_gone_back : has_lost_tables;
   const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
   const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
   auto joined =

@@ -39,6 +39,7 @@ struct saved_state {
   std::vector<base::anchor_id> anchors{};
   std::vector<base::anchor_id> dropped{};  ///< the group has taken them out, and they are on file here
   bool had_restored_option = false;        ///< the process that wrote `known` ran with `pc.restored=yes`
+  bool had_force_option = false;           ///< likewise, with `pc.bootstrap=force`
   std::string history_file{};  ///< of that process, relative to the folder of this file; empty = not said
 
   bool operator==(const saved_state&) const = default;

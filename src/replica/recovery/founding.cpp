@@ -23,6 +23,7 @@ view founding::by_bootstrap(const uuid& history, const recovered_position& from)
     first.bans = last->bans;
   }
   first.number = (last == nullptr ? 0 : last->number) + 1;
+  first.is_resumed = my_.identity.repeats_force;
   first.policy = newest_policy({past.decided, past.pending});
   if (first.history != history) first.fork(history, from.position);
   first.launches = past.line.launches;
@@ -74,7 +75,7 @@ view founding::by_plan(const reform_plan& plan) {
     next.launches = recorder_.known().line.launches;
   }
   next.number = plan.number + 1;
-  next.is_resumed = !plan.is_forced;
+  next.is_resumed = !plan.is_forced || my_.identity.repeats_force;
   if (!my_.is_joiner() && my_.is_member()) {
     lose_others(next);
   } else {

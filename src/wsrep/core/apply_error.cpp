@@ -39,6 +39,7 @@ ballot apply_error::to_ballot(std::uint32_t random) const {
   ballot made = ballot::of_failure(words);
   if (error.code != 0) made.add(error.code);
   if (!is_of_data()) made = made.unlike_all(random);
+  made.has_no_effect = kind.is_atomic;
   made.accepts_any_error = is_compared && setting.has_all_ddl() && kind.is_atomic;
   made.is_of_client = is_compared && is_of_client;
   return made;

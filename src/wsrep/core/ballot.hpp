@@ -23,6 +23,8 @@ struct ballot {
   bool is_of_client = false;
   /// A second ballot, once the change counts as failed without the word of a server that has gone.
   bool is_final = false;
+  /// See `ddl_kind::is_atomic`.
+  bool has_no_effect = false;
 
   /// From what a server says of a failure.
   [[nodiscard]] static ballot of_failure(std::string_view words);
@@ -37,7 +39,7 @@ struct ballot {
 
   [[nodiscard]] bool has_failed() const noexcept { return code != 0; }
   /// It has failed for a cause at that server, such as a time limit, and has had no effect.
-  [[nodiscard]] bool was_in_vain() const noexcept { return is_unlike_all() && accepts_any_error; }
+  [[nodiscard]] bool was_in_vain() const noexcept { return is_unlike_all() && has_no_effect; }
   [[nodiscard]] bool may_have(std::uint32_t error) const {
     return code == unnamed || code == error || others.contains(error);
   }

@@ -59,7 +59,8 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
                   {others, others + count},
                   cast.accepts_any_error(),
                   cast.is_of_client(),
-                  cast.is_final()},
+                  cast.is_final(),
+                  cast.has_no_effect()},
                  applied, cast.by_code());
   }
   if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;

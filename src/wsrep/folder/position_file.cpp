@@ -137,8 +137,12 @@ std::optional<saved_position> position_file::load() const {
   if ((!found || is_by_hand || is_outdated) && !os::is_missing(folder_ + "/" + script_mark_name))
     return saved_position{
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
-  std::optional<saved_position> own = is_by_hand ? load(doubt_path_) : std::nullopt;
+  // A power cut may leave a longer text with the former size. The copy was written before it.
+  const bool may_be_torn = found && found->is_own && found->is_in_doubt && found->members.empty();
+  std::optional<saved_position> own = is_by_hand || may_be_torn ? load(doubt_path_) : std::nullopt;
   if (!own || !(own->is_in_doubt || own->has_stopped)) return found;
+  if (may_be_torn && (!own->is_in_doubt || own->members.empty() || own->history != found->history))
+    return found;
   own->is_own = true;  // also if damage has taken that line
   own->may_found = found->may_found;
   own->is_typed = own->has_stopped;
@@ -224,8 +228,9 @@ bool position_file::save(const saved_position& now) const {
   if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
-  if (!os::write_file(path_, text) || lacks_mark) return false;
-  if (now.is_in_doubt) return os::write_file(doubt_path_, text);
+  const bool lacks_copy = now.is_in_doubt && !os::write_file(doubt_path_, text);
+  if (!os::write_file(path_, text) || lacks_mark || lacks_copy) return false;
+  if (now.is_in_doubt) return true;
   // A full disk does not spoil a regular stop. And a doubt that a power cut brings back costs a copy at most,
   // so its removal is not synced.
   return (now.has_stopped && os::write_file(doubt_path_, text)) || os::remove_file(doubt_path_);

@@ -84,6 +84,7 @@ void node::carry_out(const effect::send_ballot& what) {
   cast.set_accepts_any_error(what.own.accepts_any_error);
   cast.set_is_of_client(what.own.is_of_client);
   cast.set_is_final(what.own.is_final);
+  cast.set_has_no_effect(what.own.has_no_effect);
   nothing.seal(rest);
   if (out.send(nothing) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
 }

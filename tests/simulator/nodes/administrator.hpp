@@ -144,6 +144,7 @@ class administrator {
   void bootstrap_empty_node();
   void start_overruled_node_first();
   void leave_wrong_force_behind();
+  void leave_force_option_in();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);
 

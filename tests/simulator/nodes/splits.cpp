@@ -239,6 +239,38 @@ void administrator::leave_wrong_force_behind() {
   judge(false, false);
 }
 
+// A node was rightly forced, and its options still say so. Later it stops first, and boots first.
+void administrator::leave_force_option_in() {
+  std::vector<node*> others = shuffled();
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
+  if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to leave pc.bootstrap=force in the options --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  for (node* one : others) stop_in_order(*one);
+  node& forced = *others.back();
+  others.pop_back();
+  start(forced, {.forces = true});
+  group_.run_until([&] { return forced.serves(); }, stop_max);
+  bring_up(force::needless);
+  level();
+  stop_in_order(forced);
+  write_at({others.back()}, 1s);
+  group_.run_for(3s);
+  for (node* one : others) stop_in_order(*one);
+
+  start(forced, {.forces = true});
+  group_.run_until([&] { return forced.serves(); }, stop_max);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  done_[forced.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+  bring_up();
+  judge(false, false);
+}
+
 // It hopes that restarts help, before it reads the logs and gives up one of the groups.
 void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
   founder.reach(moment::group_split);

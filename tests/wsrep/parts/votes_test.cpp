@@ -165,7 +165,7 @@ TEST_F(VotesWithoutOne, StopIfATransactionMayRelyOnItsSuccess) {
 class VotesOfThePast : public Votes {
  protected:
   VotesOfThePast() {
-    timed_out.accepts_any_error = true;
+    timed_out.has_no_effect = true;
     one.look_ahead();
   }
   static view a_alone(position_t start) {
@@ -217,14 +217,14 @@ TEST_F(VotesOfThePast, RunDdlWhoseLoserHasTakenACopy) {
 
 TEST_F(VotesOfThePast, RunDdlThatHasFailedByTheData) {
   ballot duplicate{1062};
-  duplicate.accepts_any_error = true;
+  duplicate.has_no_effect = true;
   one.count("a", 5, duplicate, 4);
   one.hear_set("a", 6);
   EXPECT_FALSE(one.skips(5)) << "a success here shows that the data differ";
 }
 
 TEST_F(VotesOfThePast, RunDdlThatMayHaveTakenEffectInPart) {
-  timed_out.accepts_any_error = false;
+  timed_out.has_no_effect = false;
   one.count("a", 5, timed_out, 4);
   one.hear_set("a", 6);
   EXPECT_FALSE(one.skips(5));

@@ -58,9 +58,9 @@ layout draw_layout(base::random& chance, const run_order& order) {
   return made;
 }
 
-/// Its history file alone is a quorum of the keepers.
-bool is_quorum(const node& one) {
-  const replica::file_state file = history_of(one);
+/// Its history file alone is a quorum of the keepers, as far as the file of `witness` knows them.
+bool is_quorum(const node& one, const node& witness) {
+  const replica::file_state file = history_of(witness);
   const auto is_it = [&](const replica::keeper& each) { return each.name == one.name; };
   return file.can_claim() && file.newest().keepers.has_majority(is_it);
 }
@@ -144,7 +144,7 @@ class trial {
     server& older = servers_[chance_.below(drawn_.machines - (drawn_.has_arbitrator ? 1 : 0))];
     const tables common = older.innodb.now;
     for (const server& other : servers_)
-      if (&other != &older && is_quorum(other)) return;  // it would rightly go on by itself
+      if (&other != &older && is_quorum(other, other)) return;  // it would rightly go on by itself
     is_starting_.assign(servers_.size(), true);
     is_quiet_ = false;
     older.cut_power();
@@ -359,7 +359,9 @@ class trial {
     time().after(20ms, [this, how, &one, at_latest] { hit_when_level(how, one, at_latest); });
   }
 
-  void note_keepers(const node& bad) { was_quorum_ = was_quorum_ || is_quorum(bad); }
+  void note_keepers(const node& bad) {
+    for (const server& witness : servers_) was_quorum_ = was_quorum_ || is_quorum(bad, witness);
+  }
 
   // Unless its file alone has been a quorum: then what it loses is lost.
   void damage(server& one) {
