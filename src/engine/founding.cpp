@@ -105,7 +105,9 @@ void founding::carry_out(const startup::decision& what) {
   const std::string why = what.why ? words_for(*what.why) : "";
   if (what.what == refuse) return give_up_(errc::refused, why);
   if (what.what == join) {
-    if (!why.empty()) settings_.log(base::level::info, why);
+    const bool may_force_later =
+        settings_.intent == startup::intent::force || settings_.meshing.seeds.empty();
+    if (!why.empty()) settings_.log(may_force_later ? base::level::warning : base::level::info, why);
     return strand_.replica->join_group(strand_.now, what.from);
   }
   recovered_position from = what.from;

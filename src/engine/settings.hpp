@@ -47,6 +47,7 @@ struct node_options {
   startup::intent intent = startup::intent::join;
   std::vector<std::string> expected_members;  ///< of a new group, which the first one begins
   bool is_restored = false;  ///< with a bootstrap: the history file may have more than the state should
+  bool overrules = true;     ///< likewise: see `identity::overrules`
   uuid accepted_history;     ///< see `replica::record::terms`
   std::string state_dir;     ///< empty = memory only
   std::string state_file{default_state_file};  ///< in that folder

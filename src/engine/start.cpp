@@ -131,7 +131,9 @@ result<void> core::start() {
   identity.ignores_split_brain = settings_.ignores_split_brain;
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
-  identity.repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;
+  const bool is_new_restore = settings_.is_restored && !kept_.saved().had_restored_option;
+  const bool repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;
+  identity.overrules = settings_.overrules && (!repeats_force || is_new_restore);
   identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();

@@ -142,9 +142,9 @@ struct identity {
   bool has_to_prove_line = false;
   /// Another replication system has moved its position, which may thus be the highest and lack commits.
   bool has_foreign_state = false;
-  /// Its last run had `pc.bootstrap=force`, too. That may be left over, so a force counts as
+  /// False: a bootstrap or force here may stem from an option that was left in, and counts as
   /// `view::is_resumed`.
-  bool repeats_force = false;
+  bool overrules = true;
   reader log_reader = reader::program;
 };
 

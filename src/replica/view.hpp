@@ -156,7 +156,7 @@ struct view {
   group_policy policy;
   std::vector<launch> launches{};  ///< newest last, at most limits::launches_max. An older leader drops them
   keeper_set keepers{};
-  bool is_resumed = false;  ///< the group has begun this history by itself, with no bootstrap and no force
+  bool is_resumed = false;  ///< this history began without an operator's choice, as by a re-formation
 
   bool operator==(const view&) const = default;
 

@@ -116,7 +116,10 @@ std::string words_for(const reason& why, const setting& of) {
       return "this node does not bootstrap without its history file " + of.history_file +
              ", which may have the newest commits" + replica::how_to_read_file;
     case cause::peer_in_group:
-      return "the bootstrap begins no new group: a configured peer is in one already, and this node joins it";
+      return "the bootstrap begins no new group: a configured peer is in one already, and this node joins "
+             "it. "
+             "Remove what asks for a bootstrap at each start, such as pc.bootstrap or an empty list of "
+             "addresses";
     case cause::peer_has_history:
       return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
     case cause::no_member_found:

@@ -29,6 +29,11 @@ galera_cache settled_cache(const abi::start& from) {
   return cache;
 }
 
+// Operators remove grastate.dat to get a copy, and backups lack it. With gcomm:// left in, that is no choice.
+bool is_unasked_bootstrap(const config& how, const position_file& file) {
+  return how.get("gmcast.peers")->empty() && os::is_missing(file.path()) && !is_true(*how.get("pc.restored"));
+}
+
 // With sync_binlog=1 and synced commits a transaction is prepared on the disk before it is logged, so no
 // crash leaves the log ahead. Beside older tables, recovery has committed what was prepared there, although
 // earlier ones may not have been. InnoDB's setting cannot be read yet, so without synced commits a crash can
@@ -261,6 +266,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const auto plan = node_.decide(&stays::begin, found);
   if (!plan) return false;
   if (!plan->may_bootstrap) settings += no_bootstrap;
+  if (is_unasked_bootstrap(*config::parse(settings), node_.folder.file)) settings += "pc.overrule=no\n";
   const config how = *config::parse(settings);
   std::optional<recovered_position> here = found.here;
   host hooks = make_hooks(*plan, here);

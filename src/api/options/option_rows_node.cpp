@@ -297,6 +297,15 @@ section membership_options() {
        .manual = "At a node that bootstraps: its state is a [restored "
                  "backup](../durability.md#restore-a-backup), so "
                  "the newer messages of its history file are not delivered again."},
+      {.key = "pc.overrule",
+       .type = option_type::boolean,
+       .fallback = "yes",
+       .allowed = yes_or_no,
+       .apply = boolean_at([](draft& v) { return &v.overrules; }),
+       .meaning = "with pc.bootstrap: nodes that have newer data give them up, without pc.accept_history",
+       .manual =
+           "At a node that bootstraps or is forced. With `no`, nodes that have newer data keep them and "
+           "refuse to join, until you start them with `pc.accept_history`."},
       {.key = "pc.accept_history",
        .type = option_type::text,
        .fallback = "",

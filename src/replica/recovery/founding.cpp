@@ -23,7 +23,7 @@ view founding::by_bootstrap(const uuid& history, const recovered_position& from)
     first.bans = last->bans;
   }
   first.number = (last == nullptr ? 0 : last->number) + 1;
-  first.is_resumed = my_.identity.repeats_force;
+  first.is_resumed = !my_.identity.overrules;
   first.policy = newest_policy({past.decided, past.pending});
   if (first.history != history) first.fork(history, from.position);
   first.launches = past.line.launches;
@@ -42,6 +42,7 @@ view founding::by_force(base::level told) {
   next.bans = my_.views.newest->bans;
   next.policy = newest_policy({my_.views.newest});
   next.number = my_.views.newest->number + 1 + forced_step;
+  next.is_resumed = !my_.identity.overrules;
   lose_others(next);
   awaited_.clear();
   for (const member& m : my_.views.newest->members) {
@@ -75,7 +76,7 @@ view founding::by_plan(const reform_plan& plan) {
     next.launches = recorder_.known().line.launches;
   }
   next.number = plan.number + 1;
-  next.is_resumed = !plan.is_forced || my_.identity.repeats_force;
+  next.is_resumed = !plan.is_forced || !my_.identity.overrules;
   if (!my_.is_joiner() && my_.is_member()) {
     lose_others(next);
   } else {

@@ -64,6 +64,7 @@ void administrator::work() {
   if (group_.is_durable && chance_.percent(10)) bootstrap_with_restore_option_left();
   if (chance_.percent(25)) leave_wrong_force_behind();
   if (!group_.is_mariadb && chance_.percent(25)) leave_force_option_in();
+  if (group_.is_mariadb && chance_.percent(25)) leave_empty_address_in();
   while (group_.is_durable && chance_.percent(50)) lose_power_around_election();
 }
 

@@ -145,6 +145,7 @@ class administrator {
   void start_overruled_node_first();
   void leave_wrong_force_behind();
   void leave_force_option_in();
+  void leave_empty_address_in();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);
 
@@ -166,6 +167,7 @@ class administrator {
   void force_newest(node& at);
   void stop_wrong_line(node& at);
   void keep_newer_group(node& at);
+  void accept_running_group(node& at);
   /// No node has a state any more.
   void give_up_if_told(node& best);
   void replay_all_commands(node& at);

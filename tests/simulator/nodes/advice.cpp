@@ -262,12 +262,22 @@ void administrator::keep_newer_group(node& at) {
       has_nothing_to_keep || (done_[at.index].is_rolled_back && !done_[at.index].has_lost_files) ||
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
-  std::vector<node*> wrong{&at};
-  if (!is_running_one_right) {
-    wrong = group_.nodes;
-    std::erase_if(wrong, [](node* one) { return !one->serves(); });
-  }
+  if (is_running_one_right) return accept_running_group(at);
+  std::vector<node*> wrong = group_.nodes;
+  std::erase_if(wrong, [](node* one) { return !one->serves(); });
   for (node* one : wrong) wipe(*one);
+}
+
+// By the option that its error names.
+void administrator::accept_running_group(node& at) {
+  const start_order accepting{.option = option_to_accept(at)};
+  stop_in_order(at);
+  const auto has_joined_or_failed = [&] {
+    if (!at.is_up() && !at.has_failed()) start(at, accepting);  // one that needs a copy may end first
+    return at.serves() || at.has_failed();
+  };
+  start(at, accepting);
+  group_.run_until(has_joined_or_failed, 2 * stop_max);
 }
 
 void administrator::give_up_other_side(node& at) {

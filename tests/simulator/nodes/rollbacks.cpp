@@ -196,7 +196,8 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   last.await_backlog();
   group_.run_until([&] { return !last.has_client(); }, stop_max);
   // Only the first force outranks the others. A server that was the last to stop does not force.
-  const bool may_be_refused = !forces || group_.is_mariadb || overlooked != nullptr;
+  const bool repeats_force = snapshot.files.at(state_file()).find("force_option") != std::string::npos;
+  const bool may_be_refused = !forces || repeats_force || group_.is_mariadb || overlooked != nullptr;
   std::map<node*, start_order> orders;
   const auto has_joined = [&](node* one) {
     if (one == overlooked) return true;

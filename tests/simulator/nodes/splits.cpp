@@ -271,6 +271,32 @@ void administrator::leave_force_option_in() {
   judge(false, false);
 }
 
+// The first server still has gcomm://. While all are down, it gets a backup or loses its grastate.dat.
+void administrator::leave_empty_address_in() {
+  node& first = *group_.nodes.front();
+  std::vector<node*> others(group_.nodes.begin() + 1, group_.nodes.end());
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
+  if (others.empty() || others.back()->is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to repair a server that has gcomm:// --");
+  done_.clear();
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  stop_in_order(first);
+  write_at({others.back()}, 1s);
+  group_.run_for(3s);
+  const bool is_crash = group_.outlives_crash() && chance_.percent(50);
+  for (node* one : others) is_crash ? one->kill() : stop_in_order(*one);
+  chance_.percent(50) ? first.disk.restore({}) : first.disk.remove("grastate.dat");
+  start(first, {.bootstraps = true, .lists_no_peers = true});
+  group_.run_until([&] { return first.serves() || !first.is_up(); }, stop_max);
+  for (node* one : others) start(*one);
+  group_.run_for(10s);
+  done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+  bring_up();
+  judge(false, false);
+}
+
 // It hopes that restarts help, before it reads the logs and gives up one of the groups.
 void administrator::restart_during_split(node& founder, const std::vector<node*>& others) {
   founder.reach(moment::group_split);
