@@ -359,6 +359,7 @@
   M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \
+  M(start_empty_address_counts, "gcomm:// at a server without grastate.dat overrules newer data")           \
   M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
   M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \

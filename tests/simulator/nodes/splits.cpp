@@ -339,13 +339,8 @@ void administrator::give_up_for(node& founder, const std::vector<node*>& others)
     start(*one);
     if (!group_.run_until([&] { return !option_to_accept(*one).empty(); }, stop_max))
       fail("advice_works", one->name + " does not say how to give up its data:" + group_.describe());
-    stop_in_order(*one);
-    const start_order accepting{.option = option_to_accept(*one)};
-    const auto has_joined = [&] {
-      start(*one, accepting);  // one that needs a copy may end first
-      return one->serves();
-    };
-    if (!group_.run_until(has_joined, 2 * stop_max)) fail("advice_works", group_.describe());
+    accept_running_group(*one);
+    if (!one->serves()) fail("advice_works", group_.describe());
   }
   bring_up(force::needless);
   judge(true, false);

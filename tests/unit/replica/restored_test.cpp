@@ -328,7 +328,7 @@ TEST_F(two_lines, a_group_that_has_run_on_does_not_undo_a_restore) {
 }
 
 TEST_F(two_lines, a_durable_group_does_not_resume_without_what_is_stored) {
-  group_.keepers = node_.keepers = {1, {{"a", chance_.id(), 1}}};
+  group_.keepers = node_.keepers = {1, {{"a", chance_.id(), 1}}, {}};
   resume(group_);
   EXPECT_TRUE(is_refused(51));
   EXPECT_FALSE(is_refused(50));

@@ -243,7 +243,9 @@ class trial {
       const bool is_long = site_.is_durable && site_.is_stormy && chance_.percent(15);
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
-        if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50))
+        // Its tables may then be of a later history than its file, and one of two keepers rightly waits.
+        const bool may_be_needed = site_.is_durable && drawn_.machines == 2;
+        if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
           servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
         servers_[i].start();
