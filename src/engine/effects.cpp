@@ -2,7 +2,6 @@
 #include <utility>
 
 #include "engine/core.hpp"
-#include "engine/delivery/page_out.hpp"
 
 namespace hauberk::engine {
 
@@ -148,11 +147,6 @@ void core::carry_out(replica::bring_history& one) {
   const auto own = here.history.is_nil() || !one.may_use_own ? nullptr : past_.own.source(one.from, here);
   if (one.is_own) return past_.to_replica.begin_with(one.from, own);
   past_.to_replica.begin(one.from, own ? here : past_.own.short_of(one.from), own, one.leader);
-}
-
-void core::carry_out(replica::page_out& one) {
-  if (!settings_.pages_payloads_out) return;
-  strand_.worker.run([&how = settings_, one] { page_out(how, one.stretches, one.total); });
 }
 
 void core::carry_out(replica::copy_file& one) {

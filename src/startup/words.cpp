@@ -118,8 +118,8 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::peer_in_group:
       return "the bootstrap begins no new group: a configured peer is in one already, and this node joins "
              "it. "
-             "Remove what asks for a bootstrap at each start, such as pc.bootstrap or an empty list of "
-             "addresses";
+             "If its options ask for a bootstrap at each start, as an empty list of addresses does, correct "
+             "them";
     case cause::peer_has_history:
       return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
     case cause::no_member_found:

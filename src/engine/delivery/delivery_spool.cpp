@@ -4,6 +4,8 @@
 #include <system_error>
 #include <utility>
 
+#include "engine/delivery/page_out.hpp"
+
 namespace hauberk::engine {
 namespace {
 
@@ -118,13 +120,23 @@ void delivery_spool::deliver(batch events) {
   delivery_.stage_all(std::move(events));
 }
 
-void delivery_spool::write() {
-  if (is_writing_ || newest_bytes_ < write_bytes_min || strand_.now < writes_again_at_) return;
+result<void> delivery_spool::start_thread() {
   try {
     if (!thread_) thread_.emplace(settings_.sockets.threads, "hauberk-spool");
   } catch (const std::system_error& why) {
-    return note_full(std::string("no thread can be started for the spool: ") + why.what());
+    return error(errc::bad_file, std::string("no thread can be started for the spool: ") + why.what());
   }
+  return {};
+}
+
+void delivery_spool::page_out_soon(const replica::page_out& what) {
+  if (settings_.pages_payloads_out && start_thread())
+    thread_->run([this, what] { page_out(settings_, what.stretches, what.total); });
+}
+
+void delivery_spool::write() {
+  if (is_writing_ || newest_bytes_ < write_bytes_min || strand_.now < writes_again_at_) return;
+  if (const auto started = start_thread(); !started) return note_full(started.error().text);
   is_writing_ = true;
   writing_bytes_ = std::exchange(newest_bytes_, 0);
   thread_->run([this, events = std::make_shared<batch>(std::exchange(newest_, {}))] {

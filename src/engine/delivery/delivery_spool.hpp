@@ -47,6 +47,9 @@ class delivery_spool {
   /// In the place of `delivery::publish`.
   [[nodiscard]] bool publish(bool starved);
 
+  /// On the spool's thread: the worker has to write the state file in time.
+  void page_out_soon(const replica::page_out& what);
+
   [[nodiscard]] bool is_in_use() const { return is_in_use_; }
   /// Of the events that wait here, in memory or on disk.
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
@@ -57,6 +60,7 @@ class delivery_spool {
   void take_staged();
   void fill_queue();
   void deliver(batch events);
+  [[nodiscard]] result<void> start_thread();
   void write();
   void handle_written(batch events, const result<void>& how);
   void read();

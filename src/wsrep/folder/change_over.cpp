@@ -34,8 +34,8 @@ void drop_outdated_cache(const position_file& file, const galera_cache& cache) {
 // A backup is restored into an empty folder, while a file in another `gcache.dir` may have stayed.
 bool has_history_file(const std::string& folder) { return !os::is_missing(folder + "/hauberk.galera.cache"); }
 
-// Galera counts changes of membership, which need
-// not have reached them. And if they could not be read, a lower position is rather left over in the options.
+// Galera counts changes of membership, which need not have reached the tables. And if those could not be
+// read, a lower position is rather left over in the options.
 bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
                       const std::optional<recovered_position>& given, const galera_cache& cache) {
   const auto tables = found.position ? from_abi(*found.position) : given;

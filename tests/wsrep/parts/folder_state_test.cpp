@@ -163,6 +163,8 @@ TEST_F(FolderState, in_a_durable_group_a_crash_leaves_the_change_and_who_may_hav
   ASSERT_TRUE(state.begin_vote(10));
   EXPECT_TRUE(start(10).cut_in());
   std::filesystem::resize_file(file.path(), std::filesystem::file_size(file.path()) - 11);
+  EXPECT_EQ(start(10).cut_in().value_or(cut_change()).servers, members) << "from the copy of that file";
+  std::filesystem::remove(file.doubt_path());
   EXPECT_FALSE(start(10).cut_in()) << "a name is missing";
 }
 

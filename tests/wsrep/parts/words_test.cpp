@@ -1,7 +1,6 @@
 // What servers tell one another, and what is written down: keys, write sets, ballots, grastate.dat.
 #include <gtest/gtest.h>
 
-#include <filesystem>
 #include <fstream>
 #include <future>
 #include <set>
@@ -143,18 +142,6 @@ TEST(PositionFile, is_read_as_it_was_written) {
   EXPECT_EQ(got->servers, (std::vector{*history, uuid{}}));
   std::ofstream(folder / "grastate.dat") << "nonsense";
   EXPECT_FALSE(file.load());
-}
-
-TEST(PositionFile, keeps_its_members_in_a_change_if_a_power_cut_takes_its_end) {
-  const test::temp_dir folder;
-  const position_file file(folder.path());
-  saved_position now{uuid{{1}}, {}};
-  now.is_in_doubt = true;
-  now.change = 228;
-  now.members = {"db1", "db3"};
-  ASSERT_TRUE(file.save(now));
-  std::filesystem::resize_file(file.path(), std::filesystem::file_size(file.path()) - 5);
-  EXPECT_EQ(file.load(), now);
 }
 
 }  // namespace
