@@ -122,8 +122,13 @@ void joining::ask() {
     ask.terms.rivals.clear();
     ask.terms.own.reset();
   }
-  if (ask.terms.own && my_.file.can_claim() && my_.file.stored > ask.terms.own->stored.position) {
-    const recovered_position filed{my_.file.newest().history_at(my_.file.stored), my_.file.stored};
+  // The views with which it has left are no data.
+  const record& known = recorder_.known();
+  const bool ends_with_views = known.messages_upto != 0 && my_.file.stored <= known.line.seen.position;
+  const position_t stored =
+      ends_with_views ? std::min(my_.file.stored, known.messages_upto) : my_.file.stored;
+  if (ask.terms.own && my_.file.can_claim() && stored > ask.terms.own->stored.position) {
+    const recovered_position filed{my_.file.newest().history_at(stored), stored};
     if (recorder_.known().is_stored(filed)) ask.terms.own->stored = filed;
   }
   ask.succeeds = succeeds_;

@@ -24,8 +24,9 @@ void stays::answer_connect(abi::status with) {
   if (std::exchange(is_connecting_, false)) common_.add(effect::answer_connect{with});
 }
 
+// A replica's thread would go on where it was, and repeat what the dump has brought.
 bool stays::can_refill(const found_data& data) const {
-  return !common_.life().has_failed() && data.sst_method == "mysqldump";
+  return !common_.life().has_failed() && data.sst_method == "mysqldump" && !data.follows_source;
 }
 
 // ---- the way in ----

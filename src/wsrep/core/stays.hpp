@@ -25,6 +25,7 @@ struct found_data {
   bool tries_again = false;     ///< see `folder_state`
   bool is_restored = false;     ///< see `data_folder::are_restored`
   std::string link_to_table{};  ///< see `data_folder`
+  bool follows_source = false;  ///< this process has been a replica of a server outside
 };
 
 /// Why that method cannot give this server its tables. A server without tables learns that only from its

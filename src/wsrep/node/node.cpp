@@ -23,6 +23,7 @@ found_data node::look_at_data() {
                       state.is_unplaced()};
   });
   data.has_foreign_commits = folder.with(&folder_state::has_foreign_commits);
+  data.follows_source = source.has_followed();
   data.link_to_table = folder.link_to_table();
   data.tries_again = folder.with(&folder_state::tries_again);
   data.is_restored = data.here && folder.are_restored(*data.here);

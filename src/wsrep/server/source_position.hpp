@@ -32,6 +32,7 @@ class source_position {
   /// The replica's thread was told that it failed, but an applier may still commit it.
   void note_lost(const binlog_gtid& one);
 
+  [[nodiscard]] bool has_followed() const noexcept { return has_followed_; }
   /// False while a starting server has not read the position from its tables.
   [[nodiscard]] bool is_loaded() const;
   /// By an applier, outside of a transaction. `apply` runs behind the write to the tables, and before the
