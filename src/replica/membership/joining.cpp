@@ -124,7 +124,7 @@ void joining::ask() {
   }
   // The views with which it has left are no data.
   const record& known = recorder_.known();
-  const bool ends_with_views = known.messages_upto != 0 && my_.file.stored <= known.line.seen.position;
+  const bool ends_with_views = known.messages_upto != 0 && my_.file.end.position <= known.line.seen.position;
   const position_t stored =
       ends_with_views ? std::min(my_.file.stored, known.messages_upto) : my_.file.stored;
   if (ask.terms.own && my_.file.can_claim() && stored > ask.terms.own->stored.position) {
