@@ -42,8 +42,8 @@ def peaks_during_commit(cluster):
     return grown, files
 
 
-@fault("large-transaction", f"no server holds a transaction of {MEGABYTES} MB in memory that the kernel cannot"
-       " drop, and one with an encrypted history writes none of it in clear")
+@fault("large-transaction", f"no server holds a transaction of {MEGABYTES} MB in memory that the kernel"
+       " cannot drop, and one with an encrypted history writes none of it in clear")
 def large_transaction(cluster, _):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.big (id INT PRIMARY KEY, n INT, v BLOB)"
