@@ -44,6 +44,22 @@ TEST_F(ProviderParts, a_read_that_waits_comes_after_their_rollback) {
   }
 }
 
+// A server that reads no events cannot know whether the rollback was lost with the quorum.
+TEST_F(ProviderParts, their_rows_are_sent_again_only_after_the_rollback_has_come_back) {
+  start(2);
+  session aborted(at(0)), next(at(0));
+  send_next(aborted);
+  ASSERT_GE(at(0).provider.pause(&at(0).provider), 0);
+  aborted.roll_back();
+  EXPECT_TRUE(next.add(next_row, 7));
+  std::thread commits([&] { EXPECT_EQ(next.commit(), ending::committed); });
+  std::this_thread::sleep_for(std::chrono::milliseconds(300));
+  EXPECT_NE(at(1).row(next_row), 7);
+  EXPECT_EQ(at(0).provider.resume(&at(0).provider), abi::ok);
+  commits.join();
+  EXPECT_TRUE(at(1).wait_row(next_row, 7));
+}
+
 TEST_F(ProviderParts, outlive_a_server_that_joins) {
   start(2);
   session one(at(0));

@@ -426,7 +426,7 @@ abi::status clients::wait_for(const abi::gtid* upto, std::chrono::milliseconds t
     if (!group) return abi::connection_failed;
     ++of_.counted.causal_reads;
     // ROLLBACK does not wait for the group, and a fence covers only what is committed.
-    if (of_.life().is_primary() && !of_.voided.await(until)) return abi::connection_failed;
+    if (of_.life().is_primary() && !of_.voided.await(os::now(), until)) return abi::connection_failed;
     auto fence = group->fence(timeout);
     for (const auto since = os::now(); !fence && fence.error().code == errc::not_primary &&
                                        os::now() < until && of_.out.wait_out_hiccup(*group, since);)

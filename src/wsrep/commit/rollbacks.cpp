@@ -9,7 +9,7 @@ void rollbacks::add(std::uint64_t transaction, bool is_known) {
   {
     const std::lock_guard hold(mutex_);
     rollback& one = open_[transaction];
-    one = {one.is_known || is_known, false};
+    one = {one.added_at, one.is_known || is_known, false};
     if (is_known) unapplied_.insert(transaction);
     are_owed_ = true;
   }
@@ -79,13 +79,18 @@ void rollbacks::note_applied(std::uint64_t transaction) {
   unknown_ends_.erase(transaction);
 }
 
-bool rollbacks::await(os::instant until) {
+bool rollbacks::await(os::instant added_by, os::instant until) {
   std::unique_lock hold(mutex_);
-  const auto awaited = open_;
   const auto have_ended = [&] {
-    return std::ranges::none_of(awaited, [&](const auto& one) { return open_.contains(one.first); });
+    return std::ranges::none_of(open_, [&](const auto& one) { return one.second.added_at <= added_by; });
   };
   return ended_.wait(hold, have_ended, until);
+}
+
+// It may have the rows that a rollback has freed here, and the other servers still lock those. To be sent
+// after that rollback is not enough: that may get lost with the quorum, which the reader may hear much later.
+bool rollbacks::admit(os::instant since) {
+  return pay() && await(since, os::now() + std::chrono::milliseconds(10));
 }
 
 }  // namespace hauberk::wsrep

@@ -36,11 +36,14 @@ class rollbacks {
   [[nodiscard]] std::optional<std::set<std::uint64_t>> take_unapplied();
   [[nodiscard]] std::set<std::uint64_t> unapplied();
   void note_applied(std::uint64_t transaction);
-  /// Waits until those that are on their way now have come back. False: one has not by that time.
-  [[nodiscard]] bool await(os::instant until);
+  /// Waits until those that were added up to `added_by` have come back. False: one has not by `until`.
+  [[nodiscard]] bool await(os::instant added_by, os::instant until);
+  /// Whether a transaction may be sent that has had its locks `since` then. It waits a moment for that.
+  [[nodiscard]] bool admit(os::instant since);
 
  private:
   struct rollback {
+    os::instant added_at = os::now();
     bool is_known = false;
     bool is_sent = false;
   };

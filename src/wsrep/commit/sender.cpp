@@ -74,12 +74,12 @@ bool sender::await_link(group& in) const {
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
   std::optional<os::instant> refused_since;
-  for (;;) {
+  for (const os::instant since = os::now();;) {
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
     if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
     std::size_t size = note_bytes;
-    if (one->is_aborted || send_first_()) {
+    if (one->is_aborted || admit_(since)) {
       const std::lock_guard in_order(sending_);
       // It would fail here alone.
       if ((one->flags & abi::isolated) != 0 && is_statement_killed(names_)) return abi::connection_failed;

@@ -25,14 +25,10 @@ namespace hauberk::wsrep {
 
 class sender {
  public:
-  /// `send_first` sends what no transaction may overtake; false: that is not possible now.
+  /// `admit`: see `rollbacks::admit`.
   sender(const server_exports& names, const gate& committed, const std::atomic<server_life>& life,
-         counters& counted, std::function<bool()> send_first)
-      : names_(names),
-        committed_(committed),
-        life_(life),
-        counted_(counted),
-        send_first_(std::move(send_first)) {}
+         counters& counted, std::function<bool(os::instant)> admit)
+      : names_(names), committed_(committed), life_(life), counted_(counted), admit_(std::move(admit)) {}
 
   refusals_to_tell refusals;
 
@@ -91,7 +87,7 @@ class sender {
   const gate& committed_;
   const std::atomic<server_life>& life_;
   counters& counted_;
-  const std::function<bool()> send_first_;
+  const std::function<bool(os::instant)> admit_;
   std::atomic<std::uint64_t> blocked_{0};
   os::mutex sending_;  // the order of `seen` is that of the messages
   cookie_t numbers_ = 0;

@@ -45,7 +45,8 @@ class node {
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
-  sender out{host.names, committed, life_, counted, [this] { return voided.pay(); }};
+  sender out{host.names, committed, life_, counted,
+             [this](os::instant since) { return voided.admit(since); }};
   rollbacks voided{out, host.card.server};
   transactions running;
   reading_duty duty;

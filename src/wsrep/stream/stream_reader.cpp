@@ -160,8 +160,7 @@ void stream_reader::take(event& one) {
   pay();
 }
 
-// It may have been a rollback. A client that tries again must not overtake that: it may have those rows by
-// now.
+// It may have been a rollback, for which clients wait.
 void stream_reader::take(const outcome& mine) {
   if (mine.cookie == 0) of_.voided.lose_sent();
   of_.out.lose(mine.cookie, mine.result);
