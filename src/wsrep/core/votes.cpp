@@ -63,8 +63,10 @@ void votes::end_wait() {
 void votes::look_ahead() { begin_wait(); }
 
 // No server commits a change that has failed there before it has cast its ballot.
+bool votes::has_read_ballots(position_t at) const { return is_member_ || seen_by_any_ >= at; }
+
 bool votes::shows_end(position_t at) const {
-  return is_member_ || seen_by_any_ >= at || is_stopping_ || common_.life().has_failed();
+  return has_read_ballots(at) || is_stopping_ || common_.life().has_failed();
 }
 
 // An error that follows from the data has to come up here, too: otherwise these data differ.

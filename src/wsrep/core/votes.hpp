@@ -46,6 +46,8 @@ class votes {
   // it reads on before it runs such a change, until the log `shows_end`.
   void look_ahead();
   [[nodiscard]] bool shows_end(position_t at) const;
+  /// False beside `shows_end`: the stream has ended first.
+  [[nodiscard]] bool has_read_ballots(position_t at) const;
   /// Ends that wait. True: the group has gone on without that change, so this server must not run it.
   bool skips(position_t at);
 

@@ -213,6 +213,9 @@ bool node::has_failed_in_vain(position_t at) {
     decided_.wait(
         hold, [&] { return core_.handle(&votes::shows_end, at); }, os::never);
   }
+  // To run it unseen could make these tables differ. The next start reads further.
+  if (life().is_leaving() && !ask(&votes::has_read_ballots, at))
+    fail("this server stops before it has read how a change of the schema has ended in the cluster");
   return decide(&votes::skips, at);
 }
 

@@ -190,6 +190,12 @@ TEST_F(VotesOfThePast, SkipDdlThatHasFailedAtAllVoters) {
   EXPECT_THAT(take<effect::send_ballot>(), testing::IsEmpty());
 }
 
+TEST_F(VotesOfThePast, AreNotKnownAtAServerThatStopsBeforeThem) {
+  one.stop();
+  EXPECT_TRUE(one.shows_end(5));
+  EXPECT_FALSE(one.has_read_ballots(5));
+}
+
 TEST_F(VotesOfThePast, SkipDdlWithoutWhichAServerHasGoneOn) {
   one.count("a", 5, timed_out, 4);
   one.hear_set("a", 4);
