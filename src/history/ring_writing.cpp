@@ -77,8 +77,13 @@ void ring::fill_ahead() {
   const std::size_t slot = segments_.back().slot;
   const std::uint64_t size = disk_.size(), most = std::max(slots_, slot + 1) * segment_bytes_;
   const bool is_at_end = slot * segment_bytes_ + used_ + 2 * unsynced_bytes_ + 4096 > size;
-  if (!label_.empty() && is_at_end && size < most && unsynced_bytes_ < filled_ahead_bytes / 4)
-    (void)write_zeros(disk_, size, std::min(filled_ahead_bytes, most - size));  // it works without them
+  if (label_.empty() || !is_at_end || unsynced_bytes_ >= filled_ahead_bytes / 4) return;
+  // Linux caches a file in units as large as the write that made them, and each later write and sync walks
+  // through a whole unit.
+  const std::uint64_t unit = round_up(unsynced_bytes_ + 1, 4096),
+                      end = std::min(size + filled_ahead_bytes, most);
+  for (std::uint64_t at = size; at < end; at += unit)
+    if (!write_zeros(disk_, at, std::min(unit, end - at))) return;  // it works without them
 }
 
 result<void> ring::relabel(std::string_view bytes) {

@@ -34,10 +34,11 @@ void worker::work(bool is_ours) {
   for (;;) {
     if (is_ours) changed_.wait(hold, [this] { return !tasks_.empty() || is_ending_; });
     if (tasks_.empty()) break;
-    const auto task = std::move(tasks_.front());
+    auto task = std::move(tasks_.front());
     tasks_.pop_front();
     hold.unlock();
     task();
+    task = nullptr;  // it may own a whole batch, and `run` would wait until that is freed
     hold.lock();
   }
   is_working_ = false;
