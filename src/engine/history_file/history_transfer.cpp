@@ -85,6 +85,7 @@ void member_source::reading::parse(portion& into) {
 void history_transfer::begin(const recovered_position& behind, const recovered_position& rather,
                              past_source_ptr own, const uuid& leader) {
   leader_ = leader;
+  has_lost_source_ = false;
   is_under_way_ = true;
   begun_at_ = at_ = filed_ = behind;
   rather_ = rather;
@@ -164,7 +165,9 @@ void history_transfer::ask_all(const recovered_position& behind) {
 
 void history_transfer::ask_next() {
   ++turn_;
-  if (source_ && source_ != own_) gives_up_at_ = strand_.now + patience_for_others();  // it has to come back
+  // It has to come back. But one whose file is damaged breaks off each time, and a copy is the way out.
+  if (source_ && source_ != own_ && !std::exchange(has_lost_source_, true))
+    gives_up_at_ = strand_.now + patience_for_others();
   source_.reset();
   next_.reset();
   why_.reset();

@@ -79,6 +79,7 @@ class history_transfer {
   std::vector<std::string> left_;  ///< the next one last
   recovered_position asked_;       ///< for what follows that
   bool may_change_ = false;        ///< somebody who was asked may bring it later
+  bool has_lost_source_ = false;   ///< since `begin`
   std::uint64_t turn_ = 0;         ///< rises with each
 
   // One brings it.
