@@ -58,8 +58,8 @@ recovered_position position_of_snapshot(const std::filesystem::path& state_dir) 
   }
 }
 
-/// The last position before the first change of the schema behind `tables`.
-position_t last_before_change(const history::ring& all, position_t tables) {
+/// The last position to which that file takes a server whose data are at `tables`.
+position_t last_replayed(const history::ring& all, position_t tables, replay applies) {
   position_t reached = tables;
   for (auto from = all.read(tables + 1);;) {
     const auto record = from.next();
@@ -71,7 +71,10 @@ position_t last_before_change(const history::ring& all, position_t tables) {
       const auto* const run = std::get_if<replica::order_run>(&item);
       for (std::uint32_t i = 0; i < (run != nullptr ? run->count : 1); ++i, ++at) {
         const auto said = run != nullptr ? server_message::of((payload++)->bytes()) : std::nullopt;
-        if (at > tables && said && said->changes_schema()) return at - 1;
+        if (at <= tables || !said) continue;
+        // The cluster has gone on from the tables of another server, so these need a copy.
+        if (said->skips_from != 0) return tables;
+        if (applies == replay::up_to_change && said->changes_schema()) return at - 1;
       }
     }
     reached = one.last();
@@ -141,9 +144,7 @@ recovered_position end_from(const recovered_position& state, const history::ring
   if (!line->continues(state)) return end;  // it lies beyond a fork, so it was given up
   const position_t last = history::kept_by(*line, end);
   if (all.first() == 0 || state.position + 1 < all.first() || state.position >= last) return state;
-  return {all.history(),
-          std::min(last, applies == replay::up_to_change ? last_before_change(all, state.position)
-                                                         : all.readable_upto(state.position + 1))};
+  return {all.history(), std::min(last, last_replayed(all, state.position, applies))};
 }
 
 /// Of the state file; empty if there is none. Errors: bad_file.
@@ -186,7 +187,8 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
               << ", and has lost some\n";
   if (found.is_short_of_file && !found.is_unrelated)
     std::cout << "note      the history file has later entries that this node cannot apply: it is damaged, "
-                 "or begins too late, or another file is missing, or the server has crashed during DDL\n";
+                 "or begins too late, or another file is missing, or the server has crashed during DDL or "
+                 "still needs an SST\n";
   if (found.is_unrelated)
     std::cout << "note      the history file does not know the history of these data, so they have no era. "
                  "Either the file is older, or they are of another group, or Galera has run on them\n";

@@ -89,3 +89,11 @@ def left_out(cluster, given):
         wait("it names a file", lambda: named.search(first.log()))
         text = shown(cluster, named.search(first.log())[1])
         demand(f"that has the rest:\n{text}", "ADD b INT" in text and "@1='behind'" in text)
+    with step("n2 gets that history, and is stopped before its SST: the tool does not count its file"):
+        first.query("INSERT INTO hauberk.late VALUES ('forced')")
+        second.config = "wsrep_sst_donor=nobody"
+        second.restart()
+        wait("it needs one", lambda: "this server takes a copy of the state" in second.log())
+        second.kill()
+        era, position = position_of(cluster, second, "--recovered", second.recover())
+        demand(f"era {era} and position {position} are those of its tables", era == 0 and position <= last)
