@@ -1,6 +1,7 @@
 #include "api/entering.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <memory>
 #include <string>
 #include <utility>
@@ -64,11 +65,26 @@ void tell_loss(const replica::view& by, const recovered_position& has, const rep
                                 ". The rest may have been acknowledged, and a copy now replaces it");
 }
 
+bool was_forced_since(const replica::view& by, const replica::record& file) {
+  return !file.is_empty() && by.number >= file.newest()->number + replica::forced_step / 2;
+}
+
+// A state whose position is not known may go on beyond any force.
+void guard_unplaced(replica::joining_terms& terms, const replica::view& by, const replica::record& file,
+                    const engine::settings& how) {
+  const uuid& history = file.line.seen.history;
+  const bool is_given_up = how.accepted_history == history || terms.rivals != file.rivals;
+  if (!was_forced_since(by, file) || is_given_up || how.ignores_split_brain) return;
+  terms.own = {.line = file.line,
+               .number = file.newest()->number,
+               .origin = file.newest()->origin(),
+               .applied = {history, std::numeric_limits<position_t>::max()},
+               .replacement = terms.own ? terms.own->replacement : uuid{}};
+}
+
 // Of a state whose position is not known. Only the state file shows that the group may lack a part of it.
 void tell_unplaced_loss(const replica::view& by, const replica::record& file, const base::logger& words) {
-  const bool was_forced_since =
-      !file.is_empty() && by.number >= file.newest()->number + replica::forced_step / 2;
-  if (!was_forced_since) return;
+  if (!was_forced_since(by, file)) return;
   words(base::level::error,
         "the group was forced while this node was away, and the position of this node's state is not known. "
         "What only that state has may have been acknowledged, and a copy now replaces it");
@@ -174,11 +190,13 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const replica::record& file = (*guest)->begun_with();
     const recovered_position has = who.has.value_or(recovered_position{});
     const recovered_position at_stake{has.history, how.guards_state() ? has.position : 0};
-    const replica::joining_terms terms = file.terms({.applied = at_stake,
-                                                     .accepted = how.accepted_history,
-                                                     .wants_durability = how.common.is_durable,
-                                                     .is_foreign = hooks.has_unplaced_state,
-                                                     .ignores_split_brain = how.ignores_split_brain});
+    replica::joining_terms terms = file.terms({.applied = at_stake,
+                                               .accepted = how.accepted_history,
+                                               .wants_durability = how.common.is_durable,
+                                               .is_foreign = hooks.has_unplaced_state,
+                                               .ignores_split_brain = how.ignores_split_brain});
+    const bool is_unplaced = !who.has && hooks.has_unplaced_state;
+    if (told && is_unplaced) guard_unplaced(terms, **told, file, how);
     if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
       // Its own group may be in reach, too. Those that have failed are asked last.
       (*source)->close("the joiner belongs to another group");
@@ -188,7 +206,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     const bool is_first_offer = told && !std::exchange(has_told_loss, true);
     if (is_first_offer && who.has)
       tell_loss(**told, *who.has, file, from.is_server && hooks.has_unplaced_state, words);
-    if (is_first_offer && !who.has && hooks.has_unplaced_state) tell_unplaced_loss(**told, file, words);
+    if (is_first_offer && is_unplaced) tell_unplaced_loss(**told, file, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));
     copied_in = told ? *told : nullptr;

@@ -27,6 +27,7 @@
 #include "engine/history_file/history_file.hpp"
 #include "engine/history_file/history_guests.hpp"
 #include "engine/history_file/history_transfer.hpp"
+#include "engine/housekeeping.hpp"
 #include "engine/inbox.hpp"
 #include "engine/links/connections.hpp"
 #include "engine/links/greetings.hpp"
@@ -136,6 +137,9 @@ class core final : private net::handler {
   void handle(link_down& one);
   void handle(dial_failed& one);
   static void handle(const task& one) { one(); }
+  static void handle(const commit_step& one) { one.run(); }
+  void keep_house();
+  [[nodiscard]] base::time_point next_housekeeping() const;
   void handle_time();
   void name_members();
   void note_address(replica::join& asks) const;
@@ -213,6 +217,7 @@ class core final : private net::handler {
   std::atomic<bool> awake_{true};  // a run is posted; true until `begin`, so that nothing runs before it
   std::vector<input> inputs_;      // of this run
   base::time_point alarm_ = base::never;
+  housekeeping housekeeping_;
   bool ignores_split_brain_ = settings_.ignores_split_brain;  // as it is now
   replica::settings tuned_;                                   // as this node is tuned: see `replication`
 

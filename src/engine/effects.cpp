@@ -19,6 +19,7 @@ void core::advance() {
   past_.to_file.advance();
   if (!past_.to_replica.is_under_way())
     if (const auto behind = past_.own.take_gap()) fill_gap(*behind);
+  if (past_.to_replica.is_under_way() || past_.to_file.is_under_way()) housekeeping_.note_news();
   strand_.replica->flush(strand_.now);
   while (drain_replica() || drain_mesh()) continue;
   sending_.send_queued();  // before the events: the others wait for this
@@ -34,6 +35,7 @@ bool core::drain_mesh() {
   bool any = false;
   while (auto one = strand_.mesh->next_effect()) {
     any = true;
+    housekeeping_.note_news();
     std::visit([this](auto& what) { carry_out(what); }, *one);
   }
   return any;
@@ -46,6 +48,7 @@ bool core::drain_replica() {
     auto one = strand_.replica->next_effect();
     if (!one) break;
     any = true;
+    if (!std::holds_alternative<replica::send>(*one)) housekeeping_.note_news();
     std::visit([this](auto& what) { carry_out(what); }, *one);
   }
   return any;

@@ -50,6 +50,7 @@ std::size_t core::pull_events() {
   const auto pull = [&](std::optional<replica::event> one) {
     if (!one) return false;
     ++count;
+    if (!std::holds_alternative<replica::message_event>(*one)) housekeeping_.note_news();
     std::visit([this](auto& what) { deliver(what); }, *one);
     return true;
   };

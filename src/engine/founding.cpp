@@ -113,13 +113,15 @@ void founding::carry_out(const startup::decision& what) {
   recovered_position from = what.from;
   if (what.takes_own_file && on_file_) from = {on_file_->history, deliver_file_()};
   const uuid history = what.what == go_on ? from.history : draw_uuid();
-  settings_.log(
-      settings_.intent == startup::intent::force ? base::level::warning : base::level::info,
-      (what.what == go_on ? "going on with history " : "starting a new history ") + to_string(history) +
-          " from position " + std::to_string(from.position) +
-          (what.is_forced ? ", by force: nodes that have more must discard it and copy the state from "
-                            "here, and members that still run are no longer the group"
-                          : ""));
+  const std::string fate_of_newer = settings_.overrules
+                                        ? "nodes that have more must discard it and copy the state from here"
+                                        : "nodes that have more refuse to join";
+  settings_.log(settings_.intent == startup::intent::force ? base::level::warning : base::level::info,
+                (what.what == go_on ? "going on with history " : "starting a new history ") +
+                    to_string(history) + " from position " + std::to_string(from.position) +
+                    (what.is_forced ? ", by force: " + fate_of_newer +
+                                          ", and members that still run are no longer the group"
+                                    : ""));
   const replica::beginning how{history, from, what.last_message};
   if (!what.is_forced) return strand_.replica->bootstrap(strand_.now, how);
   if (const auto forced = strand_.replica->force(strand_.now, {.at_start = how}); !forced)

@@ -52,7 +52,13 @@ struct dial_failed {
 /// What a part of the engine has to do, and nobody else need know.
 using task = std::function<void()>;
 
-using input = std::variant<link_up, link_messages, link_written, link_worn, link_down, dial_failed, task>;
+/// See `strand::post_for_commit`.
+struct commit_step {
+  task run;
+};
+
+using input =
+    std::variant<link_up, link_messages, link_written, link_worn, link_down, dial_failed, task, commit_step>;
 
 class inbox {
  public:

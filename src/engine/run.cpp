@@ -98,8 +98,13 @@ void core::run() {
   awake_.exchange(false);  // before looking: what is put from here on has its own wake-up
   const auto began = strand_.now = net::transport::now();
   inbox_.take(inputs_);
-  for (input& one : inputs_) std::visit([this](auto& what) { this->handle(what); }, one);
+  for (input& one : inputs_) {
+    housekeeping_.note_input(one);
+    std::visit([this](auto& what) { this->handle(what); }, one);
+  }
   inputs_.clear();
+  if (!strand_.is_primary || strand_.now >= strand_.replica->next_deadline()) housekeeping_.note_news();
+  const bool keeps_house = housekeeping_.begin(strand_.now);
   if (!strand_.is_out) {
     if (ask_progress_) {
       application_progress now = ask_progress_();
@@ -107,24 +112,29 @@ void core::run() {
       now.paces_senders = now.paces_senders && now.takes_clients;
       strand_.replica->handle_progress(now);
     }
-    name_members();
+    if (keeps_house) name_members();
     broadcasts_.submit();
     if (std::exchange(is_leaving_, false)) {
       founding_.stop();  // it may not have come to a start yet
       delivery_.make_room();
       strand_.replica->leave_group(strand_.now);
     }
-    handle_time();
-    policy_.prove();
-    anchors_.ask();
-    timing_.ask(policy_.is_timing_edited());
-    tell_links();
+    past_.own.handle_time();
+    if (keeps_house) keep_house();
   }
   settle();
-  matrix_.tidy(strand_.replica->newest_view().get());
+  if (!housekeeping_.is_short_run()) matrix_.tidy(strand_.replica->newest_view().get());
   publish();
   set_alarm();
   numbers_.count.run_time.add(net::transport::now() - began);
+}
+
+void core::keep_house() {
+  handle_time();
+  policy_.prove();
+  anchors_.ask();
+  timing_.ask(policy_.is_timing_edited());
+  tell_links();
 }
 
 void core::handle(link_up& one) {
@@ -280,7 +290,6 @@ void core::handle_time() {
   reminders_.handle_time(past_.to_replica.is_under_way());
   files_.handle_time();
   revocations_.handle_time();
-  past_.own.handle_time();
   past_.own.warn_if_slow(2 * tuned_.suspect_timeout);
   past_.guests.handle_time();
   past_.to_replica.handle_time();
@@ -338,8 +347,12 @@ void core::publish_state() {
   numbers_.look();
   numbers_.count.spooled_bytes = spool_.bytes();
   numbers_.count.spool_file_bytes = spool_space_.used;
-  numbers_.count.links_up = links_.size();
-  numbers_.count.segment = settings_.replication.segment;
+  if (!housekeeping_.is_short_run()) {
+    numbers_.look_at_members();
+    numbers_.count.links_up = links_.size();
+    numbers_.count.segment = settings_.replication.segment;
+    submissions_.set_tightest(strand_.replica->tightest_limit());
+  }
   numbers_.count.cross_segment_bytes = links_.cross_segment_bytes();
   numbers_.count.history_file_start = past_.own.first();
   numbers_.count.history_file_age = past_.own.age();
@@ -351,7 +364,6 @@ void core::publish_state() {
   submissions_.set_primary(is_primary);  // before anybody hears of it
   if (is_lost) fences_.fail(error(errc::not_primary, "the quorum was lost while waiting for the fence"));
   submissions_.set_throttled(now.is_throttled && !strand_.is_out, !now.waits_for.is_nil());
-  submissions_.set_tightest(strand_.replica->tightest_limit());
   broadcasts_.claim_share(numbers_.count.members);
   broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
   numbers_.publish(matrix_.known());
@@ -368,17 +380,22 @@ void core::publish_state() {
   }
 }
 
+base::time_point core::next_housekeeping() const {
+  return std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
+                   revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
+                   founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
+                   reminders_.next_deadline(), past_.to_replica.next_deadline(),
+                   past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
+}
+
 // An alarm that goes off early does no harm, so it is only ever moved forward: at full load that saves a
 // system call for each run.
 void core::set_alarm() {
   if (strand_.is_out) return;
-  const base::time_point next = std::min(
-      {strand_.replica->next_deadline(), strand_.mesh->next_deadline(), connections_.next_deadline(),
-       files_.next_deadline(), revocations_.next_deadline(), anchors_.next_deadline(),
-       timing_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
-       reminders_.next_deadline(), past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline(),
-       past_.own.next_care(), past_.to_replica.next_deadline(), past_.to_file.next_deadline(),
-       kept_.looks_at(disk_patience(tuned_))});
+  if (!housekeeping_.is_short_run()) housekeeping_.deadline = next_housekeeping();
+  const base::time_point next =
+      std::min({strand_.replica->next_deadline(), housekeeping_.deadline, past_.own.next_care(),
+                past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline()});
   if (next >= alarm_) return;
   alarm_ = next;
   strand_.transport->set_alarm(next, [this] {

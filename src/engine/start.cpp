@@ -85,6 +85,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
           [this](bool is_trial) { return files_.load_for_visitor(is_trial); },
           [this] { return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching()); }) {
   strand_.post = [this](task one) { tell(std::move(one)); };
+  strand_.post_for_commit = [this](task one) { tell(commit_step{std::move(one)}); };
 }
 
 past_sink core::sink_of_replica() {
@@ -134,6 +135,9 @@ result<void> core::start() {
   const bool is_new_restore = settings_.is_restored && !kept_.saved().had_restored_option;
   const bool repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;
   identity.overrules = settings_.overrules && (!repeats_force || is_new_restore);
+  if (settings_.overrules && !identity.overrules && !settings_.is_guest && !settings_.copied_in)
+    settings_.log(base::level::warning, founding_.words_for({startup::cause::force_option_left}));
+  settings_.overrules = identity.overrules;
   identity.past = kept_.saved().known;  // its policy counts even if the file turns out to be an older one
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
@@ -154,6 +158,11 @@ result<void> core::start() {
   // A database goes on through its file only if it says that it can: it may need others for that.
   const recovered_position recovered = settings_.recovered.value_or(recovered_position{});
   identity.file = past_.own.kept();
+  if (const position_t at = past_.own.last_delivered();
+      identity.file.can_claim() && !identity.has_foreign_state)
+    identity.delivered_on_file = {identity.file.newest().history_at(at), at};
+  if (const position_t at = past_.own.last_message(); at != 0 && !identity.has_foreign_state)
+    identity.message_on_file = {identity.past.decided->history_at(at), at};
   const history::state_entry applied = past_.own.entry_of(recovered, kept_.saved().known.epoch);
   identity.state_entry = {applied.epoch, recovered.position};
   has_keepers_file_ = identity.file.can_claim() && identity.file.newest().keepers.is_on();
@@ -322,6 +331,8 @@ void core::begin(const std::optional<recovered_position>& on_file) {
   strand_.mesh->start(strand_.now);
   use_policies();
   anchors_.want(false);
+  if (settings_.is_restored && !settings_.bootstraps() && !settings_.is_guest && !settings_.copied_in)
+    settings_.log(base::level::warning, founding_.words_for({startup::cause::restored_without_bootstrap}));
   if (!settings_.is_guest || settings_.stands_in)
     founding_.begin(facts_of_start(on_file), [this, end = on_file.value_or(recovered_position{}).position] {
       return deliver_own_file(settings_.recovered.value_or(recovered_position{}).position, end);

@@ -20,6 +20,8 @@ struct strand {
   net::worker& worker;
   /// Any thread: the task runs on the strand, in order with everything else that comes in.
   std::function<void(task)> post;
+  /// The same for a step of a commit, which gives no cause for housekeeping.
+  std::function<void(task)> post_for_commit{};
 
   // From the engine's start on.
   std::optional<mesh::mesh> mesh{};

@@ -130,7 +130,11 @@ struct identity {
   /// Its predecessor was the last to leave, or has crashed, and its application may have had the messages up
   /// to here; else 0.
   position_t left_with = 0;
-  file_state file{};                      ///< of the owner's history file
+  file_state file{};  ///< of the owner's history file
+  /// The last message that this file knew to be delivered when it was opened; position 0 = none, or it is no
+  /// keeper's.
+  recovered_position delivered_on_file{};
+  recovered_position message_on_file{};   ///< its very last one of the group in `past`; nil = none
   std::optional<file_mark> last_filed{};  ///< see `claim`
   /// The position of the application's state, and in which epoch that file has it; 0 = not known (AHEAD 6).
   boundary state_entry{};

@@ -102,6 +102,11 @@ bool view::lacks(const recovered_position& point) const {
 
 // The nodes that were away then may go on by themselves later, since nothing tells them of it.
 bool view::has_missed(const own_view& its) const {
+  // Without a state file only its data tell. Those of another group are a matter of `acceptable`.
+  if (its.number == 0) {
+    const bool may_be_acknowledged = keepers.is_on() || may_be_chosen_at(shares(its.applied));
+    return is_resumed && may_be_acknowledged && shares(its.applied) != 0 && lacks(its.applied);
+  }
   const std::vector<launch>& others = its.line.launches;
   const bool is_numbered_alike = launches.empty()
                                      ? origin() == its.origin
@@ -110,9 +115,10 @@ bool view::has_missed(const own_view& its) const {
                                 (!launches.empty() && std::ranges::count(others, launches.back()) == 0);
   // In memory a group may go on without the last views that a node has seen, but not without their history.
   const bool lacks_applied = lacks(its.applied) && (was_chosen_since || shares(its.applied) == 0);
+  const bool lacks_file = was_chosen_since && (lacks(its.stored) || lacks(its.filed));
   // An operator's choice overrules newer data only until that group stops. Nothing shows later whether the
   // choice was taken back, and these data were written after it.
-  if (is_resumed && (lacks_applied || (was_chosen_since && lacks(its.stored)))) return true;
+  if (is_resumed && (lacks_applied || lacks_file)) return true;
   if (!is_numbered_alike) {  // one of the two was begun without a state file, from a backup of the other
     if (others.empty()) return false;
     return origin() == its.origin ? others.front().behind > launches.front().behind
@@ -129,22 +135,25 @@ bool view::has_missed(const own_view& its) const {
 
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
   const std::string ways =
-      ". To keep the data, stop the running group, and start the nodes that have them first. To give them "
+      ". To keep the data, stop the running group, and start the nodes that have them first. If those wait "
+      "for a node of the stopped group, leave that down, and force the newest of them. To give the data "
       "up, start it once with pc.accept_history=";
   for (const recovered_position& rival : terms.rivals)
     if (continues(rival))
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
-  if (terms.own && has_missed(*terms.own))
-    return "it has data that the running group lacks: one of the two has gone on without the other, by "
-           "force, from a backup or from old files" +
-           ways + to_string(terms.own->line.seen.history);
-  const auto is_known = [this](const uuid& one) { return goes_on_from(one); };
-  if (terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known)) return {};
-  if (terms.any_from != 0 && end >= terms.any_from) return {};
-  return std::string("it has the data of a ") + (terms.any_from == 0 ? "durable" : "longer-lived") +
-         " group, and the running group has nothing in common with that one: it was begun at a node that was "
-         "empty, or had other data" +
-         ways + to_string(origin());
+  // This comes first: the option names only one history, and this one answers the next refusal, too.
+  const auto is_known = [this](const uuid& one) { return !one.is_nil() && goes_on_from(one); };
+  const bool is_related = terms.acceptable.empty() || std::ranges::any_of(terms.acceptable, is_known);
+  const bool has_got_further = terms.any_from != 0 && end >= terms.any_from;
+  if (!is_related && !has_got_further)
+    return std::string("it has the data of a ") + (terms.any_from == 0 ? "durable" : "longer-lived") +
+           " group, and the running group has nothing in common with that one: it was begun at a node that "
+           "was empty, or had other data" +
+           ways + to_string(origin());
+  if (!terms.own || is_known(terms.own->replacement) || !has_missed(*terms.own)) return {};
+  return "it has data that the running group lacks: one of the two has gone on without the other, by force, "
+         "from a backup or from old files" +
+         ways + to_string(terms.own->line.seen.history);
 }
 
 // Any other first launch begins at 0, or forks.
@@ -275,9 +284,16 @@ joining_terms record::terms(const stake& brought) const {
   const bool gives_up_own = accepts_rival || accepted == line.seen.history;
   if (!is_empty() && !gives_up_own && !brought.ignores_split_brain)
     made.own = {line, newest()->number, newest()->origin()};
-  if (made.own && !brought.is_foreign) {
+  // Once this node has been in that group, an option that is left in gives nothing up.
+  if (made.own && !newest()->goes_on_from(accepted)) made.own->replacement = accepted;
+  const bool has_only_data = is_empty() && !brought.is_foreign && !brought.ignores_split_brain;
+  if (has_only_data && accepted != applied.history) {
+    made.own = {.line = {{}, applied}, .origin = applied.history, .applied = applied};
+  } else if (made.own && !brought.is_foreign) {
     if (is_stored(applied)) made.own->stored = applied;
-    if (has_data && newest()->continues(applied)) made.own->applied = applied;
+    // A state file that was restored alone does not know that history.
+    const bool is_given_up = newest()->goes_on_from(applied.history) && !newest()->continues(applied);
+    if (has_data && !is_given_up) made.own->applied = applied;
   }
   // A node that has tried itself out alone joins as usual. One that was empty must not replace a group's
   // data.

@@ -111,10 +111,12 @@ struct lineage {
 /// As much of a node's newest view as shows what operators have done to its group.
 struct own_view {
   lineage line;
-  std::uint64_t number = 0;
+  std::uint64_t number = 0;  ///< 0: that node has no state file
   uuid origin;
   recovered_position stored{};   ///< that node knows its durable group to have stored this; nil = nothing
-  recovered_position applied{};  ///< its application's state, if that is of this line; otherwise nil
+  recovered_position applied{};  ///< its application's state; nil if that view goes on without it
+  recovered_position filed{};    ///< the last message in its history file, which may have been acknowledged
+  uuid replacement{};  ///< a history of another group, for which its operator gives all this up; or nil
 
   bool operator==(const own_view&) const = default;
 };

@@ -26,6 +26,9 @@ enum class cause : std::uint8_t {
   // Of joining instead.
   peer_in_group,
   peer_has_history,  ///< `names`
+  // Of a warning.
+  restored_without_bootstrap,
+  force_option_left,
   // Of waiting.
   no_member_found,        ///< at the addresses `names`
   data_of_unknown_group,  ///< no file here knows the history of `at`

@@ -122,6 +122,12 @@ std::string words_for(const reason& why, const setting& of) {
              "them";
     case cause::peer_has_history:
       return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
+    case cause::restored_without_bootstrap:
+      return "pc.restored=yes counts only at a bootstrap, so this node starts as usual, and gets what its "
+             "group has committed since any backup. If the option is left over, remove it";
+    case cause::force_option_left:
+      return "this node's options have forced its last run, too, so nodes with newer data will refuse to "
+             "join it. If that option is left over, remove it";
     case cause::no_member_found:
       return "this node has found no running member of group " + of.group + " and waits for one" +
              (why.names.empty() ? "; " + replica::lacks_peers(of.reader) : ", at one of " + why.names) +

@@ -223,7 +223,8 @@ replica::join take(taker& with, const Join& from) {
            from.has_own_line()
                ? std::optional(replica::own_view{take(with, from.own_line()), from.own_view_number(),
                                                  with.id(from.own_origin()), take(with, from.own_stored()),
-                                                 take(with, from.own_applied())})
+                                                 take(with, from.own_applied()), take(with, from.own_filed()),
+                                                 with.id(from.own_replacement())})
                : std::nullopt},
           from.is_unproven()};
 }

@@ -210,6 +210,8 @@ void put(Frame& frame, const replica::join& what) {
     put(into.mutable_own_origin(), own->origin);
     put(into.mutable_own_stored(), own->stored);
     put(into.mutable_own_applied(), own->applied);
+    put(into.mutable_own_filed(), own->filed);
+    put(into.mutable_own_replacement(), own->replacement);
   }
   into.set_is_unproven(what.is_unproven);
   into.set_protocol_min(what.speaks.min);

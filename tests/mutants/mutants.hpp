@@ -336,6 +336,7 @@
   M(start_ignores_term, "a server that waits ignores TERM")                                                 \
   /* durable groups */                                                                                      \
   M(durable_tail_unbounded, "writes more messages ahead than a padding covers")                             \
+  M(durable_acknowledges_twice, "a follower says what it holds before it has synced that")                  \
   M(durable_no_padding, "a new leader begins with one no-op, although files may have tails")                \
   M(durable_open_padding, "takes a part of a padding for stored")                                           \
   M(durable_tail_not_compared, "appends to a file whose last entries are not those of the log")             \
@@ -360,6 +361,10 @@
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \
   M(start_empty_address_counts, "gcomm:// at a server without grastate.dat overrules newer data")           \
+  M(start_needs_state_file, "a node without its state file gives newer data up for a resumed group")        \
+  M(start_overrules_history_file, "a resumed group overrules commits that only history files have")         \
+  M(start_overrules_unplaced, "a resumed group overrules tables whose position is not known")               \
+  M(start_skip_overrules, "a server with pc.overrule=no voids what it cannot apply")                        \
   M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
   M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \

@@ -175,7 +175,7 @@ void history_file::warn_if_slow(base::duration patience) {
 // ---- its thread ----
 
 void history_file::report(std::uint64_t answers, base::duration took) {
-  strand_.post([this, state = writer_.state(), end = writer_.end(), answers, took] {
+  strand_.post_for_commit([this, state = writer_.state(), end = writer_.end(), answers, took] {
     numbers_.count.sync_time.add(took);
     care_.proves_at = strand_.now + proof_delay(took);
     hear(state, end, answers);

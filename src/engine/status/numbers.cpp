@@ -11,11 +11,14 @@ constexpr auto awaited_words_gap = std::chrono::seconds(10);
 void numbers::look() {
   const replica::status before = std::exchange(count.group, strand_.replica->current());
   count_waiting(before);
+  tell_awaited();
+}
+
+void numbers::look_at_members() {
   const replica::view_ptr view = strand_.replica->current_view();
   count.members = view ? view->members.size() : 0;
   count.weight = own_weight();
   count.keepers = strand_.replica->keeper_statuses();
-  tell_awaited();
 }
 
 void numbers::note_quorum(bool is_primary) {

@@ -61,6 +61,8 @@ class numbers {
   snapshot count;
   /// Takes up how the replica is now.
   void look();
+  /// The same for its members and keepers, which takes longer.
+  void look_at_members();
   /// Before the strand notes whether this node is primary.
   void note_quorum(bool is_primary);
   void publish() { published_.set(count); }

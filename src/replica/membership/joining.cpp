@@ -95,6 +95,21 @@ next_step joining::handle_time() {
   return {};
 }
 
+// The history file may have more than the application, and at an arbitrator it is all that there is. Its
+// label notes a stored position only now and then, so what it had delivered by the start counts, too.
+void joining::add_history_file(own_view& own) const {
+  const record& known = recorder_.known();
+  if (!known.is_empty() && known.newest()->continues(my_.identity.message_on_file))
+    own.filed = my_.identity.message_on_file;
+  if (!my_.file.can_claim()) return;
+  // The views with which it has left are no data.
+  const bool ends_with_views = known.messages_upto != 0 && my_.file.end.position <= known.line.seen.position;
+  const position_t noted = ends_with_views ? std::min(my_.file.stored, known.messages_upto) : my_.file.stored;
+  const recovered_position in_label{my_.file.newest().history_at(noted), noted};
+  for (const recovered_position& filed : {in_label, my_.identity.delivered_on_file})
+    if (filed.position > own.stored.position && known.is_stored(filed)) own.stored = filed;
+}
+
 void joining::ask() {
   next_ = my_.now + my_.settings.keepalive_period;
   join ask;
@@ -116,21 +131,17 @@ void joining::ask() {
                                        .wants_durability = wants_durability(my_.identity.policy.text),
                                        .is_foreign = my_.identity.has_foreign_state,
                                        .ignores_split_brain = my_.identity.ignores_split_brain});
+  // Without a state file, the history file speaks for this node if it has more than the application.
+  const recovered_position& filed = my_.identity.delivered_on_file;
+  if (recorder_.known().is_empty() && filed.position > at_stake.position)
+    ask.terms.own = recorder_.known().terms({filed, my_.identity.accepted_history}).own;
   if (my_.identity.arbitrator) ask.terms.acceptable.clear();
   // Another program is told that it needs a copy, and decides about its state itself.
   if (!my_.identity.takes_copies && !my_.identity.arbitrator) {
     ask.terms.rivals.clear();
     ask.terms.own.reset();
   }
-  // The views with which it has left are no data.
-  const record& known = recorder_.known();
-  const bool ends_with_views = known.messages_upto != 0 && my_.file.end.position <= known.line.seen.position;
-  const position_t stored =
-      ends_with_views ? std::min(my_.file.stored, known.messages_upto) : my_.file.stored;
-  if (ask.terms.own && my_.file.can_claim() && stored > ask.terms.own->stored.position) {
-    const recovered_position filed{my_.file.newest().history_at(stored), stored};
-    if (recorder_.known().is_stored(filed)) ask.terms.own->stored = filed;
-  }
+  if (ask.terms.own) add_history_file(*ask.terms.own);
   ask.succeeds = succeeds_;
   ask.arbitrator = my_.identity.arbitrator;
   ask.speaks = my_.identity.speaks;

@@ -44,6 +44,7 @@ class joining {
   [[nodiscard]] time_point began_at() const { return began_at_; }
 
  private:
+  void add_history_file(own_view& own) const;
   void ask();
   [[nodiscard]] bool prefers_another_group_to(const peer& p) const;
   [[nodiscard]] bool awaits_former_members() const;

@@ -217,6 +217,18 @@ void sequencer::find_way_out() {
 void sequencer::send_skip(position_t from, const std::string& lack) {
   const bool may_be_acknowledged =
       to_.is_chosen() && (to_.keeps_history() || is_apart_) && holds_transaction_from(from);
+  // The log has those transactions, so no server that has applied them would refuse to join.
+  if (may_be_acknowledged && !to_.may_overrule()) {
+    const way_out way{way_out::kind::wait_away, "a server that has them"};
+    if (std::exchange(awaited_, way) != way)
+      to_.tell_wait(
+          "this server cannot apply the transactions from position " + std::to_string(from) +
+          " on, and its bootstrap must not give them up (pc.overrule=no, or gcomm:// without "
+          "grastate.dat). Start the other servers. If none can come, stop all servers, write "
+          "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that "
+          "with --wsrep-new-cluster and without pc.overrule=no");
+    return;
+  }
   // A server in doubt may also have re-formed the group, with no more than those whose data are sound.
   const bool may_replace_sound_data = is_apart_ && !to_.is_chosen() && !to_.keeps_history();
   awaits_joiners_ = (may_be_acknowledged || may_replace_sound_data) && to_.expects_joiners();

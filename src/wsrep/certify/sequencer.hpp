@@ -64,6 +64,8 @@ class sequence_taker {
   }
   /// An operator has said that no other server has more.
   [[nodiscard]] virtual bool is_chosen() const { return false; }
+  /// False: that choice must not cost another server its data (`pc.overrule=no`).
+  [[nodiscard]] virtual bool may_overrule() const { return true; }
   /// The group has only just begun: servers that have waited for it may not be in yet.
   [[nodiscard]] virtual bool expects_joiners() const { return false; }
   /// No member can certify what comes next. True: this server leaves, and comes back with a copy or an index.

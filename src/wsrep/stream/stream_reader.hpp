@@ -62,6 +62,7 @@ class stream_reader final : private sequence_taker {
     static_cast<void>(from_.save_left_out(first));  // it may have left
   }
   [[nodiscard]] bool is_chosen() const override { return is_chosen_; }
+  [[nodiscard]] bool may_overrule() const override { return is_true(option_of(from_, "pc.overrule")); }
   [[nodiscard]] bool expects_joiners() const override;
   [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
   [[nodiscard]] bool keeps_history() const override { return is_true(option_of(from_, "pc.durable")); }

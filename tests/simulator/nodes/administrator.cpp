@@ -66,6 +66,8 @@ void administrator::work() {
   if (!group_.is_mariadb && chance_.percent(25)) leave_force_option_in();
   if (group_.is_mariadb && chance_.percent(25)) leave_empty_address_in();
   while (group_.is_durable && chance_.percent(50)) lose_power_around_election();
+  if (group_.nodes.size() == 3 && group_.outlives_crash() && chance_.percent(25)) take_needed_force_back();
+  if (group_.is_mariadb && group_.outlives_crash() && chance_.percent(20)) bootstrap_unasked_before_change();
 }
 
 void administrator::level() {

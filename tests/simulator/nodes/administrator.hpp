@@ -144,6 +144,8 @@ class administrator {
   void bootstrap_empty_node();
   void start_overruled_node_first();
   void leave_wrong_force_behind();
+  void take_needed_force_back();
+  void bootstrap_unasked_before_change();
   void leave_force_option_in();
   void leave_empty_address_in();
   void restart_during_split(node& founder, const std::vector<node*>& others);

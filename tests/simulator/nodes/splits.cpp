@@ -239,6 +239,55 @@ void administrator::leave_wrong_force_behind() {
   judge(false, false);
 }
 
+// After a power cut its automation forces a stale node, with pc.overrule=no. The others may have the newest
+// commits only in their history files, and in memory they need the forced node to re-form their group.
+void administrator::take_needed_force_back() {
+  node &stale = *group_.nodes[0], &newer = *group_.nodes[1];
+  const std::vector<node*> others{&newer, group_.nodes[2]};
+  group_.time.say("", "-- the operator begins to take a force back that overrules nobody --");
+  done_.clear();
+  keeps_bootstrap_ = false;
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  stale.cut_power();
+  const std::uint32_t common = group_.book.acknowledged();
+  // Right after the first commit no file knows yet that it is stored.
+  const bool is_sudden = group_.is_durable && chance_.percent(50);
+  for (int step = 0; step < 3000 && !(is_sudden && group_.book.acknowledged() > common); ++step) {
+    if (step % 100 == 0 && step < 2500) newer.run_client();
+    group_.run_for(1ms);
+  }
+  if (group_.book.acknowledged() == common) return bring_up();
+  for (node* one : others) one->cut_power();
+  start(stale, {.forces = true, .option = ";pc.overrule=no"});
+  if (!group_.run_until([&] { return stale.serves(); }, stop_max))
+    fail("advice_works", "force fails:" + group_.describe());
+  bool has_state_files = true;
+  for (node* one : others) {
+    if (one->is_arbitrator && !group_.is_durable) continue;
+    const bool loses_state_file = group_.is_durable && !is_sudden && chance_.percent(50);
+    has_state_files = has_state_files && !loses_state_file;
+    if (loses_state_file) one->disk.remove(state_file());
+    start(*one, {.fails_recovery = group_.is_mariadb && !loses_state_file && chance_.percent(25)});
+    if (!group_.run_until([&] { return !one->is_up() && !option_to_accept(*one).empty(); }, stop_max))
+      fail("newer_data_stay", one->name + " does not refuse the forced group:" + group_.describe());
+  }
+
+  stop_in_order(stale);
+  done_[stale.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+  for (node* one : others) start(*one);
+  if (!group_.run_until([&] { return newer.serves(); }, 20s)) {
+    if (group_.is_durable && has_state_files)
+      fail("no_force", "a quorum of keepers does not go on:" + group_.describe());
+    for (node* one : others) stop_in_order(*one);
+    start(newer, {.forces = true});
+    group_.run_until([&] { return newer.serves(); }, stop_max);
+  }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // A node was rightly forced, and its options still say so. Later it stops first, and boots first.
 void administrator::leave_force_option_in() {
   std::vector<node*> others = shuffled();
@@ -288,10 +337,35 @@ void administrator::leave_empty_address_in() {
   const bool is_crash = group_.outlives_crash() && chance_.percent(50);
   for (node* one : others) is_crash ? one->kill() : stop_in_order(*one);
   chance_.percent(50) ? first.disk.restore({}) : first.disk.remove("grastate.dat");
+  if (!is_crash && chance_.percent(50))
+    for (node* one : others) one->disk.remove(state_file());
   start(first, {.bootstraps = true, .lists_no_peers = true});
   group_.run_until([&] { return first.serves() || !first.is_up(); }, stop_max);
   for (node* one : others) start(*one);
   group_.run_for(10s);
+  done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+  bring_up();
+  judge(false, false);
+}
+
+// The same at a server that has lagged. Its history file has all, but without grastate.dat it cannot get past
+// a change of the schema.
+void administrator::bootstrap_unasked_before_change() {
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  node &first = *group_.nodes[0], &writer = *group_.nodes[1];
+  group_.time.say("", "-- the operator begins to repair a server that has lagged, and has gcomm:// --");
+  done_.clear();
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  group_.spares_schema = false;
+  first.stall(7s);
+  write_at({&writer}, 3s);
+  group_.spares_schema = true;
+  group_.run_for(3s);
+  for (node* one : group_.nodes) one->kill();
+  first.disk.remove("grastate.dat");
+  start(first, {.bootstraps = true, .lists_no_peers = true});
+  group_.run_until([&] { return first.serves() || !first.is_up(); }, 20s);
   done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
   bring_up();
   judge(false, false);

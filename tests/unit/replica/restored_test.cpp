@@ -305,6 +305,33 @@ TEST_F(two_lines, force_overrules_newer_data_until_its_group_stops) {
   EXPECT_FALSE(is_refused(50)) << "it has nothing to lose";
 }
 
+TEST_F(two_lines, a_node_without_its_state_file_keeps_newer_data_from_a_resumed_group) {
+  const auto refusal = [this](position_t applied, const uuid& accepted) {
+    return group_.refusal_for(record().terms({{node_.history, applied}, accepted}), 1000);
+  };
+  force(group_);
+  EXPECT_EQ(refusal(80, {}), "");
+  resume(group_);
+  EXPECT_TRUE(refusal(80, {}).ends_with("pc.accept_history=" + to_string(node_.history)));
+  EXPECT_EQ(refusal(80, node_.history), "");
+  EXPECT_EQ(refusal(50, {}), "") << "it has nothing to lose";
+}
+
+TEST_F(two_lines, one_option_gives_data_up_for_an_unrelated_group_that_has_resumed) {
+  view unrelated;
+  unrelated.history = chance_.id();
+  resume(unrelated);
+  record known;
+  known.decided = outline_of(node_);
+  known.line = {node_.launches, {node_.history, 80}};
+  const auto refusal = [&](const uuid& accepted) {
+    return unrelated.refusal_for(known.terms({{node_.history, 80}, accepted, true}), 60);
+  };
+  EXPECT_TRUE(refusal({}).ends_with("pc.accept_history=" + to_string(unrelated.origin())));
+  EXPECT_EQ(refusal(unrelated.origin()), "");
+  EXPECT_NE(refusal(node_.history), "");
+}
+
 TEST_F(two_lines, a_group_in_memory_resumes_without_last_views_but_not_without_a_history) {
   resume(group_);
   EXPECT_FALSE(is_refused(51));
