@@ -143,6 +143,21 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
   EXPECT_EQ(of_later_history["position"], 900);
   EXPECT_EQ(of_later_history["era"], 0)
       << "the era of an older file would rank it below a node that has less";
+
+  // This file has lost the view that admitted its node, so a server needs a checkpoint to certify.
+  std::filesystem::rename(file, dir_ / "n1/hauberk.galera.cache");
+  const auto of_server = [&] {
+    const std::string tables = whole["history"].get<std::string>() + ":" + std::to_string(first + 1);
+    return nlohmann::json::parse(tool({"position", "--json", "--config", config(0), "--options",
+                                       "node.profile=mariadb", "--recovered", tables})
+                                     .out);
+  };
+  EXPECT_EQ(of_server()["position"], first + 1);
+  EXPECT_EQ(of_server()["era"], 0);
+  std::ofstream(dir_ / "n1/hauberk.checkpoint.gvwstate.dat")
+      << "hauberk checkpoint 1 0\n\x08" << static_cast<char>(first % 128 + 128)
+      << static_cast<char>(first / 128);
+  EXPECT_EQ(of_server()["position"], kept["last"]);
 }
 
 TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {

@@ -2,11 +2,9 @@
 
 #include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <sstream>
 #include <stdexcept>
 #include <string_view>
 
@@ -15,15 +13,13 @@
 #include "history/ring.hpp"
 #include "machine/snapshot_file.hpp"
 #include "tool/admin/history.hpp"
-#include "tool/admin/server_message.hpp"
+#include "tool/admin/server_folder.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/options.hpp"
 
 namespace hauberk::tool {
 namespace {
-
-enum class replay : std::uint8_t { all, up_to_change };
 
 struct reach {
   recovered_position at;
@@ -58,93 +54,19 @@ recovered_position position_of_snapshot(const std::filesystem::path& state_dir) 
   }
 }
 
-/// The last position to which that file takes a server whose data are at `tables`.
-position_t last_replayed(const history::ring& all, position_t tables, replay applies) {
-  position_t reached = tables;
-  for (auto from = all.read(tables + 1);;) {
-    const auto record = from.next();
-    if (!record || !*record) return reached;
-    const history::past& one = **record;
-    position_t at = one.first();
-    auto payload = one.payloads.begin();
-    for (const replica::order_item& item : one.what.items) {
-      const auto* const run = std::get_if<replica::order_run>(&item);
-      for (std::uint32_t i = 0; i < (run != nullptr ? run->count : 1); ++i, ++at) {
-        const auto said = run != nullptr ? server_message::of((payload++)->bytes()) : std::nullopt;
-        if (at <= tables || !said) continue;
-        // The cluster has gone on from the tables of another server, so these need a copy.
-        if (said->skips_from != 0) return tables;
-        if (applies == replay::up_to_change && said->changes_schema()) return at - 1;
-      }
-    }
-    reached = one.last();
-  }
-}
-
-bool has_file(const std::filesystem::path& data, const char* name) {
-  std::error_code unknown;
-  return std::filesystem::exists(data / name, unknown);
-}
-
-bool lacks_position_file(const std::filesystem::path& data) {
-  return has_file(data, "aria_log_control") && !has_file(data, "grastate.dat");
-}
-
-/// The rest of the line of grastate.dat that begins with `key`.
-std::optional<std::istringstream> saved_line(const std::filesystem::path& data, std::string_view key,
-                                             const char* name = "grastate.dat") {
-  std::ifstream file(data / name);
-  for (std::string line; std::getline(file, line);)
-    if (line.starts_with(key)) return std::istringstream(line.substr(key.size()));
-  return std::nullopt;
-}
-
-/// The provider writes a nil UUID before a copy touches the tables. These may have the donor's position long
-/// before they are whole.
-bool has_void_data(const std::filesystem::path& data) {
-  std::string history;
-  if (auto line = saved_line(data, "uuid:")) *line >> history;
-  const bool is_of_provider =
-      saved_line(data, "# written by Hauberk") || (!history.empty() && has_file(data, "galera.cache"));
-  return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat") ||
-         (!is_of_provider && has_file(data, "sst_in_progress"));
-}
-
-/// The tables have less than that file knows of them, so they were restored without it.
-bool have_gone_back(const std::filesystem::path& data, const char* name, const recovered_position& tables) {
-  std::string history;
-  std::int64_t seqno = -1;
-  if (auto line = saved_line(data, "uuid:", name)) *line >> history;
-  if (auto line = saved_line(data, saved_line(data, "# stopped", name) ? "# tables:" : "seqno:", name))
-    *line >> seqno;
-  return saved_line(data, "# tables:", name) && parse_uuid(history) == tables.history &&
-         std::cmp_less(tables.position, seqno);
-}
-
-/// How much of its history file a server with these tables applies at a bootstrap (src/wsrep/recovery.md).
-replay replay_of_server(const std::filesystem::path& data, const recovered_position& state) {
-  const position_t tables = state.position;
-  const bool is_by_hand =
-      !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
-  const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
-  if (lacks_position_file(data) || have_gone_back(data, name, state))
-    return replay::up_to_change;  // it may have been in one
-  if (!saved_line(data, "# in doubt", name)) return replay::all;
-  auto change = saved_line(data, "# in the change at:", name);
-  position_t at = 0;
-  return change && *change >> at && at <= tables ? replay::all : replay::up_to_change;
-}
-
 /// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
 recovered_position end_from(const recovered_position& state, const history::ring& all,
-                            const replica::view* line, replay applies) {
+                            const replica::view* line, const std::optional<server_replay>& server) {
   const recovered_position end{all.history(), all.last()};
   if (state.history.is_nil()) return end;
   if (line == nullptr || !line->goes_on_from(state.history)) return state;
-  if (!line->continues(state)) return end;  // it lies beyond a fork, so it was given up
+  // What lies beyond a fork was given up, and the file does not lead on from there.
+  if (!line->continues(state)) return {state.history, line->shares(state)};
   const position_t last = history::kept_by(*line, end);
   if (all.first() == 0 || state.position + 1 < all.first() || state.position >= last) return state;
-  return {all.history(), std::min(last, last_replayed(all, state.position, applies))};
+  const position_t reached =
+      server ? server->end_of(all, state.position) : all.readable_upto(state.position + 1);
+  return reached == state.position ? state : recovered_position{all.history(), std::min(last, reached)};
 }
 
 /// Of the state file; empty if there is none. Errors: bad_file.
@@ -158,7 +80,7 @@ result<replica::record> known_record(const config& options) {
 
 result<reach> read_reach(const std::string& path, const std::string& key_file,
                          const recovered_position& state, const replica::view_ptr& decided,
-                         bool trusts_file_alone, replay applies) {
+                         bool trusts_file_alone, const std::optional<server_replay>& server) {
   const auto disk = open_unlocked(path, key_file);
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -167,7 +89,7 @@ result<reach> read_reach(const std::string& path, const std::string& key_file,
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
   const replica::view_ptr line = !decided && trusts_file_alone ? all.line_after(state.position) : decided;
-  const recovered_position at = end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), applies);
+  const recovered_position at = end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), server);
   const bool is_short_of_file = at.position < all.last();
   // The file's era says nothing about such a state: it would rank newer data below those of other nodes.
   const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(state.history);
@@ -221,8 +143,9 @@ int run_position(const position_request& what) {
         bad_material,
         "this server has no data of the cluster, whatever position its tables name: its SST was interrupted, "
         "or its data differ from the others', or it has never joined. Choose another server");
-  const replay applies = is_server ? replay_of_server(*options->get("node.state_dir"), *state) : replay::all;
-  if (applies != replay::all && what.recovered.empty())
+  std::optional<server_replay> server;
+  if (is_server) server = server_replay::of(*options->get("node.state_dir"), *state);
+  if (server && server->ends_before_change && what.recovered.empty())
     return words.said(bad_material,
                       "grastate.dat is missing or says that the data are in doubt, as after a crash during "
                       "DDL, so only a part of the history file counts: add --recovered with the position "
@@ -235,7 +158,7 @@ int run_position(const position_request& what) {
   const bool is_in_state_dir = std::filesystem::equivalent(folder, *options->get("node.state_dir"), unknown);
   const auto found =
       read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
-                 known->decided, is_in_state_dir && !is_server, applies);
+                 known->decided, is_in_state_dir && !is_server, server);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");
