@@ -131,8 +131,7 @@ struct identity {
   /// to here; else 0.
   position_t left_with = 0;
   file_state file{};  ///< of the owner's history file
-  /// The last message that this file knew to be delivered when it was opened; position 0 = none, or it is no
-  /// keeper's.
+  /// The last message that a keeper's file knew to be delivered when it was opened; position 0 = none.
   recovered_position delivered_on_file{};
   recovered_position message_on_file{};   ///< its very last one of the group in `past`; nil = none
   std::optional<file_mark> last_filed{};  ///< see `claim`

@@ -103,8 +103,9 @@ void joining::add_history_file(own_view& own) const {
     own.filed = my_.identity.message_on_file;
   if (!my_.file.can_claim()) return;
   // The views with which it has left are no data.
-  const bool ends_with_views = known.messages_upto != 0 && my_.file.end.position <= known.line.seen.position;
-  const position_t noted = ends_with_views ? std::min(my_.file.stored, known.messages_upto) : my_.file.stored;
+  const bool is_as_opened = my_.file.end == my_.identity.file.end;
+  const position_t last_message = std::max(my_.identity.message_on_file.position, known.messages_upto);
+  const position_t noted = is_as_opened ? std::min(my_.file.stored, last_message) : my_.file.stored;
   const recovered_position in_label{my_.file.newest().history_at(noted), noted};
   for (const recovered_position& filed : {in_label, my_.identity.delivered_on_file})
     if (filed.position > own.stored.position && known.is_stored(filed)) own.stored = filed;

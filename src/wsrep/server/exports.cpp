@@ -75,6 +75,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(binary_log_name, "opt_bin_logname", newer_log);
   want(binary_log_index_name, "opt_binlog_index_name", newer_log);
   want(forced_format, "wsrep_forced_binlog_format", "it cannot warn of replication by statements");
+  want(skips_grants, "opt_noacl", "it cannot warn of skip_grant_tables");
   want(recovery_guess, "tc_heuristic_recover", "it cannot refuse tc_heuristic_recover=COMMIT");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
@@ -173,6 +174,12 @@ std::vector<std::string> server_exports::bypasses() const {
     lines.emplace_back(
         "this server has a wsrep_forced_binlog_format that replicates statements in place of rows. They can "
         "have another result at each server, and the servers will differ. Remove that option");
+  if (skips_grants != nullptr && *skips_grants)
+    lines.emplace_back(
+        "this server has skip_grant_tables. It does not change privileges as the others do when they create "
+        "or "
+        "drop accounts and routines, also those that it catches up on. If any did, let it take an SST "
+        "afterwards: stop it, and remove grastate.dat");
   return lines;
 }
 

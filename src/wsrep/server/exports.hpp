@@ -111,6 +111,7 @@ struct server_exports {
       nullptr;                                    ///< `wsrep_OSU_method`; null: the global one
   const unsigned long* forced_format = nullptr;   ///< `wsrep_forced_binlog_format`
   const unsigned long* recovery_guess = nullptr;  ///< `tc_heuristic_recover`
+  const bool* skips_grants = nullptr;             ///< `skip_grant_tables`
   gtid_exports gtids;
   replication_exports replication;
 

@@ -372,6 +372,7 @@ def ddl_name_case(cluster, given):
 def bypass_options(cluster, given):
     third = cluster.servers[2]
     warnings = {"--binlog-ignore-db=hauberk": "this server has binlog_do_db or binlog_ignore_db",
+                "--skip-grant-tables": "this server has skip_grant_tables",
                 "--wsrep-OSU-method=RSU": "this server has wsrep_OSU_method=RSU",
                 "--replicate-rewrite-db=one->other": "this server has replicate_rewrite_db",
                 "--wsrep-forced-binlog-format=STATEMENT": "this server has a wsrep_forced_binlog_format"}

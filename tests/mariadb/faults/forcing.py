@@ -60,6 +60,28 @@ def lost_file(cluster, given):
                shown(cluster, named.search(first.log())[1]) == text)
 
 
+@fault("late-after-restore", "a server with only views beyond a restore joins also after a restart of all",
+       options="pc.durable=yes")
+def late_after_restore(cluster, given):
+    first, second, third = cluster.servers
+    with step("all stop, and n1 begins as from a backup"):
+        for one in (third, second, first):
+            one.stop()
+        first.options = "pc.restored=yes"
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
+    with step("n1 crashes, and goes on by itself"):
+        first.kill()
+        first.options = ""
+        first.restart()
+        first.wait_synced(1)
+    with step("n2 joins without pc.accept_history"):
+        second.restart()
+        second.wait_synced(2, 120)
+        cluster.check_equal()
+
+
 @fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",
        options="pc.durable=yes")
 def left_out(cluster, given):

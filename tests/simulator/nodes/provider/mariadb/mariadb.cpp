@@ -140,6 +140,7 @@ void* mariadb::find_symbol(const std::string& name) {
       {"binlog_filter", static_cast<void*>(&binary_log_filter_)},
       {"wsrep_OSU_method_get", address_of(+[](const void* /*session*/) { return 0UL; })},
       {"wsrep_forced_binlog_format", &forced_format_},
+      {"opt_noacl", &skips_grants_},
       {"tc_heuristic_recover", &recovery_guess_},
       {"opt_bin_logname", static_cast<void*>(&binary_log_name_)},
       {"opt_binlog_index_name", static_cast<void*>(&binary_log_name_)},

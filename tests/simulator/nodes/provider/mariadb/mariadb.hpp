@@ -100,7 +100,7 @@ class mariadb {
   bool is_told_to_stop_ = false, is_reconnecting_ = false, is_bootstrap_ = false;
 
   // Variables that it exports.
-  bool is_shutting_down_ = false, is_new_cluster_;
+  bool is_shutting_down_ = false, skips_grants_ = false, is_new_cluster_;
   const std::string more_options_;
   unsigned name_case_ = 0;
   const char* binary_log_name_ = nullptr;                 // it has no files
