@@ -337,6 +337,19 @@ std::string file_assembly::lacking_founder() const {
   const std::string end = std::to_string(best_->said->file.end.position);
   const one* further = ahead();
   const auto unplaced = std::ranges::find_if(all_, [](const one& c) { return c.said->has_unplaced_state; });
+  // A service gives no copy while it waits, and force at the one with a state would lose what the files have.
+  for (const one& keeper : all_) {
+    const file_state& file = keeper.said->file;
+    const bool lacks_only_state = keeper.said->needs_copy && keeper.said->recovered.history.is_nil() &&
+                                  file.can_claim() && file.rank() == best_->said->file.rank();
+    if (further != nullptr || !lacks_only_state) continue;
+    const auto donor = std::ranges::find_if(all_, [&](const one& c) {
+      const recovered_position& has = c.said->recovered;
+      const bool is_service_with_state = !c.said->needs_copy && !has.history.is_nil();
+      return is_service_with_state && file.newest().continues(has) && file.first <= has.position + 1;
+    });
+    if (donor != all_.end()) return needs_snapshot(keeper.name, donor->name);
+  }
   if (further == nullptr)
     return "no node in reach has data from which the history files go on, up to position " + end +
            (unplaced == all_.end() ? ". If other nodes are down, start them"

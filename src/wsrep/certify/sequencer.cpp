@@ -108,8 +108,10 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     skips_[said.from()] = one.at;
     return;
   }
-  if (!one.is_mine && last_ >= said.from())
-    to_.warn("the tables here go up to position " + std::to_string(last_) + ", and " +
+  const bool has_gone_beyond = !one.is_mine && last_ >= said.from();
+  if (has_gone_beyond && said.may_lose() && !is_apart_) to_.save_left_out(said.from());
+  if (has_gone_beyond)
+    to_.warn("this server has read up to position " + std::to_string(last_) + ", and " +
              std::string(one.sender) + " has given up all from position " + std::to_string(said.from()) +
              " on. Its log says whether it has saved transactions from there");
   if (!std::exchange(is_apart_, true)) {
@@ -240,6 +242,7 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   skip.set_from(from);
   skip.set_view(others_.asked());
   skip.set_alone(is_apart_);
+  skip.set_may_lose(may_be_acknowledged);
 }
 
 bool sequencer::holds_transaction_from(position_t first) const {

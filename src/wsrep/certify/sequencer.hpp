@@ -54,7 +54,7 @@ class sequence_taker {
   virtual void set_apart(bool is_so) = 0;
   /// The sequence has ended: this server has to leave, and to take a copy.
   virtual void need_copy(const std::string& why) = 0;
-  /// A skip is about to void transactions from there on, which an absent server may have acknowledged.
+  /// A skip voids transactions from there on, which may have been acknowledged.
   virtual void save_left_out(position_t /*first*/) {}
   /// What was done since nothing moved.
   virtual void warn(const std::string& what) = 0;

@@ -116,6 +116,8 @@ def left_out(cluster, given):
         second.config = "wsrep_sst_donor=nobody"
         second.restart()
         wait("it needs one", lambda: "this server takes a copy of the state" in second.log())
+        wait("it saves what was left out, too", lambda: named.search(second.log()))
+        demand("that has its row", "@1='behind'" in shown(cluster, named.search(second.log())[1]))
         second.kill()
         era, position = position_of(cluster, second, "--recovered", second.recover())
         demand(f"era {era} and position {position} are those of its tables", era == 0 and position <= last)

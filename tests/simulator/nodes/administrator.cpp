@@ -68,6 +68,8 @@ void administrator::work() {
   while (group_.is_durable && chance_.percent(50)) lose_power_around_election();
   if (group_.nodes.size() == 3 && group_.outlives_crash() && chance_.percent(25)) take_needed_force_back();
   if (group_.is_mariadb && group_.outlives_crash() && chance_.percent(20)) bootstrap_unasked_before_change();
+  if (!group_.is_mariadb && group_.is_durable && group_.nodes.size() > 2 && chance_.percent(30))
+    start_with_halves();
 }
 
 void administrator::level() {

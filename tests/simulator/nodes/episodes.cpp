@@ -336,7 +336,8 @@ void administrator::start_with_halves() {
   if (group_.nodes.size() < 2 || first.has_complained_of("kept only in memory")) return;
   for (node* one : group_.nodes) {
     one->kill();
-    one->disk.remove(one == &first ? snapshot_file : one->history_file());
+    const bool keeps_history = group_.is_durable ? one != &first : one == &first;  // there, a quorum does
+    one->disk.remove(keeps_history ? snapshot_file : one->history_file());
   }
   bring_up();
   judge(false, false);
