@@ -3,7 +3,7 @@
 #   bench/distance.sh [--help] [options…]
 set -euo pipefail
 cd "$(dirname "$0")/.."
-tests/mariadb/install.sh mariadb-server galera-4 galera-arbitrator-4 rsync socat sysbench
+tests/mariadb/install.sh mariadb-server galera-4 galera-arbitrator-4 rsync socat sysbench nftables
 targets=()
 [[ " $*" == *" --programs"* ]] || targets+=(group_bench delay_line)
 [[ " $*" == *" --provider"* || " $*" == *" --only library"* ]] || targets+=(hauberk_wsrep hauberk_tool)

@@ -2,13 +2,15 @@
 import argparse, contextlib, json, os, random, re, statistics, sys, time
 from concurrent.futures import ThreadPoolExecutor
 
-import catching_up, copying, sysbench
+import catching_up, copying, slow_disk, sysbench
 from cluster import Cluster
 from distance.line import LAYOUTS, Line
 from distance.servers import GALERA_OPTIONS, SiteCluster
 from steps import Failed, demand, wait
 
 OURS, GALERA = "build/release/libhauberk_wsrep.so", "/usr/lib/galera/libgalera_smm.so"
+# Clients of one server, and whether each server has them.
+SUMMARY = {"update_index": [(1, False), (16, False), (1, True), (8, True)], "read_write": [(2, True)]}
 CPU_TICKS = os.sysconf("SC_CLK_TCK")
 
 
@@ -21,6 +23,10 @@ def options():
     parser.add_argument("--setup", choices=["default", "strict"],
                         help="like --durable, with the isolation of `hauberk setup` and with clients at all"
                              " servers; --threads counts those of one server")
+    parser.add_argument("--summary", action="store_true",
+                        help="five loads, at one server and at each, in place of --tests and --threads; implies --setup")
+    parser.add_argument("--sync-us", type=int, default=0, help="each sync of the servers takes so much longer")
+    parser.add_argument("--binlog", action="store_true", help="all servers have a binary log with sync_binlog=1")
     parser.add_argument("--threads", default="1,4,16")
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
@@ -32,6 +38,9 @@ def options():
     parser.add_argument("--json", metavar="FILE", help="every round")
     given = parser.parse_args()
     if given.copy and (given.layout or given.catch_up): parser.error("--copy cannot be combined with --layout or --catch-up")
+    if given.summary and (given.copy or given.catch_up): parser.error("--summary cannot be combined with --copy or --catch-up")
+    if given.copy and (given.sync_us or given.binlog): parser.error("--copy cannot be combined with --sync-us or --binlog")
+    if given.summary: given.setup, given.no_alone, given.tests = given.setup or "default", True, ",".join(SUMMARY)
     given.strict = given.setup == "strict" if given.setup else given.durable
     given.durable = given.durable or bool(given.setup)
     return given
@@ -52,8 +61,8 @@ def sent_by(server):
     return int(server.value("SELECT VARIABLE_VALUE FROM information_schema.GLOBAL_STATUS WHERE VARIABLE_NAME = 'wsrep_replicated'"))
 
 
-def measure(cluster, given, test, threads):
-    loaded = cluster.servers if given.setup else cluster.servers[:1]
+def measure(cluster, given, test, threads, at_each):
+    loaded = cluster.servers if at_each else cluster.servers[:1]
     replicates = len(cluster.servers) > 1 and test != "reads"
     before, sent = cpu_of(cluster), sum(map(sent_by, loaded)) if replicates else 0
     how = (given.rows, test, threads, "run", f"--time={given.seconds}", "--report-interval=0")
@@ -71,21 +80,21 @@ def measure(cluster, given, test, threads):
     return {"tps": rate, "p99_ms": p99, "cpu_us": used * 1e6 / max(1, count), "lag_ms": 1000 * lag}
 
 
-def compare(clusters, given, test, threads):
+def compare(clusters, given, test, threads, at_each):
     """Prints a line of the table, and returns its rounds."""
     rounds = {name: [] for name in clusters}
-    for one in clusters.values(): measure(one, given, test, threads)  # warms up
+    for one in clusters.values(): measure(one, given, test, threads, at_each)  # warms up
     for _ in range(given.rounds):
         for name in random.sample(list(clusters), len(clusters)):  # what one leaves to do in the background hits any other
-            rounds[name].append(measure(clusters[name], given, test, threads))
+            rounds[name].append(measure(clusters[name], given, test, threads, at_each))
     ratios = sorted(ours["tps"] / theirs["tps"] for ours, theirs in zip(rounds["hauberk"], rounds["galera"]))
     ratio, quarter = statistics.median(ratios), len(ratios) // 4
-    line = f"{test:14}{threads:8}"
+    line = f"{test:14}{str(threads) + ' each' * at_each:>8}"
     for name in clusters:
         tps, p99, cpu = (statistics.median(one[key] for one in rounds[name]) for key in ("tps", "p99_ms", "cpu_us"))
         line += f"{tps:14.0f}{p99:8.1f}{cpu:8.0f}"
     print(line + f"{ratio:10.2f}x  {ratios[quarter]:.2f} to {ratios[-1 - quarter]:.2f}", flush=True)
-    return {"test": test, "threads": threads, "ratio": ratio, "rounds": rounds}
+    return {"test": test, "threads": threads, "at_each": at_each, "ratio": ratio, "rounds": rounds}
 
 
 def start(provider, given, name):
@@ -95,11 +104,13 @@ def start(provider, given, name):
     if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
     config += ["innodb_snapshot_isolation=ON"] * given.strict
     config += [f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"] * given.durable
+    config += ["log_bin=binlog", "log_slave_updates=ON", "sync_binlog=1"] * given.binlog
     config, options, has_sites = "\n".join(config), "pc.durable=yes" * is_durable, given.layout and not is_alone
     if has_sites:
         cluster = SiteCluster(provider, Line(given.layout), config, GALERA_OPTIONS if name == "galera" else options)
     else:
         cluster = Cluster(provider, count=1 if is_alone else 3, config=config, options=options)
+    if given.sync_us: slow_disk.delay_syncs(cluster, given.sync_us)
     first = cluster.servers[0]
     if is_alone:
         cluster.install(first)
@@ -115,7 +126,7 @@ def start(provider, given, name):
 
 def main():
     given = options()
-    threads = [int(one) for one in given.threads.split(",")]
+    loads = [(int(one), bool(given.setup)) for one in given.threads.split(",")]
     with contextlib.ExitStack() as ends:
         if given.copy:
             filled = {}
@@ -138,7 +149,7 @@ def main():
             for one in clusters.values():
                 for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.strict)}")
             if given.catch_up: results.append(catching_up.compare(clusters, given, test))
-            else: results += [compare(clusters, given, test, count) for count in threads]
+            else: results += [compare(clusters, given, test, *load) for load in (SUMMARY[test] if given.summary else loads)]
         if given.layout: results = [one | {"layout": given.layout, "round_trip_ms": round_trips} for one in results]
         if given.json:
             with open(given.json, "w") as into: json.dump(results, into, indent=1)

@@ -9,19 +9,19 @@ from collections.abc import Iterator
 from client import Lost, SqlError  # type: ignore
 from steps import Failed  # type: ignore
 
-from . import copies, library, mariadb
+from . import copies, library, mariadb, pauses
 from .line import LAYOUTS, PROGRAMS
 from .rows import Row
 from .servers import GALERA_OPTIONS
 
 LIBRARY = {"commit": library.commit, "bytes": library.bytes_across, "bulk": library.bulk,
            "standstill": library.standstill}
-# `commit` comes last, since it moves the leader away from the first server.
+# `commit` and `pauses` come last, since they move the leader away from the first server.
 MARIADB = {"write_only": mariadb.write_only, "everywhere": mariadb.everywhere,
-           "bytes": mariadb.bytes_across, "commit": mariadb.commit}
+           "bytes": mariadb.bytes_across, "commit": mariadb.commit, "pauses": pauses.pauses}
 COPIES = {"sst": copies.sst, "catch_up": copies.catch_up}
 ONLY_IN = {"bytes": ["centres"], "standstill": ["centres"], "bulk": ["far", "centres"], "sst": ["far"],
-           "catch_up": ["far"]}
+           "catch_up": ["far"], "pauses": ["zones"]}
 
 
 def options() -> argparse.Namespace:
@@ -31,6 +31,8 @@ def options() -> argparse.Namespace:
     add("--layout", nargs="+", choices=LAYOUTS, default=LAYOUTS)
     add("--work", nargs="+", choices=works, default=works)
     add("--only", choices=["library", "mariadb"])
+    add("--in-memory", action="store_true",
+        help="MariaDB without pc.durable, beside Galera without a sync at each commit")
     add("--rounds", type=int, default=3)
     add("--seconds", type=int, default=2, help="of a round")
     add("--programs", default=PROGRAMS, help="the folder of group_bench and delay_line")

@@ -28,10 +28,12 @@ def start(given: argparse.Namespace, layout: str, ends: contextlib.ExitStack) ->
         cluster.spread()
 
     clusters = {}
-    for name, provider, options in ((OURS, given.provider, given.options),
+    own_options = given.options if given.in_memory else f"pc.durable=yes;{given.options}".rstrip(";")
+    for name, provider, options in ((OURS, given.provider, own_options),
                                     (GALERA, given.galera, given.galera_options)):
-        clusters[name] = SiteCluster(provider, Line(layout, given.programs), "innodb_buffer_pool_size=128M",
-                                     options)
+        flush = 1 if name == GALERA and not given.in_memory else 2
+        config = f"innodb_buffer_pool_size=128M\ninnodb_flush_log_at_trx_commit={flush}"
+        clusters[name] = SiteCluster(provider, Line(layout, given.programs), config, options)
         clusters[name].keep = given.keep
         ends.callback(clusters[name].close)
     with ThreadPoolExecutor() as pool:
