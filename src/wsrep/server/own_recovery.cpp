@@ -44,6 +44,26 @@ bool are_tables_open(const server_exports& names) {
   return method == "mysqldump" || method == "skip";
 }
 
+// From 3 on InnoDB keeps the locks of what a crash has left open. An applier would wait for them for ever,
+// and so would a shutdown.
+void refuse_forced_recovery(unsigned long level) {
+  constexpr unsigned long without_rollback = 3;
+  if (level < without_rollback) return;
+  throw std::runtime_error(
+      "with innodb_force_recovery=" + std::to_string(level) +
+      " this server cannot apply the cluster's transactions. To read its data, start it with --wsrep-on=OFF. "
+      "To join the cluster, remove that option");
+}
+
+/// InnoDB has no variables before it has begun, so the output of the recovery has to tell.
+unsigned long forced_recovery_in(const std::string& output) {
+  constexpr std::string_view mark = "innodb_force_recovery is set to ";
+  unsigned long level = 0;
+  if (const std::size_t at = output.find(mark); at != std::string::npos)
+    std::from_chars(output.data() + at + mark.size(), output.data() + output.size(), level);
+  return level;
+}
+
 }  // namespace
 
 own_recovery recover_position(abi::log_call log, bool may_have_crashed,
@@ -67,6 +87,8 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
     return own_recovery{.position = found, .has_none = !found};
   };
   if (are_tables_open(names)) {
+    if (const void* const level = names.value(names.variable("innodb_force_recovery")))
+      refuse_forced_recovery(*static_cast<const unsigned long*>(level));
     if (names.position_in_tables == nullptr) return {};
     const abi::gtid read = names.position_in_tables();
     return conclude(from_abi(read) ? std::optional(read) : std::nullopt);
@@ -86,6 +108,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
     say(abi::log_info, "this server was told to stop before it had joined its cluster, and ends");
     os::end_with(0);
   }
+  refuse_forced_recovery(forced_recovery_in(*output));
   const std::string text = position_in(*output);
   if (text.empty() && names.recovery_guess != nullptr && *names.recovery_guess != 0)
     throw std::runtime_error(

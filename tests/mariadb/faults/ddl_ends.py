@@ -383,8 +383,14 @@ def bypass_options(cluster, given):
             third.restart(option)
             cluster.wait_synced()
             demand("it warns", words in third.log())
+    third.stop()
+    for refusals, method in enumerate(("rsync", "mysqldump"), 1):
+        with step(f"it does not start with innodb_force_recovery=3 and {method}"):
+            third.start("--innodb-force-recovery=3", f"--wsrep-sst-method={method}",
+                        "--bind-address=127.0.0.2")  # mysqldump refuses 127.0.0.1
+            third.wait_end()
+            demand("it says why", third.log().count("with innodb_force_recovery=3 this server") == refusals)
     with step("it does not start with tc_heuristic_recover=COMMIT"):
-        third.stop()
         third.start("--tc-heuristic-recover=COMMIT")
         wait("it has ended", lambda: not third.runs())
         demand("it says what to use", "Use ROLLBACK" in third.log())

@@ -269,9 +269,13 @@ void administrator::take_needed_force_back() {
     const bool loses_state_file = group_.is_durable && !is_sudden && chance_.percent(50);
     has_state_files = has_state_files && !loses_state_file;
     if (loses_state_file) one->disk.remove(state_file());
-    start(*one, {.fails_recovery = group_.is_mariadb && !loses_state_file && chance_.percent(25)});
+    const bool is_unplaced = group_.is_mariadb && !loses_state_file && chance_.percent(25);
+    const std::uint32_t content = one->data().content;
+    start(*one, {.fails_recovery = is_unplaced});
     if (!group_.run_until([&] { return !one->is_up() && !option_to_accept(*one).empty(); }, stop_max))
       fail("newer_data_stay", one->name + " does not refuse the forced group:" + group_.describe());
+    if (is_unplaced && one->data().content != content)
+      fail("newer_data_stay", one->name + " has taken a copy before it refused:" + group_.describe());
   }
 
   stop_in_order(stale);
