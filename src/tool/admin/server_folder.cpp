@@ -101,8 +101,9 @@ position_t server_replay::end_of(const history::ring& all, position_t tables) co
   position_t readable = tables, applicable = all.last();
   const auto take_message = [&](const replica::message_event& one) {
     const auto said = one.position > tables ? server_message::of(one.payload.bytes()) : std::nullopt;
-    // The cluster has gone on from the tables of another server, so these need a copy.
-    if (said && said->skips_from != 0) applicable = tables;
+    // Sound tables need a copy then. Those in doubt still get what precedes the voided positions.
+    if (said && said->skips_from != 0)
+      applicable = ends_before_change ? std::clamp(said->skips_from - 1, tables, applicable) : tables;
     if (said && ends_before_change && said->changes_schema())
       applicable = std::min(applicable, one.position - 1);
   };
