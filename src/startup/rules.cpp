@@ -40,6 +40,9 @@ bool is_only_keeper(const facts& of) {
 bool cannot_go_on_alone(const facts& of) {
   if (!of.is_keeper()) return false;
   if (!is_only_keeper(of) || was_renamed(of) || of.file.is_damaged()) return true;
+  // DURABLE 22. Its state file knows an era that this file has never promised, so the file is an older copy.
+  const replica::view_ptr& decided = of.before.known.decided;
+  if (decided && decided->keepers.era > std::max(of.file.promised, of.file.era())) return true;
   const recovered_position state = state_of(of);
   const bool leads_on = of.file.newest().continues(state) && state.position + 1 >= of.file.first;
   return of.needs_copy && !of.before.has_left_last && (state.history.is_nil() || !leads_on);
