@@ -1,5 +1,6 @@
 # Sourced by mariadb_cluster.sh: folder, certificates, servers, HAProxy and clients, and the end of them all.
 
+. "$(dirname "${BASH_SOURCE[0]}")/ports.sh"
 names=(pxc1 pxc2 pxc3)
 declare -A port_of group_port_of copy_port_of pid_of
 work=
@@ -31,12 +32,6 @@ until_true() {
 
 # ---- the folder and its end ----
 
-free_port() {
-  local port
-  while port=$((10000 + (RANDOM << 15 | RANDOM) % 22000)); (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do :; done
-  echo $port
-}
-
 prepare() {
   local name
   work=$(mktemp -d "${TMPDIR:-/tmp}/hauberk-mariadb.XXXXXX")
@@ -48,9 +43,9 @@ prepare() {
   mkdir "$work/certificates"
   for name in "${names[@]}"; do
     mkdir -p "$work/$name/data"
-    port_of[$name]=$(free_port) group_port_of[$name]=$(free_port) copy_port_of[$name]=$(free_port)
+    take_ports "port_of[$name]" "group_port_of[$name]" "copy_port_of[$name]"
   done
-  proxy_port=$(free_port)
+  take_ports proxy_port
   for name in "${names[@]}"; do server_config "$name" >"$work/$name/my.cnf"; done
   proxy_config >"$work/haproxy.cfg"
   client_config >"$work/client.cnf"

@@ -5,6 +5,7 @@
 # build/demo.
 set -euo pipefail
 export LC_ALL=C
+. "$(dirname "${BASH_SOURCE[0]}")/ports.sh"
 names=(one two three)
 declare -A port_of pid_of
 
@@ -21,12 +22,6 @@ cleanup() {
   exit $code
 }
 
-free_port() {
-  local port
-  while port=$((20000 + (RANDOM << 15 | RANDOM) % 12000)); (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do :; done
-  echo $port
-}
-
 prepare() {  # PROGRAM
   local root
   root=$(dirname "${BASH_SOURCE[0]}")/..
@@ -41,7 +36,7 @@ prepare() {  # PROGRAM
   trap 'exit 130' INT
   trap 'exit 143' TERM HUP
   "$hauberk" certs --ca --node "${names[@]}" --dir "$work/certs" >"$work/certs.log"
-  for name in "${names[@]}"; do port_of[$name]=$(free_port); done
+  for name in "${names[@]}"; do take_ports "port_of[$name]"; done
 }
 
 options() {  # NAME [MORE OPTIONS]

@@ -6,7 +6,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/nodes.sh"
 prepare replicated_map
 
 declare -A door_of
-for name in "${names[@]}"; do door_of[$name]=$(free_port); done
+for name in "${names[@]}"; do take_ports "door_of[$name]"; done
 join() {  # NAME [MORE OPTIONS]
   mkdir -p "$work/$1"
   start "$1" "${door_of[$1]}" "$(options "$1" "gcache.size=512K; node.state_dir=$work/$1; pc.durable=yes; ${2:-}")"

@@ -135,17 +135,9 @@ make_certificates() {
 
 # ---- nodes ----
 
-# A port of 127.0.0.1 that nobody listens on, below those that the kernel gives to clients.
-free_port() {
-  local port
-  while :; do
-    port=$((20000 + (RANDOM << 15 | RANDOM) % 12000))
-    [[ " ${ports[*]} " == *" $port "* ]] && continue
-    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || { echo "$port"; return; }
-  done
-}
+. "$here/ports.sh"
 ports=()
-for _ in 1 2 3; do ports+=("$(free_port)"); done
+take_ports 'ports[0]' 'ports[1]' 'ports[2]'
 peers=127.0.0.1:${ports[0]},127.0.0.1:${ports[1]},127.0.0.1:${ports[2]}
 
 # options NUMBER: what node NUMBER (0 to 2) is started with, in the temporary folder.

@@ -38,13 +38,7 @@ eventually() {  # COMMAND…: within 20 s
   done
   return 1
 }
-free_port() {  # one that nobody listens on
-  local port
-  while :; do
-    port=$((20000 + RANDOM % 10000))
-    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || { echo $port; return; }
-  done
-}
+. "$(dirname "$0")/../examples/ports.sh"
 
 "$hauberk" certs --ca --node db1 db2 tester --dir "$folder" >/dev/null
 
@@ -81,8 +75,7 @@ captured() { [ "$(stat -c %s "$folder/capture")" -gt "$1" ]; }
 
 # What travels from or to two new ports is written down.
 begin_capture() {
-  port=$(free_port)
-  other=$(free_port)
+  take_ports port other
   : >"$folder/capture"
   tcpdump -Z root -i lo --immediate-mode -U -s 0 -w "$folder/capture" "port $port or port $other" 2>"$folder/tcpdump.log" &
   capture=$!
@@ -217,7 +210,7 @@ test_ssl() {
 look() {
   echo "=== $1"
   local port
-  port=$(free_port)
+  take_ports port
   at=127.0.0.1:$port
   node db1 "$port" "" "$2"
   offers "$3" "$4" "$5"

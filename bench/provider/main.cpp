@@ -85,7 +85,9 @@ class cluster {
     std::vector<unsigned> ports;
     std::string address = "gcomm://";
     for (unsigned i = 0; i < how.nodes; ++i) {
-      ports.push_back(free_port());
+      unsigned port = free_port();
+      while (std::ranges::count(ports, port) != 0) port = free_port();
+      ports.push_back(port);
       address += (i == 0 ? "" : ",") + std::string("127.0.0.1:") + std::to_string(ports.back());
     }
     for (unsigned i = 0; i < how.nodes; ++i) {

@@ -113,11 +113,9 @@ cc -std=c99 -Wall -Wextra -pedantic -Werror -fsyntax-only -I "$work/installed/in
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=consumer -keyout "$work/key.pem" \
   -out "$work/cert.pem" 2>"$work/openssl.log" || fail "no certificate: $(cat "$work/openssl.log")"
+. "$examples/ports.sh"
 ports=()
-for _ in 1 2 3; do
-  while port=$((20000 + (RANDOM << 15 | RANDOM) % 12000)); (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; do :; done
-  ports+=("$port")
-done
+take_ports 'ports[0]' 'ports[1]' 'ports[2]'
 options() {  # NUMBER
   echo "group.name=ledger; node.name=db$1; gmcast.listen_addr=127.0.0.1:${ports[$1 - 1]};
     gmcast.peers=$(printf '127.0.0.1:%s,' "${ports[@]}"); socket.ssl_cert=$work/cert.pem; socket.ssl_key=$work/key.pem;

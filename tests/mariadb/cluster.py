@@ -144,6 +144,10 @@ class Cluster:
         return found
 
 
+# A server that is down, or has not started yet, still owns its ports.
+TAKEN_BLOCKS = collections.deque(maxlen=500)
+
+
 def free_ports(count):
     """Below those that the system gives to outgoing connections, so that a server finds its own again after a restart."""
     def is_free(port):
@@ -156,7 +160,9 @@ def free_ports(count):
     found = []
     while len(found) < count:
         block = range((first := random.randrange(10000, 32000, len(Ports._fields))), first + len(Ports._fields))
-        if all(map(is_free, block)) and Ports(*block) not in found: found.append(Ports(*block))
+        if first not in TAKEN_BLOCKS and all(map(is_free, block)):
+            TAKEN_BLOCKS.append(first)
+            found.append(Ports(*block))
     return found
 
 
