@@ -275,10 +275,16 @@ startup::file_facts core::facts_of_file() const {
   std::error_code unknown;
   const bool is_apart =
       !settings_.state_dir.empty() && !std::filesystem::equivalent(folder, settings_.state_dir, unknown);
+  // A server takes clients only once its tables on the disk have the group's history. So the last run has
+  // acknowledged nothing.
+  const replica::view_ptr& last = kept_.saved().known.decided;
+  const bool has_failed_in_start = settings_.reader == replica::reader::mariadb && last &&
+                                   settings_.recovered && settings_.recovered->history != last->history &&
+                                   startup::former_peers(kept_.saved().known, settings_.name).empty();
   return {.wants = settings_.intent,
           .is_durable = settings_.common.is_durable,
           .is_restored = settings_.is_restored,
-          .was_restored = kept_.saved().had_restored_option,
+          .was_restored = kept_.saved().had_restored_option && !has_failed_in_start,
           .is_apart = is_apart,
           .before = kept_.past(),
           .state =

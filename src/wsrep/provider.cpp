@@ -292,9 +292,11 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const bool has_gone_back = found.is_restored || (found.is_apart && was_sound_at_stop);
   const bool may_be_other_tables = here ? has_lost_its_file || has_gone_back : has_lost_tables;
   const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
-  const auto forgotten = plan->takes_over ? forget_groups(how) : result<void>();
+  const bool restores = plan->may_found && here && is_true(*how.get("pc.restored"));
+  auto prepared = restores ? node_.folder.begin_restore() : result<void>();
+  if (prepared && plan->takes_over) prepared = forget_groups(how, node_.host.folder);
   auto joined =
-      forgotten ? join_with_unique_name(settings, node_.host, here, hooks, replay) : forgotten.error();
+      prepared ? join_with_unique_name(settings, node_.host, here, hooks, replay) : prepared.error();
   hooks.asks_for_copy = false;
   if (here != found.here) hooks.has_unplaced_state = false;
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {
@@ -307,7 +309,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   if (here) node_.folder.drop_checkpoint_after(*here);
   // A backup may have been rolled forward with wsrep_on=OFF, which leaves its position as it is. So these
   // data replace those of all other servers, also of one that has that position.
-  if (plan->may_found && here && is_true(*how.get("pc.restored"))) {
+  if (restores) {
     index.reset();
     static_cast<void>(node_.folder.with(&folder_state::distrust));  // the first view writes the file again
   }
@@ -354,17 +356,6 @@ std::optional<rebuilt_index> provider::rebuild(const history_reader& read, posit
                      " from the history file" +
                      (from == 0 ? "" : " and the checkpoint at position " + std::to_string(from)));
   return std::move(*made);
-}
-
-result<void> provider::forget_groups(const config& how) const {
-  const std::string own_state = *how.get("node.state_dir") + "/" + *how.get("node.state_file");
-  // Its end may have entries at positions that Galera has used for others.
-  const std::string history_folder = *how.get("gcache.dir");
-  const std::string history = history_folder.empty() ? "" : history_folder + "/" + *how.get("gcache.name");
-  for (const std::string& older : {history, own_state, node_.host.folder + "/gvwstate.dat"})
-    if (!os::remove_file(older))
-      return error(errc::bad_file, older + " cannot be removed: " + os::last_cause());
-  return {};
 }
 
 abi::status provider::disconnect() {

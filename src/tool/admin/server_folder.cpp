@@ -45,12 +45,24 @@ bool have_gone_back(const std::filesystem::path& data, const char* name, const r
          std::cmp_less(tables.position, seqno);
 }
 
+/// By the copy of grastate.dat that a regular stop leaves.
+bool are_as_stopped(const std::filesystem::path& data, const recovered_position& tables) {
+  constexpr const char* copy = "hauberk.doubt.gvwstate.dat";
+  std::string history;
+  position_t at_stop = 0;
+  if (auto line = saved_line(data, "uuid:", copy)) *line >> history;
+  if (auto line = saved_line(data, "# tables:", copy)) *line >> at_stop;
+  const bool was_sound = saved_line(data, "# stopped", copy) && !saved_line(data, "# in doubt", copy);
+  return was_sound && parse_uuid(history) == tables.history && at_stop == tables.position;
+}
+
 bool may_be_cut_in_change(const std::filesystem::path& data, const recovered_position& state) {
   const position_t tables = state.position;
   const bool is_by_hand =
       !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
   const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
-  if (lacks_position_file(data) || have_gone_back(data, name, state)) return true;
+  if (lacks_position_file(data)) return !are_as_stopped(data, state);
+  if (have_gone_back(data, name, state)) return true;
   if (!saved_line(data, "# in doubt", name)) return false;
   auto change = saved_line(data, "# in the change at:", name);
   position_t at = 0;

@@ -6,6 +6,19 @@
 #include "wsrep/core/copy_request.hpp"
 
 namespace hauberk::wsrep {
+namespace {
+
+std::string words_for_unfinished_restore() {
+  return std::string(
+             "a bootstrap with pc.restored=yes has begun at this server, and has not finished. To restore "
+             "these data, "
+             "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat if that file "
+             "exists, and "
+             "repeat that bootstrap. To do without the restore, remove ") +
+         restore_mark_name + " from the datadir, and grastate.dat too if you have changed the tables";
+}
+
+}  // namespace
 
 void stays::connect(bool founds) {
   HAUBERK_ASSERT(!is_connecting_, "a server connects twice at once");
@@ -43,6 +56,11 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
             "usual. Only if no other server and no backup has data, remove ") +
         copy_mark_name + " and " + script_mark_name +
         " from the datadir, bootstrap here again, and check all tables");
+    return std::nullopt;
+  }
+  // The tables still have their old position, so those of any other server would pass for the same or newer.
+  if (data.is_restoring && !stay_.may_found) {
+    give_up(words_for_unfinished_restore());
     return std::nullopt;
   }
   if (comes_from_galera_ && way_ == way::founding && !stay_.may_found) {
@@ -117,6 +135,8 @@ bool stays::accept_copy(const recovered_position& at, const found_data& data) {
         "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
         "To give them up, remove " +
         path_ + " and start it again";
+  } else if (data.is_restoring) {
+    stay_.why = words_for_unfinished_restore();
   } else if (data.sst_method == "skip") {
     stay_.why = skip_refusal;
   } else if (auto why = obstacle_to_copy(data.sst_method, data.link_to_table)) {

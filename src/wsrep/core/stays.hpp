@@ -26,6 +26,7 @@ struct found_data {
   bool is_restored = false;     ///< see `data_folder::are_restored`
   std::string link_to_table{};  ///< see `data_folder`
   bool follows_source = false;  ///< this process has been a replica of a server outside
+  bool is_restoring = false;    ///< see `restore_mark_name`
 };
 
 /// Why that method cannot give this server its tables. A server without tables learns that only from its

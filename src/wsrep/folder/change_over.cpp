@@ -45,4 +45,15 @@ bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
   return tables->position >= needed && tables->position < *saved.position;
 }
 
+result<void> forget_groups(const config& how, const std::string& folder) {
+  const std::string own_state = *how.get("node.state_dir") + "/" + *how.get("node.state_file");
+  // Its end may have entries at positions that Galera has used for others.
+  const std::string history_folder = *how.get("gcache.dir");
+  const std::string history = history_folder.empty() ? "" : history_folder + "/" + *how.get("gcache.name");
+  for (const std::string& older : {history, own_state, folder + "/gvwstate.dat"})
+    if (!os::remove_file(older))
+      return error(errc::bad_file, older + " cannot be removed: " + os::last_cause());
+  return {};
+}
+
 }  // namespace hauberk::wsrep

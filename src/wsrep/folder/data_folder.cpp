@@ -51,6 +51,19 @@ void data_folder::drop_checkpoint_after(const recovered_position& tables) const 
   if (has_checkpoint_after(tables)) os::remove_file(checkpoints.path());
 }
 
+result<void> data_folder::begin_restore() const {
+  if (os::write_file(restore_mark(), "")) return {};
+  return error(errc::bad_file, restore_mark() + " cannot be written: " + os::last_cause());
+}
+
+bool data_folder::end_restore() const {
+  if (!is_restoring() || (os::remove_file(restore_mark()) && os::sync_volume(host_.folder))) return true;
+  host_.log(log_level::error, restore_mark() + " cannot be removed: " + os::last_cause());
+  return false;
+}
+
+bool data_folder::is_restoring() const { return !os::is_missing(restore_mark()); }
+
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();

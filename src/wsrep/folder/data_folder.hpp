@@ -32,6 +32,11 @@ class data_folder final : private folder_disk {
   /// table.
   [[nodiscard]] bool is_usable() const;
 
+  // Around a bootstrap from a backup: see `restore_mark_name`.
+  [[nodiscard]] result<void> begin_restore() const;
+  [[nodiscard]] bool end_restore() const;
+  [[nodiscard]] bool is_restoring() const;
+
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
   [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
@@ -70,6 +75,7 @@ class data_folder final : private folder_disk {
   const checkpoint_file checkpoints;
 
  private:
+  [[nodiscard]] std::string restore_mark() const { return host_.folder + "/" + restore_mark_name; }
   [[nodiscard]] std::optional<std::string> unreadable_database() const;
   [[nodiscard]] std::optional<std::string> unreadable_table() const;
   bool write(const saved_position& now) override;

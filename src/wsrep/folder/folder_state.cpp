@@ -38,6 +38,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   } else if (!saved && at_stop && recovered && recovered->position == at_stop->tables) {
     // The others claim their last message. With the views behind it these data would seem to be newer.
     here_ = recovered_position{recovered->history, at_stop->position.value_or(recovered->position)};
+    is_as_stopped_ = !at_stop->is_in_doubt;
   }
   is_unplaced_ = !here_ && !now_.history.is_nil();
   has_older_tables_ =
@@ -137,7 +138,7 @@ bool folder_state::open() {
 }
 
 bool folder_state::run() {
-  now_.has_stopped = false;
+  now_.has_stopped = is_as_stopped_ = false;
   now_.position.reset();
   now_.tables.reset();
   now_.may_found = false;

@@ -31,6 +31,9 @@ inline constexpr const char* copy_mark_name = "hauberk.copying.gvwstate.dat";
 /// fits the tables.
 inline constexpr const char* script_mark_name = "sst_in_progress";
 
+/// An empty file that is there from a bootstrap with `pc.restored=yes` until the tables have a view.
+inline constexpr const char* restore_mark_name = "hauberk.restoring.gvwstate.dat";
+
 /// What grastate.dat says.
 struct saved_position {
   uuid history;                        ///< nil: the data here are of no use
@@ -92,6 +95,8 @@ class folder_state {
   [[nodiscard]] bool is_apart() const noexcept { return is_apart_; }
   /// If they are apart, and a change of the schema is all that may be amiss with them.
   [[nodiscard]] std::optional<cut_change> cut_in() const;
+  /// They are apart only since grastate.dat was removed after a regular stop. So no change was cut short.
+  [[nodiscard]] bool is_as_stopped() const noexcept { return is_as_stopped_; }
   /// In a group in memory: they are whole, and were set back before a transaction that has failed. Only the
   /// history file may have that one.
   [[nodiscard]] bool tries_again() const noexcept {
@@ -211,6 +216,7 @@ class folder_state {
   bool is_apart_ = false;
   bool has_foreign_commits_ = false;
   bool was_set_back_ = false;
+  bool is_as_stopped_ = false;
   bool is_changing_ = false;
   bool is_unplaced_ = false;
   bool is_copy_ = false;  // and was shown no view since: whose parts of transactions it has is not known

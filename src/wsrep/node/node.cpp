@@ -27,6 +27,7 @@ found_data node::look_at_data() {
   data.link_to_table = folder.link_to_table();
   data.tries_again = folder.with(&folder_state::tries_again);
   data.is_restored = data.here && folder.are_restored(*data.here);
+  data.is_restoring = data.here && folder.is_restoring();
   data.file = folder.file.load();
   data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
   if (host.names.sst_method != nullptr && *host.names.sst_method != nullptr)

@@ -78,7 +78,9 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
   std::vector<uuid> servers;
   for (const server_card& one : image.members)
     if (!one.server.is_nil()) servers.push_back(one.server);
-  return keep([&](folder_state& data) { return data.show(image.at.history, servers, image.at.position); });
+  return keep([&](folder_state& data) {
+    return data.show(image.at.history, servers, image.at.position) && folder.end_restore();
+  });
 }
 
 void node::carry_out(const effect::show_last& what) {

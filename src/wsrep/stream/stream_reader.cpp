@@ -43,8 +43,10 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   std::optional<cut_change> cause = of_.folder.with(&folder_state::cut_in);
   if (index && !is_copy) {
-    // Without grastate.dat nothing says whether a change has begun, so the first one may have.
-    if (is_apart && !cause) cause = cut_change{index->first_possible_change, {}};
+    // After a crash only grastate.dat says whether a change has begun. Without it the first one may have.
+    const bool is_whole = of_.folder.with(&folder_state::is_as_stopped);
+    if (is_apart && !cause)
+      cause = cut_change{is_whole ? cut_change::none : index->first_possible_change, {}};
     order_.resume(std::move(*index));
   }
   if (cause) order_.resume(*cause, is_chosen_);

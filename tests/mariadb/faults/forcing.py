@@ -82,6 +82,61 @@ def late_after_restore(cluster, given):
         cluster.check_equal()
 
 
+@fault("failed-restore", "a restore whose first start fails is not forgotten, and can be repeated",
+       options="pc.durable=yes")
+def failed_restore(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
+    with step("n1 has a row of its own, and its restore ends for an unknown option"), first.connect() as client:
+        client.query("SET SESSION wsrep_on=OFF")
+        client.query("INSERT INTO hauberk.late VALUES (7)")
+        for one in (third, second, first):
+            one.stop()
+        first.options = "pc.restored=yes"
+        first.restart("--wsrep-new-cluster", "--no-such-option")
+        wait("it ends", lambda: not first.runs())
+        demand("it had begun", "by force" in first.log())
+    with step("an ordinary start is refused"):
+        first.options = ""
+        first.restart()
+        wait("it ends", lambda: not first.runs())
+        demand("it says what to do", "repeat that bootstrap" in first.log())
+    with step("the bootstrap is repeated, and all get that row"):
+        first.options = "pc.restored=yes"
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        second.restart()
+        second.wait_synced(2, 120)
+        demand("n2 has it", int(second.value("SELECT SUM(a) FROM hauberk.late")) == 7)
+    with step("from then on n1 starts as usual"):
+        first.stop()
+        first.options = ""
+        first.restart()
+        first.wait_synced(2)
+
+
+@fault("stopped-without-file", "forced without grastate.dat after a regular stop: it applies DDL, too",
+       options="pc.durable=yes")
+def stopped_without_file(cluster, given):
+    first, second, third = cluster.servers
+    with step("n1 is stopped, and gets the history file of n2, which has gone on"):
+        first.stop()
+        second.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
+        second.query("INSERT INTO hauberk.late VALUES (7)")
+        last = int(second.status()["last_committed"])
+        second.wait_on_file(last)
+        second.kill()
+        third.kill()
+        (second.folder / "data/hauberk.galera.cache").replace(first.folder / "data/hauberk.galera.cache")
+        (first.folder / "data/grastate.dat").unlink()
+    with step("the tool counts all of that file, and the server applies it"):
+        _, position = position_of(cluster, first, "--recovered", first.recover())
+        demand(f"{position} reaches {last}", position >= last)
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        demand("it has the row", int(first.value("SELECT SUM(a) FROM hauberk.late")) == 7)
+
+
 @fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",
        options="pc.durable=yes")
 def left_out(cluster, given):

@@ -70,6 +70,9 @@ void administrator::work() {
   if (group_.is_mariadb && group_.outlives_crash() && chance_.percent(20)) bootstrap_unasked_before_change();
   if (!group_.is_mariadb && group_.is_durable && group_.nodes.size() > 2 && chance_.percent(30))
     start_with_halves();
+  if (group_.is_mariadb && chance_.percent(20)) roll_backup_forward(/*is_interrupted=*/true);
+  if (group_.is_mariadb && group_.is_durable && chance_.percent(30))
+    force_with_file_of_arbitrator(/*removes_position=*/true);
 }
 
 void administrator::level() {

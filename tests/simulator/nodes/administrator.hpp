@@ -93,7 +93,7 @@ class administrator {
   void stop_while_it_opens();
   void take_service_back();
   void force_after_crash();
-  void force_with_file_of_arbitrator();
+  void force_with_file_of_arbitrator(bool removes_position = false);
   void ask_for_copy_without_peers();
   void bootstrap_without_positions();
   void recover_with_wrong_owner();
@@ -130,7 +130,8 @@ class administrator {
   void roll_back_volume();
   void roll_back_beside_stale_node();
   void roll_back_beside_arbitrator();
-  void roll_backup_forward();
+  void roll_backup_forward(bool is_interrupted = false);
+  void interrupt_restore(node& at);
   void boot_old_machine();
   void bootstrap_with_restore_option_left();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);

@@ -295,7 +295,7 @@ void administrator::force_after_crash() {
 }
 
 // docs/outage.md, "If the arbitrator has more". The only other node that had the newest commits is lost.
-void administrator::force_with_file_of_arbitrator() {
+void administrator::force_with_file_of_arbitrator(bool removes_position) {
   node &chosen = *group_.nodes.front(), &arbitrator = *group_.nodes.back();
   if (!arbitrator.is_arbitrator || group_.nodes.size() < 3) return;
   group_.time.say("", "-- the operator begins to force with the arbitrator's history file --");
@@ -303,7 +303,9 @@ void administrator::force_with_file_of_arbitrator() {
   stop_in_order(chosen);  // then that file reaches back to its state, which a person asks `hauberk position`
   bring_up();
   level();
-  chance_.percent(50) ? chosen.cut_power() : stop_in_order(chosen);
+  chance_.percent(50) && !removes_position ? chosen.cut_power() : stop_in_order(chosen);
+  if (removes_position) chosen.disk.remove("grastate.dat");
+  group_.spares_schema = group_.spares_schema && !removes_position;
   write_for(3s);
   if (!group_.run_until([&] { return std::ranges::none_of(group_.nodes, &node::has_client); }, stop_max))
     fail("no_person", "a quorum does not commit:" + group_.describe());

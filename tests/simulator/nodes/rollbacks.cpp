@@ -128,7 +128,7 @@ void administrator::roll_back_beside_stale_node() {
 
 // docs/durability.md, "Restore a backup", with a point-in-time recovery before the bootstrap. Some servers
 // have been down since the backup.
-void administrator::roll_backup_forward() {
+void administrator::roll_backup_forward(bool is_interrupted) {
   group_.time.say("", "-- the operator begins to roll a backup forward --");
   node& first = *group_.nodes.front();
   done_.clear();
@@ -148,11 +148,27 @@ void administrator::roll_backup_forward() {
   group_.book.commit("", cold.data, group_.book.begin(statement::rows));  // with wsrep_on=OFF
   first.disk.restore(chance_.percent(50) ? cold.files : volume::image());
   first.replace_data(cold.data);
+  if (is_interrupted) interrupt_restore(first);
   start(first, {.forces = true, .is_restored = true});
   if (!group_.run_until([&] { return first.serves(); }, stop_max)) fail("restore_works", group_.describe());
   bring_up(force::needless);
   judge(true, false);
   if (first.data().content != cold.data.content) fail("restore_works", group_.describe());
+}
+
+// The server ends before it has opened its tables, as of a typo in its options. Then it may be started as
+// usual.
+void administrator::interrupt_restore(node& at) {
+  start(at, {.forces = true, .is_restored = true, .cannot_open = true});
+  // With mysqldump the server opens its tables first, so the provider never hears of the restore.
+  const bool has_begun = group_.run_until([&] { return replica_of(at) != nullptr; }, 10s);
+  group_.run_for(chance_.below(pick<duration>(chance_, {100ms, 3s, 20s})));
+  chance_.percent(50) ? at.kill() : at.cut_power();
+  if (chance_.percent(30) || !has_begun) return;
+  start(at);
+  group_.run_until([&] { return !at.is_up(); }, 10s);
+  if (!at.has_failed() || !at.has_complained_of("repeat that bootstrap"))
+    fail("restore_works", "a restore that has not finished is forgotten:" + group_.describe());
 }
 
 // A node gets the snapshot of one that runs on. Later that one is stopped last, and its clone is started

@@ -128,8 +128,14 @@ class trial {
   }
 
  private:
+  // DDL can keep every server busy all the time. One that is behind then rightly stays Joined, since nobody
+  // waits for it. So the second half of the time has only rows.
   void settle(bool is_forced = false) {
-    demand([this] { return is_whole(); });
+    const time_point ddl_ends_at = time().now() + healing_max / 2;
+    demand([&] {
+      site_.spares_schema = time().now() > ddl_ends_at;
+      return is_whole();
+    });
     for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
     demand([this] { return say_synced(); });
