@@ -20,9 +20,7 @@ engine::engine(settings of)
       worker_(settings_.sockets.threads, "hauberk-work"),
       submissions_(settings_.replication.send_window_bytes,
                    settings_.broadcast_bytes_max.value_or(settings_.replication.payload_bytes_max),
-                   [this](const base::buffer& stretches, std::uint64_t total) {
-                     page_out(settings_, stretches, total);
-                   }),
+                   pager_of(settings_)),
       delivery_(settings_.delivery_entries_max, settings_.delivery_bytes_max) {}
 
 result<std::unique_ptr<engine>> engine::start(settings of) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <span>
 
+#include "base/pager.hpp"
 #include "hauberk/result.hpp"
 #include "history/cipher.hpp"
 
@@ -30,6 +31,8 @@ class disk {
   [[nodiscard]] virtual std::uint64_t easy_size() const { return ~std::uint64_t{0}; }
   /// The next read of that range comes from the device, as far as it is synced.
   virtual void forget_cached(std::uint64_t /*at*/, std::uint64_t /*bytes*/) {}
+  /// For large payloads that are read from it. Empty: they stay in memory.
+  [[nodiscard]] virtual base::pager pager() const { return {}; }
 
   /// Of a ring of version 2: a power of two, of at least 64 KiB. 0 = it is of version 1.
   [[nodiscard]] virtual std::uint64_t segment_bytes() const = 0;

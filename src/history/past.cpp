@@ -104,6 +104,7 @@ result<void> past_reader::add(replica::fetched& what) {
   if (what.total > payload_bytes_max_ || messages_ != 1) return damaged("a payload is too long");
   if (large_.put_chunk(1, what.total, what.offset, what.payloads.front()) != replica::pool::verdict::taken)
     return damaged("a piece of a payload is missing");
+  if (const base::buffer done = large_.take_finished(); page_out_) page_out_(done, what.total);
   base::buffer whole;
   if (!large_.take(1, whole)) return {};
   large_.restart(1);

@@ -8,8 +8,10 @@
 #include <memory>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
+#include "base/pager.hpp"
 #include "replica/past.hpp"
 #include "replica/state/pool.hpp"
 #include "wire/codec.hpp"
@@ -25,7 +27,8 @@ using replica::past;
 /// of at most `payload_bytes_max`.
 class past_reader {
  public:
-  explicit past_reader(std::uint64_t payload_bytes_max) : payload_bytes_max_(payload_bytes_max) {}
+  explicit past_reader(std::uint64_t payload_bytes_max, base::pager page_out = {})
+      : payload_bytes_max_(payload_bytes_max), page_out_(std::move(page_out)) {}
 
   /// Where bytes go next, and how many have come there.
   [[nodiscard]] std::span<std::byte> space() { return frames_.space(); }
@@ -44,6 +47,7 @@ class past_reader {
 
   wire::reader frames_;
   const std::uint64_t payload_bytes_max_;
+  base::pager page_out_;
   std::optional<past> begun_;
   std::size_t messages_ = 0;  ///< of `begun_`
   std::uint64_t bytes_ = 0;   ///< of its payloads

@@ -121,7 +121,7 @@ class ring final : public durable_store {
     std::uint64_t passed_bytes_ = 0;        ///< of records that belong there, the newest included
     base::epoch_t epoch_;                   ///< … behind an entry of this epoch; 0 = not known
     uuid history_;                          ///< before the first record that was given
-    past_reader read_{base::limits::payload_bytes_max};
+    past_reader read_{base::limits::payload_bytes_max, of_->disk_.pager()};
     std::uint64_t filled_bytes_ = 0;  ///< that `read_` was given
 
     // In a segment of version 2.

@@ -77,7 +77,7 @@ base::buffer copy_of(parts_t parts, std::size_t bytes) {
   return mine.copy(parts, bytes);
 }
 
-base::buffer paged_copy_of(parts_t parts, std::size_t bytes, const submissions::pager& page_out) {
+base::buffer paged_copy_of(parts_t parts, std::size_t bytes, const base::pager& page_out) {
   base::block* const own = base::block::allocate(bytes);
   base::buffer made = base::buffer::adopt(own, {own->data(), bytes});
   std::size_t filled = 0;

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "base/bytes.hpp"
+#include "base/pager.hpp"
 #include "engine/status/latest.hpp"
 #include "hauberk/result.hpp"
 #include "replica/replica.hpp"
@@ -31,10 +32,7 @@ class submissions {
  public:
   using payload_t = std::span<const std::byte>;
 
-  /// Takes the finished stretches of a large payload while that is copied, and its whole size.
-  using pager = std::function<void(const base::buffer& stretches, std::uint64_t total)>;
-
-  submissions(std::uint64_t window_bytes, std::uint64_t payload_bytes_max, pager page_out = {})
+  submissions(std::uint64_t window_bytes, std::uint64_t payload_bytes_max, base::pager page_out = {})
       : page_out_(std::move(page_out)), window_bytes_(window_bytes), payload_bytes_max_(payload_bytes_max) {}
 
   // The application's side, from any thread.
@@ -134,7 +132,7 @@ class submissions {
   }
   [[nodiscard]] std::string what_is_full() const;
 
-  const pager page_out_;
+  const base::pager page_out_;
   std::atomic<std::uint64_t> window_bytes_, payload_bytes_max_;
   std::atomic<std::uint64_t> others_take_bytes_{~std::uint64_t{0}};
   latest<std::optional<replica::payload_limit>> tightest_;

@@ -4,8 +4,6 @@
 #include <system_error>
 #include <utility>
 
-#include "engine/delivery/page_out.hpp"
-
 namespace hauberk::engine {
 namespace {
 

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "engine/delivery/delivery.hpp"
+#include "engine/delivery/page_out.hpp"
 #include "engine/delivery/spool_file.hpp"
 #include "engine/delivery/spooled_batches.hpp"
 #include "engine/settings.hpp"
@@ -91,7 +92,7 @@ class delivery_spool {
 
   // Its thread's.
   spool_file file_;
-  spooled_batches batches_{file_, settings_.encryption.is_on};
+  spooled_batches batches_{file_, settings_.encryption.is_on, pager_of(settings_)};
   std::optional<net::worker> thread_;
 };
 

@@ -37,4 +37,8 @@ void page_out(const settings& how, const base::buffer& stretches, std::uint64_t 
   ::close(file);
 }
 
+base::pager pager_of(const settings& how) {
+  return [&how](const base::buffer& stretches, std::uint64_t total) { page_out(how, stretches, total); };
+}
+
 }  // namespace hauberk::engine

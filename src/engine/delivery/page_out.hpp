@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "base/bytes.hpp"
+#include "base/pager.hpp"
 #include "engine/settings.hpp"
 
 namespace hauberk::engine {
@@ -12,5 +12,7 @@ namespace hauberk::engine {
 /// `stretches`: see `buffer::finished_stretches`, of a payload of `total` bytes. It waits for the disk, so it
 /// is not for the strand.
 void page_out(const settings& how, const base::buffer& stretches, std::uint64_t total);
+/// It refers to `how`.
+[[nodiscard]] base::pager pager_of(const settings& how);
 
 }  // namespace hauberk::engine

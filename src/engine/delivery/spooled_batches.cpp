@@ -1,9 +1,11 @@
 // A batch is a head, and for each item an entry, the sender's name if that has changed, and the payload.
 #include "engine/delivery/spooled_batches.hpp"
 
+#include <algorithm>
 #include <cstring>
 #include <vector>
 
+#include "base/pages.hpp"
 #include "wire/checksum.hpp"
 
 namespace hauberk::engine {
@@ -104,7 +106,12 @@ result<batch> spooled_batches::pop() {
   const std::span<std::byte> stored(memory->data(), front.bytes);
   const auto all =
       base::buffer::adopt(memory, stored.first(stored.size() - (encrypts_ ? tls::sealer::added_bytes : 0)));
-  if (auto done = file_.read(oldest_at_ + sizeof front, stored); !done) return done.error();
+  for (std::size_t at = 0; at < stored.size(); at += base::pages::stretch_bytes) {
+    const auto piece = stored.subspan(at, std::min(base::pages::stretch_bytes, stored.size() - at));
+    if (auto done = file_.read(oldest_at_ + sizeof front + at, piece); !done) return done.error();
+    if (!encrypts_)
+      page_out_(all.finished_stretches(at, at + piece.size()), all.size());  // else it is still to change
+  }
   if (front.checksum != wire::crc32c(stored)) return damaged;
   if (encrypts_ && !sealer_->unseal(popped_ / batches_per_key, bytes_of(popped_), stored)) return damaged;
   ++popped_;

@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <utility>
 #include <vector>
 
+#include "base/pager.hpp"
 #include "engine/delivery/delivery.hpp"
 #include "history/spool.hpp"
 #include "tls/sealing.hpp"
@@ -16,7 +18,8 @@ namespace hauberk::engine {
 class spooled_batches {
  public:
   /// `encrypts`: with a random key that only this process has.
-  spooled_batches(history::spool& file, bool encrypts) : file_(file), encrypts_(encrypts) {}
+  spooled_batches(history::spool& file, bool encrypts, base::pager page_out)
+      : file_(file), encrypts_(encrypts), page_out_(std::move(page_out)) {}
 
   /// Writes the messages. Of any other item only its place is written. Errors: of the spool; then nothing
   /// was added.
@@ -31,6 +34,7 @@ class spooled_batches {
 
   history::spool& file_;
   const bool encrypts_;
+  const base::pager page_out_;
   std::unique_ptr<tls::sealer> sealer_;
   std::uint64_t oldest_at_ = 0, count_ = 0;
   std::uint64_t popped_ = 0;  ///< so the number of the oldest batch

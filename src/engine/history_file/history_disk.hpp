@@ -52,7 +52,9 @@ class history_disk final : public history::disk {
   void wipe();
   /// `sync` calls it when it has made the file again, since that was deleted.
   std::function<void()> on_put_back;
+  base::pager page_out;
 
+  [[nodiscard]] base::pager pager() const override { return page_out; }
   result<void> read(std::uint64_t at, std::span<std::byte> into) override;
   result<void> write(std::uint64_t at, std::span<const std::span<const std::byte>> pieces) override;
   result<void> sync() override;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "engine/delivery/page_out.hpp"
 #include "engine/streams/donors.hpp"
 #include "history/past.hpp"
 #include "history/store.hpp"
@@ -25,8 +26,8 @@ constexpr std::size_t portion_bytes = 1U << 20U;
 /// Another member, over a stream.
 class member_source final : public past_source {
  public:
-  member_source(net::worker& worker, stream_links::stream_ptr from)
-      : worker_(worker), from_(std::make_shared<reading>(std::move(from))) {}
+  member_source(net::worker& worker, stream_links::stream_ptr from, base::pager page_out)
+      : worker_(worker), from_(std::make_shared<reading>(std::move(from), std::move(page_out))) {}
 
   [[nodiscard]] std::string name() const override { return from_->stream->peer(); }
   [[nodiscard]] recovered_position brings() const override { return from_->stream->brings(); }
@@ -39,12 +40,13 @@ class member_source final : public past_source {
 
  private:
   struct reading {
-    explicit reading(stream_links::stream_ptr from) : stream(std::move(from)) {}
+    reading(stream_links::stream_ptr from, base::pager page_out)
+        : stream(std::move(from)), reader(base::limits::payload_bytes_max, std::move(page_out)) {}
     portion take();
     void parse(portion& into);
 
     stream_links::stream_ptr stream;
-    history::past_reader reader{base::limits::payload_bytes_max};  ///< of the worker's thread
+    history::past_reader reader;  ///< of the worker's thread
   };
 
   net::worker& worker_;
@@ -182,12 +184,14 @@ void history_transfer::ask_next() {
         if (!answer) settings_.log(base::level::debug, answer.error().text);
         const bool brings = answer && !(*answer)->brings().history.is_nil();
         const bool has_none = !answer && answer.error().code == errc::refused;
-        strand_.post([this, turn, has_none,
-                      from = brings ? std::make_shared<member_source>(strand_.worker, *answer) : nullptr] {
-          if (turn != turn_ || strand_.is_out) return;
-          may_change_ = may_change_ || (!from && !has_none);
-          hear(from);
-        });
+        strand_.post(
+            [this, turn, has_none,
+             from = brings ? std::make_shared<member_source>(strand_.worker, *answer, pager_of(settings_))
+                           : nullptr] {
+              if (turn != turn_ || strand_.is_out) return;
+              may_change_ = may_change_ || (!from && !has_none);
+              hear(from);
+            });
       });
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "engine/delivery/page_out.hpp"
 #include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/lost_entries.hpp"
 
@@ -48,6 +49,7 @@ result<void> history_writer::open_ring() {
   auto disk = open_history(settings_, keys_);
   if (!disk) return disk.error();
   disk_ = std::move(*disk);
+  disk_->page_out = pager_of(settings_);
   ring_.emplace(*disk_, disk_->bytes());
   disk_->on_put_back = [this] {
     settings_.log(base::level::warning, "the history file " + settings_.history_file +

@@ -17,22 +17,36 @@ def unnamed_files(server):
     return sum("hauberk.galera.cache." in line for line in lines)
 
 
-def commit_everywhere(cluster):
-    with cluster.servers[0].connect(timeout=300) as client:
+def create_table(server):
+    server.query("CREATE TABLE hauberk.big (id INT PRIMARY KEY, n INT, v BLOB)"
+                 " SELECT seq id, 0 n, REPEAT(CHAR(64 + seq), 52400) v FROM hauberk.seq_1_to_10")
+
+
+def commit_at(server):
+    with server.connect(timeout=300) as client:
         client.query("BEGIN")
         for _ in range(MEGABYTES):
             client.query("UPDATE hauberk.big SET n = n + 1")
         client.query("COMMIT")
+
+
+def commit_everywhere(cluster):
+    commit_at(cluster.servers[0])
+    await_applied(cluster)
+
+
+def await_applied(cluster):
+    cluster.wait_synced(300)
     for one in cluster.servers:
         one.query("SELECT SUM(n) FROM hauberk.big", sync=True)
 
 
-def peaks_during_commit(cluster):
+def peaks_during(work, cluster):
     """For each server: how much its memory has grown, and how many files it has had there."""
     before = [anonymous_megabytes(one) for one in cluster.servers]
     grown, files = [0] * len(before), [0] * len(before)
     with concurrent.futures.ThreadPoolExecutor() as threads:
-        job = threads.submit(commit_everywhere, cluster)
+        job = threads.submit(work, cluster)
         while not job.done():
             for at, one in enumerate(cluster.servers):
                 grown[at] = max(grown[at], anonymous_megabytes(one) - before[at])
@@ -46,10 +60,9 @@ def peaks_during_commit(cluster):
        " cannot drop, and one with an encrypted history writes none of it in clear")
 def large_transaction(cluster, _):
     first, second, third = cluster.servers
-    first.query("CREATE TABLE hauberk.big (id INT PRIMARY KEY, n INT, v BLOB)"
-                " SELECT seq id, 0 n, REPEAT(CHAR(64 + seq), 52400) v FROM hauberk.seq_1_to_10")
+    create_table(first)
     with load(cluster, second), step("it is committed beside small ones") as now:
-        grown, files = peaks_during_commit(cluster)
+        grown, files = peaks_during(commit_everywhere, cluster)
         now.note(f"{grown} MiB more in memory")
         demand(f"each has had it in files: {files}", all(files))
         demand("none has grown by more than 128 MiB", max(grown) <= 128)
@@ -63,7 +76,41 @@ def large_transaction(cluster, _):
             one.options = f"gcache.encryption_key_file={key}"
             one.restart()
             cluster.wait_synced()
-        _, files = peaks_during_commit(cluster)
+        _, files = peaks_during(commit_everywhere, cluster)
         demand(f"only the one without has had it in files: {files}", files[1] and not files[0] + files[2])
     with step("later writes free the files"), load(cluster, second):
         wait("no server has any", lambda: not any(map(unnamed_files, cluster.servers)))
+
+
+@fault("large-catch-up", "the same for a transaction that is read from the spool or a history file",
+       options="pc.durable=yes;gcache.size=2G;gcache.mem_size=32M")
+def large_catch_up(cluster, _):
+    first, _, third = cluster.servers
+    create_table(first)
+    copies = cluster.full_copies()
+
+    def commit_during_backup(cluster):
+        with third.connect(timeout=300) as backup:
+            backup.query("FLUSH TABLES WITH READ LOCK")
+            for _ in range(100):  # they fill its queues
+                first.query("UPDATE hauberk.big SET n = n + 1")
+            commit_at(first)
+            wait("the spool has it", lambda: int(third.status()["hauberk_spool_bytes"]) >> 20 >= MEGABYTES)
+        await_applied(cluster)
+
+    with step("n3 is locked meanwhile") as now:
+        grown, _ = peaks_during(commit_during_backup, cluster)
+        now.note(f"{grown} MiB more in memory")
+        demand(f"n3 has grown by 128 MiB at most: {grown}", grown[2] <= 128)
+    with step("n3 is down meanwhile") as now:
+        usual = anonymous_megabytes(third)
+        third.stop()
+        commit_at(first)
+        for _ in range(40):  # so the others have it only in their files
+            first.query("UPDATE hauberk.big SET n = n + 1")
+        third.start()
+        grown, _ = peaks_during(await_applied, cluster)
+        grown[2] -= usual
+        now.note(f"{grown} MiB more in memory")
+        demand(f"none has grown by more than 128 MiB: {grown}", max(grown) <= 128)
+        demand("without a copy", cluster.full_copies() == copies)
