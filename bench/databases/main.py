@@ -18,6 +18,7 @@ def options():
     parser = argparse.ArgumentParser(prog="bench/databases.sh", description=__doc__)
     parser.add_argument("--provider", default=OURS)
     parser.add_argument("--galera", default=GALERA, help="the provider to compare with")
+    parser.add_argument("--galera-options", default="", help="more options for that provider")
     parser.add_argument("--tests", default="update_index,write_only", help="of sysbench: oltp_…; `reads`: single rows, each up to date (wsrep_sync_wait=1)")
     parser.add_argument("--durable", action="store_true", help="ours with pc.durable=yes, the others with a sync at each commit; all with snapshot isolation and wsrep_sync_wait=1")
     parser.add_argument("--setup", choices=["default", "strict"],
@@ -106,8 +107,9 @@ def start(provider, given, name):
     config += [f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"] * given.durable
     config += ["log_bin=binlog", "log_slave_updates=ON", "sync_binlog=1"] * given.binlog
     config, options, has_sites = "\n".join(config), "pc.durable=yes" * is_durable, given.layout and not is_alone
+    if name == "galera": options = given.galera_options
     if has_sites:
-        cluster = SiteCluster(provider, Line(given.layout), config, GALERA_OPTIONS if name == "galera" else options)
+        cluster = SiteCluster(provider, Line(given.layout), config, f"{GALERA_OPTIONS};{options}".rstrip(";") if name == "galera" else options)
     else:
         cluster = Cluster(provider, count=1 if is_alone else 3, config=config, options=options)
     if given.sync_us: slow_disk.delay_syncs(cluster, given.sync_us)
@@ -144,7 +146,7 @@ def main():
             round_trips = clusters["hauberk"].line.round_trip_ms
             print(f"{given.layout}: round trips from the writer's site:", ", ".join(f"{ms:.2f} ms" for ms in round_trips[0][1:]))
         if not given.catch_up:
-            print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half")
+            print(f"{'test':14}{'threads':>8}" + "".join(f"{name + ' tps':>14}{'p99 ms':>8}{'CPU µs':>8}" for name in clusters) + f"{'of galera':>11}  middle half", flush=True)
         for test in given.tests.split(","):
             for one in clusters.values():
                 for server in one.running(): server.query(f"SET GLOBAL wsrep_sync_wait={int(test == 'reads' or given.strict)}")

@@ -148,6 +148,9 @@ void administrator::roll_backup_forward(bool is_interrupted) {
   group_.book.commit("", cold.data, group_.book.begin(statement::rows));  // with wsrep_on=OFF
   first.disk.restore(chance_.percent(50) ? cold.files : volume::image());
   first.replace_data(cold.data);
+  // START 1 refuses a backup from the run after another restore, and advises this.
+  if (first.disk.read(state_file()).value_or("").find("restored_option") != std::string::npos)
+    first.disk.remove(first.history_file());
   if (is_interrupted) interrupt_restore(first);
   start(first, {.forces = true, .is_restored = true});
   if (!group_.run_until([&] { return first.serves(); }, stop_max)) fail("restore_works", group_.describe());
