@@ -1,6 +1,7 @@
 #include "api/entering.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 #include <memory>
 #include <string>
@@ -146,6 +147,12 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.admit = admission_of(hooks);
   if (hooks.passphrase) made.common.security.passphrase = std::move(hooks.passphrase);
   return made;
+}
+
+bool has_history_file(const config::values& from) {
+  std::error_code unknown;
+  return !from.history_dir.empty() &&
+         std::filesystem::exists(from.history_dir + "/" + from.history_name, unknown);
 }
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,

@@ -15,6 +15,8 @@ namespace hauberk {
                                            std::optional<recovered_position> recovered, base::logger words,
                                            host hooks);
 
+[[nodiscard]] bool has_history_file(const config::values& from);
+
 /// The node that needs a copy.
 struct joiner {
   uuid id;  ///< with which it enters after the copy

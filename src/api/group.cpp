@@ -125,7 +125,11 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     // of this node. So it comes in like everybody else when nobody has answered.
     constexpr std::chrono::milliseconds alive_within = std::chrono::seconds(3);
     const auto patience = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
-    const bool is_told = recovered || values.bootstraps() || values.arbitrator;
+    // So does a node with a history file, which a guest does not read. If that has commits which the group
+    // lacks, the refusal has to come before the copy. But only a guest guards a state whose position is not
+    // known.
+    const bool shows_file_first = values.wait_prim && !hooks.has_unplaced_state && has_history_file(values);
+    const bool is_told = recovered || values.bootstraps() || values.arbitrator || shows_file_first;
     const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =
         asks_first ? take_state(values, words, hooks, {own_id, recovered},

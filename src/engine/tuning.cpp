@@ -36,7 +36,7 @@ replica::settings core::replication() const {
 std::string core::obstacle_to_durability() const {
   if (settings_.weight > 0 && (settings_.history_file.empty() || settings_.state_dir.empty()))
     return "pc.durable=yes needs a history file and a state file at each member with a vote: set "
-           "node.state_dir";
+           "node.state_dir, and no empty gcache.dir";
   if (ignores_split_brain_)
     return "pc.durable=yes is not allowed with pc.ignore_sb=yes, by which both halves of a group can commit";
   return {};

@@ -297,6 +297,10 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   if (prepared && plan->takes_over) prepared = forget_groups(how, node_.host.folder);
   auto joined =
       prepared ? join_with_unique_name(settings, node_.host, here, hooks, replay) : prepared.error();
+  // The option may only be left over, so a restore that is refused leaves the folder as it was.
+  const bool is_refused =
+      !joined && (joined.error().code == errc::refused || joined.error().code == errc::bad_option);
+  if (is_refused && !found.is_restoring) static_cast<void>(node_.folder.end_restore());
   hooks.asks_for_copy = false;
   if (here != found.here) hooks.has_unplaced_state = false;
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {

@@ -122,6 +122,15 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
                             "--recovered with the position of its data\n");
 }
 
+void print_restore(const config& options) {
+  if (*options.get("pc.restored") == "yes")
+    std::cout
+        << "note      with pc.restored=yes a bootstrap does not apply the history file: remove that option, "
+           "unless the data are a backup\n";
+  if (has_unfinished_restore(*options.get("node.state_dir")))
+    std::cout << "note      a restore has begun at this server, and has not finished\n";
+}
+
 }  // namespace
 
 int run_position(const position_request& what) {
@@ -170,6 +179,7 @@ int run_position(const position_request& what) {
               << "\n";
   else
     print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
+  if (!what.json) print_restore(*options);
   // A bootstrap without a state file knows no earlier view, so its numbers begin again.
   const std::vector<replica::launch>& launches = known->line.launches;
   if (!what.json && found->era != 0 && !launches.empty() && launches.front().behind != 0)

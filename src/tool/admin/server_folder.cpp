@@ -101,6 +101,10 @@ bool has_void_data(const std::filesystem::path& data) {
          (!is_of_provider && has_file(data, "sst_in_progress"));
 }
 
+bool has_unfinished_restore(const std::filesystem::path& data) {
+  return has_file(data, "hauberk.restoring.gvwstate.dat");
+}
+
 server_replay server_replay::of(const std::filesystem::path& data, const recovered_position& tables) {
   return {may_be_cut_in_change(data, tables), position_of_checkpoint(data)};
 }

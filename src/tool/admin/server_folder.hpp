@@ -10,6 +10,7 @@ namespace hauberk::tool {
 
 /// Its tables are no data of the cluster, whatever position they name.
 [[nodiscard]] bool has_void_data(const std::filesystem::path& data);
+[[nodiscard]] bool has_unfinished_restore(const std::filesystem::path& data);
 
 /// How much of its history file it applies.
 struct server_replay {

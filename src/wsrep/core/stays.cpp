@@ -11,11 +11,10 @@ namespace {
 std::string words_for_unfinished_restore() {
   return std::string(
              "a bootstrap with pc.restored=yes has begun at this server, and has not finished. To restore "
-             "these data, "
-             "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat if that file "
-             "exists, and "
-             "repeat that bootstrap. To do without the restore, remove ") +
-         restore_mark_name + " from the datadir, and grastate.dat too if you have changed the tables";
+             "these data, stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat if "
+             "that file exists, and repeat that bootstrap. To give them up, first get the other servers "
+             "running without this one. Then remove grastate.dat and ") +
+         restore_mark_name + " here, and start this server";
 }
 
 }  // namespace

@@ -101,6 +101,9 @@ def failed_restore(cluster, given):
         first.restart()
         wait("it ends", lambda: not first.runs())
         demand("it says what to do", "repeat that bootstrap" in first.log())
+        said = subprocess.check_output([cluster.tool, "position", "--config", first.folder / "my.cnf",
+                                        "--recovered", first.recover()], text=True)
+        demand(f"the tool names it: {said}", "a restore has begun" in said)
     with step("the bootstrap is repeated, and all get that row"):
         first.options = "pc.restored=yes"
         first.restart("--wsrep-new-cluster")

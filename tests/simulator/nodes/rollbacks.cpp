@@ -233,7 +233,7 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
 
 // The node that stops last is moved to a new machine. After the next stop the old machine is the first to
 // boot.
-void administrator::boot_old_machine() {
+void administrator::boot_old_machine(bool loses_tables) {
   std::vector<node*> others = shuffled();
   std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
   if (std::ranges::count(others, false, &node::is_arbitrator) < 2) return;
@@ -255,12 +255,16 @@ void administrator::boot_old_machine() {
     for (node* one : others) stop_in_order(*one);
   }
   const backup new_machine{moved.disk.back_up(), moved.data()};
+  node& emptied = *others[others.size() - 2];
+  if (loses_tables) emptied.replace_data({});
   moved.disk.restore(old_machine.files);
   moved.replace_data(old_machine.data);
   start(moved);
   group_.run_until([&] { return moved.serves(); }, 10s);
   for (node* one : others) start(*one);
   group_.run_for(10s);
+  if (loses_tables && emptied.data().at.position != 0 && !option_to_accept(emptied).empty())
+    fail("advice_works", emptied.name + " is refused only after a copy:" + group_.describe());
   for (node* one : others) stop_in_order(*one);
   moved.disk.restore(new_machine.files);
   moved.replace_data(new_machine.data);
