@@ -258,7 +258,7 @@ class HAUBERK_API group {
   /// and the monitor show the text as a problem, until a call with an empty one. Errors: closed.
   result<void> report_problem(std::string_view text);
 
-  /// For an application that leaves out all messages from `first` on. The node copies
+  /// For an application that leaves out the messages from `first` up to `applied`. The node copies
   /// them from its history file into a file `lost-…`, and logs an error that names it. Errors: closed.
   result<void> save_left_out(position_t first);
 

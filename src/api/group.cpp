@@ -365,7 +365,7 @@ result<void> group::watch_progress(std::function<application_progress()> ask) {
 
 result<void> group::save_left_out(position_t first) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().save_left_out(first); });
+  return guarded([&] { return impl_->inside().save_left_out(first, applied().position); });
 }
 
 result<void> group::report_problem(std::string_view text) {

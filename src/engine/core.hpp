@@ -94,8 +94,8 @@ class core final : private net::handler {
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
   void report_problem(std::string text);
-  void save_left_out(position_t first) {
-    strand_.post([this, first] { past_.own.save_left_out(first); });
+  void save_left_out(position_t first, position_t last) {
+    strand_.post([this, first, last] { past_.own.save_left_out(first, last); });
   }
   void watch_progress(std::function<application_progress()> ask);
   /// Not on the strand: it waits for the disk.

@@ -225,9 +225,9 @@ result<void> engine::set_desynced(bool is_desynced) {
   return {};
 }
 
-result<void> engine::save_left_out(position_t first) {
+result<void> engine::save_left_out(position_t first, position_t last) {
   if (submissions_.is_closed()) return left_group();
-  core_.save_left_out(first);
+  core_.save_left_out(first, last);
   return {};
 }
 

@@ -127,7 +127,7 @@ class engine {
   /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
   /// See `group::save_left_out`.
-  result<void> save_left_out(position_t first);
+  result<void> save_left_out(position_t first, position_t last);
   /// See `group::report_problem`.
   result<void> report_problem(std::string text);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }

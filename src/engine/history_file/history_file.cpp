@@ -165,8 +165,8 @@ void history_file::forget_behind_backup(position_t backup) {
       "this node's state is a restored backup, and its history file is newer. Unless other nodes still run,");
 }
 
-void history_file::save_left_out(position_t first) {
-  if (thread_) thread_->run([this, first] { writer_.save_left_out(first); });
+void history_file::save_left_out(position_t first, position_t last) {
+  if (thread_) thread_->run([this, first, last] { writer_.save_left_out(first, last); });
 }
 
 void history_file::forget_now(position_t shared, const std::string& why) {

@@ -111,7 +111,7 @@ class history_file {
   [[nodiscard]] base::time_point next_care() const { return std::min(care_.proves_at, care_.looks_at); }
   void warn_if_slow(base::duration patience);
   /// See `group::save_left_out`.
-  void save_left_out(position_t first);
+  void save_left_out(position_t first, position_t last);
   /// Any thread. See `group::saved`.
   void note_saved(position_t position) { writer_.note_saved(position); }
   void note_receiving() { writer_.note_receiving(); }

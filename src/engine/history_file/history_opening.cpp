@@ -73,11 +73,11 @@ result<keys_found> unlock(history_disk* file, const std::string& path, const enc
 }
 
 /// What stands before a damaged part is left out, since a ring has no gap.
-result<void> copy_entries(const history::ring& from, position_t first, history::ring& to,
+result<void> copy_entries(const history::ring& from, position_t first, position_t last, history::ring& to,
                           const base::logger& log) {
-  for (position_t next = first; next != 0 && next <= from.last();) {
+  for (position_t next = first; next != 0 && next <= last;) {
     history::ring::cursor records = from.read(next);
-    for (bool is_first = true; next <= from.last(); is_first = false) {
+    for (bool is_first = true; next <= last; is_first = false) {
       auto read = records.next();
       if (!read && read.error().code == errc::bad_file) return read.error();
       std::optional<replica::past> record = read ? std::move(*read) : std::nullopt;
@@ -87,14 +87,15 @@ result<void> copy_entries(const history::ring& from, position_t first, history::
         before = record->until(next - 1).history_after(before);
         record = record->from(next);
       }
+      if (record->last() > last) record = record->until(last);
       if (is_first) to.clear(before);
       next = record->last() + 1;
       if (auto done = to.append(std::move(*record)); !done) return done;
     }
-    if (next > from.last()) break;
+    if (next > last) break;
     const std::string where = "the history file is damaged at position " + std::to_string(next);
     next = from.first_in_later_segment(next);
-    if (next == 0 || next > from.last()) return error(errc::bad_file, where);
+    if (next == 0 || next > last) return error(errc::bad_file, where);
     log(base::level::warning, where + ": it now begins at position " + std::to_string(next));
   }
   return {};
@@ -102,7 +103,7 @@ result<void> copy_entries(const history::ring& from, position_t first, history::
 
 struct copy_wanted {
   std::string path, label;
-  position_t first = 0;
+  position_t first = 0, last = 0;
   std::uint64_t bytes = 0;
   std::optional<tls::secret_key> key;
   bool may_have_tail = false;
@@ -121,7 +122,7 @@ result<void> write_copy(const history::ring& from, const copy_wanted& what, cons
     if (auto done = what.may_have_tail ? to.allow_retaining() : result<void>(); !done) return done;
     if (auto done = to.allow_tail(what.may_have_tail); !done) return done;
     to.retain_from(1);
-    if (auto done = copy_entries(from, what.first, to, log); !done) return done;
+    if (auto done = copy_entries(from, what.first, what.last, to, log); !done) return done;
     to.note_delivered(from.delivered());
     if (auto done = to.sync_the_proof(); !done) return done;
     return (*fresh)->rename(what.path);
@@ -137,7 +138,7 @@ result<void> write_anew(history_disk& old, const std::optional<tls::secret_key>&
   const history::ring from(old);
   if (const std::optional<error>& failure = from.failure(); failure) return *failure;
   const std::string label = from.lost_upto() == 0 ? from.label() : "";
-  const copy_wanted whole{node.history_file,  label, from.first(),
+  const copy_wanted whole{node.history_file,  label, from.first(),        from.last(),
                           node.history_bytes, key,   from.may_have_tail()};
   if (auto done = write_copy(from, whole, node.log); !done) return done;
   if (key) old.wipe();
@@ -233,11 +234,11 @@ result<std::unique_ptr<history_disk>> open_history(const settings& node, const e
 }
 
 // Only a file with a label grows for its entries.
-result<void> copy_history(const history::ring& from, position_t first, const std::string& path,
-                          const encryption_options& keys, const base::logger& log) {
+result<void> copy_history(const history::ring& from, position_t first, position_t last,
+                          const std::string& path, const encryption_options& keys, const base::logger& log) {
   const auto found = unlock(nullptr, path, keys);
   if (!found) return found.error();
-  return write_copy(from, {path, "a part", first, 2 * history::ring::bytes_min, found->wanted}, log);
+  return write_copy(from, {path, "a part", first, last, 2 * history::ring::bytes_min, found->wanted}, log);
 }
 
 result<void> change_history_key(history_disk* file, const std::string& key_file, const settings& node) {

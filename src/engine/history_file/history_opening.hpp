@@ -25,10 +25,11 @@ namespace hauberk::engine {
 [[nodiscard]] result<std::unique_ptr<history_disk>> open_history(const settings& node,
                                                                  const encryption_options& keys);
 
-/// Writes the entries from `first` on to the new history file `path`, encrypted if `keys` say so. Errors:
-/// bad_file.
-[[nodiscard]] result<void> copy_history(const history::ring& from, position_t first, const std::string& path,
-                                        const encryption_options& keys, const base::logger& log);
+/// Writes the entries from `first` to `last` to the new history file `path`, encrypted if `keys` say so.
+/// Errors: bad_file.
+[[nodiscard]] result<void> copy_history(const history::ring& from, position_t first, position_t last,
+                                        const std::string& path, const encryption_options& keys,
+                                        const base::logger& log);
 
 /// From now on only the key in `key_file` opens it. Null: the node has no history file. Errors: refused (it
 /// is not encrypted), bad_file.

@@ -136,17 +136,18 @@ void history_writer::forget(position_t shared, const std::string& why) {
   to_forget_ = {shared, why};
   if (!ring_) return;
   const bool saves = keeper_->has_id() || keeps_data(settings_);
-  if (auto done = saves ? save_lost(*ring_, shared, why, settings_, keys_) : result<void>(); !done)
+  if (auto done = saves ? save_lost(*ring_, shared, ring_->last(), why, settings_, keys_) : result<void>();
+      !done)
     return fail(done.error());
   if (const auto done = keeper_->forget(); !done) return fail(done.error());
   to_forget_.reset();
 }
 
-void history_writer::save_left_out(position_t first) {
+void history_writer::save_left_out(position_t first, position_t last) {
   if (!ring_) return;
   const position_t applied = std::max<position_t>(first, 1) - 1;
   if (const auto done =
-          save_lost(*ring_, applied,
+          save_lost(*ring_, applied, std::min(last, ring_->last()),
                     "this node's application cannot apply all that its history file has:", settings_, keys_);
       !done)
     fail(done.error());
@@ -241,7 +242,7 @@ result<bool> history_writer::match(const replica::past& what) {
 }
 
 result<void> history_writer::save_behind(position_t shared) {
-  return save_lost(*ring_, shared,
+  return save_lost(*ring_, shared, ring_->last(),
                    "this node has messages that its group lacks, since that was forced, a "
                    "folder was restored, or they could not be applied after a crash:",
                    settings_, keys_);

@@ -37,17 +37,17 @@ std::string lost_path(const std::string& history_file, position_t first) {
 
 }  // namespace
 
-result<void> save_lost(const history::ring& from, position_t shared, const std::string& why,
+result<void> save_lost(const history::ring& from, position_t shared, position_t last, const std::string& why,
                        const settings& node, const encryption_options& keys) {
   const position_t first = std::max(shared + 1, from.first());
-  if (from.first() == 0 || first > from.last() || !has_message(from, first)) return {};
+  if (from.first() == 0 || first > last || !has_message(from, first)) return {};
   const std::string path = lost_path(node.history_file, first);
-  auto done = copy_history(from, first, path, keys, node.log);
+  auto done = copy_history(from, first, last, path, keys, node.log);
   const bool is_saved = done || std::rename(node.history_file.c_str(), path.c_str()) == 0;
   node.log(base::level::error,
            fmt::format("{} the group goes on without positions {} to {} of history {}, which may have been "
                        "acknowledged. ",
-                       why, shared + 1, from.last(), to_string(from.history())) +
+                       why, shared + 1, last, to_string(from.history())) +
                (is_saved ? "What this node has of them is saved in " + path +
                                " (hauberk log --help says how to read it)"
                          : "They stay in the history file, since no other file can be written"));

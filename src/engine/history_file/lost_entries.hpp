@@ -9,10 +9,11 @@
 
 namespace hauberk::engine {
 
-/// Saves the entries behind `shared` if there is a message among them, and logs an error that begins with
-/// `why`. Errors: bad_file; the whole history file has got that name instead, and must not be written any
-/// more.
-[[nodiscard]] result<void> save_lost(const history::ring& from, position_t shared, const std::string& why,
-                                     const settings& node, const encryption_options& keys);
+/// Saves the entries after `shared` and up to `last` if there is a message among them, and logs an error that
+/// begins with `why`. Errors: bad_file; the whole history file has got that name instead, and must not be
+/// written any more.
+[[nodiscard]] result<void> save_lost(const history::ring& from, position_t shared, position_t last,
+                                     const std::string& why, const settings& node,
+                                     const encryption_options& keys);
 
 }  // namespace hauberk::engine

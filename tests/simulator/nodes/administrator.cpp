@@ -74,6 +74,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(30))
     force_with_file_of_arbitrator(/*removes_position=*/true);
   if (group_.is_mariadb && group_.is_durable && chance_.percent(20)) boot_old_machine(/*loses_tables=*/true);
+  if (group_.is_mariadb && chance_.percent(15)) give_restore_up();
 }
 
 void administrator::level() {

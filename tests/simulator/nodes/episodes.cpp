@@ -463,6 +463,7 @@ void administrator::recover_without_room() {
 // docs/durability.md, "Restore a backup".
 void administrator::take_service_back() {
   group_.time.say("", "-- the operator begins to take the group back --");
+  done_.clear();
   node& first = *group_.nodes.front();
   stop_in_order(first);
   back_up(first, group_.nodes.size());

@@ -174,6 +174,33 @@ void administrator::interrupt_restore(node& at) {
     fail("restore_works", "a restore that has not finished is forgotten:" + group_.describe());
 }
 
+// By the other advice of that refusal.
+void administrator::give_restore_up() {
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;
+  group_.time.say("", "-- the operator begins to give a failed restore up --");
+  node& first = *group_.nodes.front();
+  const std::vector<node*> others(group_.nodes.begin() + 1, group_.nodes.end());
+  done_.clear();
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  stop_in_order(first);
+  write_for(1s);
+  group_.run_for(3s);
+  for (node* one : std::vector(others.rbegin(), others.rend())) stop_in_order(*one);
+  const bool follows_restore =
+      first.disk.read(state_file()).value_or("").find("restored_option") != std::string::npos;
+  if (chance_.percent(50) || follows_restore) first.disk.restore({});
+  interrupt_restore(first);
+  start(*others.front(), {.bootstraps = true});
+  if (!group_.run_until([&] { return others.front()->serves(); }, stop_max))
+    fail("advice_works", "the others do not run without the restored server:" + group_.describe());
+  for (const char* file : {"grastate.dat", "hauberk.restoring.gvwstate.dat"}) first.disk.remove(file);
+  done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // A node gets the snapshot of one that runs on. Later that one is stopped last, and its clone is started
 // first.
 void administrator::seed_from_running_node() {
@@ -263,8 +290,9 @@ void administrator::boot_old_machine(bool loses_tables) {
   group_.run_until([&] { return moved.serves(); }, 10s);
   for (node* one : others) start(*one);
   group_.run_for(10s);
-  if (loses_tables && emptied.data().at.position != 0 && !option_to_accept(emptied).empty())
-    fail("advice_works", emptied.name + " is refused only after a copy:" + group_.describe());
+  if (loses_tables && emptied.data().at.position != 0 && group_.book.lacks_acknowledged(emptied.data()))
+    fail("silent_loss",
+         emptied.name + " takes a copy that has less than its history file:" + group_.describe());
   for (node* one : others) stop_in_order(*one);
   moved.disk.restore(new_machine.files);
   moved.replace_data(new_machine.data);
