@@ -258,9 +258,11 @@ class HAUBERK_API group {
   /// and the monitor show the text as a problem, until a call with an empty one. Errors: closed.
   result<void> report_problem(std::string_view text);
 
-  /// For an application that leaves out the messages from `first` up to `applied`. The node copies
+  /// For an application that leaves out all messages from `first` on. The node copies
   /// them from its history file into a file `lost-…`, and logs an error that names it. Errors: closed.
   result<void> save_left_out(position_t first);
+  /// The same for the messages from `first` to `last`.
+  result<void> save_left_out(position_t first, position_t last);
 
   /// For a program that applies events some time after `receive`. The library calls `ask` from its own
   /// thread, very often, until the group is destroyed; it must not block or use the group. By the answers it

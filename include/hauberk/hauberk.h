@@ -156,7 +156,7 @@ HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, ha
 /** Tells operators why this program cannot work although it is a member. `hauberk status` at this node and
    the monitor show the text as a problem, until a call with an empty one. Since HAUBERK_ABI 13. */
 HAUBERK_C_API int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error);
-/** For a program that leaves out the messages that it has received from `first` on. The node copies them from
+/** For a program that leaves out all messages from `first` on. The node copies them from
    its history file into a file `lost-…`, and logs an error that names it. Since HAUBERK_ABI 13. */
 HAUBERK_C_API int hauberk_save_left_out(hauberk_group* group, uint64_t first, hauberk_error* error);
 /** With pc.durable=yes: says that the program's state up to `position` is on its disk. The history file keeps

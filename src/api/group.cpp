@@ -363,9 +363,11 @@ result<void> group::watch_progress(std::function<application_progress()> ask) {
   });
 }
 
-result<void> group::save_left_out(position_t first) {
+result<void> group::save_left_out(position_t first) { return save_left_out(first, ~position_t{0}); }
+
+result<void> group::save_left_out(position_t first, position_t last) {
   if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().save_left_out(first, applied().position); });
+  return guarded([&] { return impl_->inside().save_left_out(first, last); });
 }
 
 result<void> group::report_problem(std::string_view text) {

@@ -109,7 +109,8 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
     return;
   }
   const bool has_gone_beyond = !one.is_mine && last_ >= said.from();
-  if (has_gone_beyond && said.may_lose() && !is_apart_) to_.save_left_out(said.from());
+  // Without the skip itself, for which `hauberk log` would hide these transactions.
+  if (has_gone_beyond && said.may_lose() && !is_apart_) to_.save_left_out(said.from(), one.at - 1);
   if (has_gone_beyond)
     to_.warn("this server has read up to position " + std::to_string(last_) + ", and " +
              std::string(one.sender) + " has given up all from position " + std::to_string(said.from()) +
@@ -237,7 +238,7 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   if (awaits_joiners_) return;
   skipped_for_ = others_.asked();
   to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
-  if (may_be_acknowledged) to_.save_left_out(from);
+  if (may_be_acknowledged) to_.save_left_out(from, newest_);
   wire::Skip& skip = *note_.emplace().mutable_skip();
   skip.set_from(from);
   skip.set_view(others_.asked());

@@ -55,7 +55,7 @@ class sequence_taker {
   /// The sequence has ended: this server has to leave, and to take a copy.
   virtual void need_copy(const std::string& why) = 0;
   /// A skip voids transactions from there on, which may have been acknowledged.
-  virtual void save_left_out(position_t /*first*/) {}
+  virtual void save_left_out(position_t /*first*/, position_t /*last*/) {}
   /// What was done since nothing moved.
   virtual void warn(const std::string& what) = 0;
   /// Why nothing moves; empty once that is over.

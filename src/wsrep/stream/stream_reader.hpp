@@ -58,8 +58,8 @@ class stream_reader final : private sequence_taker {
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
   void tell_wait(const std::string& why) override;
-  void save_left_out(position_t first) override {
-    static_cast<void>(from_.save_left_out(first));  // it may have left
+  void save_left_out(position_t first, position_t last) override {
+    static_cast<void>(from_.save_left_out(first, last));  // it may have left
   }
   [[nodiscard]] bool is_chosen() const override { return is_chosen_; }
   [[nodiscard]] bool may_overrule() const override { return is_true(option_of(from_, "pc.overrule")); }

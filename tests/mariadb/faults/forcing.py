@@ -171,6 +171,7 @@ def left_out(cluster, given):
         demand(f"that has the rest:\n{text}", "ADD b INT" in text and "@1='behind'" in text)
     with step("n2 gets that history, and is stopped before its SST: the tool does not count its file"):
         first.query("INSERT INTO hauberk.late VALUES ('forced')")
+        forced = int(first.status()["last_committed"])
         second.config = "wsrep_sst_donor=nobody"
         second.restart()
         wait("it needs one", lambda: "this server takes a copy of the state" in second.log())
@@ -179,4 +180,7 @@ def left_out(cluster, given):
         demand("that has its row, and none that the cluster has", "'behind'" in text and "'forced'" not in text)
         second.kill()
         era, position = position_of(cluster, second, "--recovered", second.recover())
-        demand(f"era {era} and position {position} are those of its tables", era == 0 and position <= last)
+        # It may have left before its file got the skip.
+        is_before_skip = position < forced - 1
+        demand(f"era {era} and position {position} end with its tables, or before the skip",
+               position <= last if era == 0 else is_before_skip)

@@ -293,7 +293,9 @@ class ChosenSequencer : public CutSequencer {
   [[nodiscard]] bool keeps_history() const override { return false; }
   [[nodiscard]] bool is_chosen() const override { return true; }
   [[nodiscard]] bool expects_joiners() const override { return is_early; }
-  void save_left_out(position_t first) override { taken.push_back("saved from " + std::to_string(first)); }
+  void save_left_out(position_t first, position_t /*last*/) override {
+    taken.push_back("saved from " + std::to_string(first));
+  }
 
   bool is_early = true;
 };
