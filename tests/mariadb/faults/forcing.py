@@ -104,6 +104,10 @@ def failed_restore(cluster, given):
         said = subprocess.check_output([cluster.tool, "position", "--config", first.folder / "my.cnf",
                                         "--recovered", first.recover()], text=True)
         demand(f"the tool names it: {said}", "a restore has begun" in said)
+        newer_tables = first.recover().partition(":")[0] + ":999"
+        said = subprocess.check_output([cluster.tool, "position", "--config", first.folder / "my.cnf",
+                                        "--recovered", newer_tables], text=True)
+        demand(f"and tables that were put back: {said}", "era 0 and position 999" in said)
     with step("the bootstrap is repeated, and all get that row"):
         first.options = "pc.restored=yes"
         first.restart("--wsrep-new-cluster")
