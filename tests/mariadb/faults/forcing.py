@@ -87,7 +87,7 @@ def late_after_restore(cluster, given):
 def failed_restore(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
-    with step("n1 has a row of its own, and its restore ends for an unknown option"), first.connect() as client:
+    with step("n1 has a row of its own, and its restore ends for a typo"), first.connect() as client:
         client.query("SET SESSION wsrep_on=OFF")
         client.query("INSERT INTO hauberk.late VALUES (7)")
         for one in (third, second, first):
@@ -181,7 +181,7 @@ def left_out(cluster, given):
         wait("it needs one", lambda: "this server takes a copy of the state" in second.log())
         wait("it saves what was left out, too", lambda: named.search(second.log()))
         text = shown(cluster, named.search(second.log())[1])
-        demand("that has its row, and none that the cluster has", "'behind'" in text and "'forced'" not in text)
+        demand("that has its row, and no later one", "'behind'" in text and "'forced'" not in text)
         second.kill()
         era, position = position_of(cluster, second, "--recovered", second.recover())
         # It may have left before its file got the skip.
