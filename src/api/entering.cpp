@@ -201,7 +201,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
                                                .accepted = how.accepted_history,
                                                .wants_durability = how.common.is_durable,
                                                .is_foreign = hooks.has_unplaced_state,
-                                               .ignores_split_brain = how.ignores_split_brain});
+                                               .ignores_split_brain = how.ignores_split_brain,
+                                               .last_message = who.last_message});
     const bool is_unplaced = !who.has && hooks.has_unplaced_state;
     if (told && is_unplaced) guard_unplaced(terms, **told, file, how);
     if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
@@ -212,7 +213,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     }
     const bool is_first_offer = told && !std::exchange(has_told_loss, true);
     if (is_first_offer && who.has)
-      tell_loss(**told, *who.has, file, from.is_server && hooks.has_unplaced_state, words);
+      tell_loss(**told, who.last_message.value_or(*who.has), file, from.is_server && hooks.has_unplaced_state,
+                words);
     if (is_first_offer && is_unplaced) tell_unplaced_loss(**told, file, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));

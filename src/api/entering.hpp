@@ -23,6 +23,7 @@ struct joiner {
   std::optional<recovered_position> has;
   bool is_refused = false;  ///< the group has said that it cannot go on from that
   bool was_keeper = false;  ///< as its last try to enter has found: a guest does not read the history file
+  std::optional<recovered_position> last_message{};  ///< of `has`; likewise
 };
 
 /// A copy of the state from a member's application, by a guest of the group that has links and is no member.

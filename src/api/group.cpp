@@ -96,6 +96,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     uuid own_id = engine::draw_uuid();  // of the next try to enter
     std::optional<replica::view_ptr> copied_in;
     bool was_keeper = false;
+    recovered_position last_message;
     const auto enter = [&](const std::optional<recovered_position>& from) -> result<group> {
       engine::settings how = settings_of(values, from, words, hooks);
       how.meshing.self = std::exchange(own_id, engine::draw_uuid());
@@ -106,6 +107,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
                                         from.value_or(recovered_position{}), program));
       was_keeper = made.impl_->inside().was_keeper();
+      last_message = made.impl_->inside().last_message_of_state();
       if (!values.wait_prim) return made;
       const auto timeout = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
       const waiting_node waits(hooks, made.impl_->inside());
@@ -149,7 +151,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
             "gcache.spool_size or gcache.size larger at all members, or try again at a quieter time; " +
                 made.error().text);
       std::optional<replica::view_ptr> told;
-      taken = take_state(values, words, hooks, {own_id, recovered, true, was_keeper},
+      taken = take_state(values, words, hooks, {own_id, recovered, true, was_keeper, last_message},
                          std::min(alive_within, patience), told);
       const auto waited =
           std::chrono::ceil<std::chrono::milliseconds>(std::chrono::steady_clock::now() - since);

@@ -125,6 +125,10 @@ int hauberk_save_left_out(hauberk_group* group, uint64_t first, hauberk_error* e
   return on_group(group, error, [&](stay& here) { return here->save_left_out(first); });
 }
 
+int hauberk_save_left_out_range(hauberk_group* group, uint64_t first, uint64_t last, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) { return here->save_left_out(first, last); });
+}
+
 int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) { return here->report_problem(text(problem, "problem")); });
 }

@@ -73,6 +73,7 @@ class core final : private net::handler {
   // Any thread.
 
   [[nodiscard]] bool has_crashed() const { return kept_.has_crashed(); }
+  [[nodiscard]] recovered_position last_message_of_state() const { return last_message_of_state_; }
   [[nodiscard]] bool was_keeper() const {
     const replica::record& past = kept_.begun_with();
     const bool is_named = past.is_empty() ? has_keepers_file_ : past.newest()->keepers.is_on();
@@ -260,6 +261,7 @@ class core final : private net::handler {
   bool is_ended_ = false;    // the farewell was delivered
   bool lacks_room_ = false;  // there may be more events, and no room for them when last looked
   bool has_new_troubles_ = true;
+  recovered_position last_message_of_state_{};
   bool has_keepers_file_ = false, has_unread_file_ = false;  // at the start, and constant since
 
   std::unique_ptr<net::transport> transport_;  // last: its threads end before anything else does

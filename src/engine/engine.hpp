@@ -84,6 +84,8 @@ class engine {
   /// By its state file at the start, or else by the history file of one that is no guest, a durable group
   /// counts on this node's history file.
   [[nodiscard]] bool was_keeper() const { return core_.was_keeper(); }
+  /// Of the state that it has started with: see `replica::last_message_in`.
+  [[nodiscard]] recovered_position last_message_of_state() const { return core_.last_message_of_state(); }
   /// By its state file it was a member, and has not left.
   [[nodiscard]] bool has_crashed() const { return core_.has_crashed(); }
   [[nodiscard]] const replica::record& begun_with() const { return core_.begun_with(); }

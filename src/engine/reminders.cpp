@@ -95,6 +95,10 @@ std::string reminders::missing_members() const {
   std::vector<std::string> all;
   for (const replica::member& one : view->members) {
     if (one.seat.process == settings_.meshing.self || strand_.mesh->connection_of(one.seat.process)) continue;
+    if (std::ranges::count(strand_.mesh->names(), one.name) != 0) {
+      all.push_back(one.name + " has restarted, and its own log says why it does not count yet");
+      continue;
+    }
     const std::string why = strand_.mesh->trouble_with(one.seat.process);
     all.push_back("no link with " + one.name + (why.empty() ? "" : " (" + why + ")"));
   }

@@ -11,6 +11,7 @@
 #include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/own_history.hpp"
 #include "mesh/address.hpp"
+#include "replica/recovery/last_message.hpp"
 #include "startup/rules.hpp"
 
 namespace hauberk::engine {
@@ -163,6 +164,7 @@ result<void> core::start() {
     identity.delivered_on_file = {identity.file.newest().history_at(at), at};
   if (const position_t at = past_.own.last_message(); at != 0 && !identity.has_foreign_state)
     identity.message_on_file = {identity.past.decided->history_at(at), at};
+  last_message_of_state_ = replica::last_message_in(recovered, identity);
   const history::state_entry applied = past_.own.entry_of(recovered, kept_.saved().known.epoch);
   identity.state_entry = {applied.epoch, recovered.position};
   has_keepers_file_ = identity.file.can_claim() && identity.file.newest().keepers.is_on();

@@ -137,6 +137,7 @@ void core::handle_link_up(uuid process, std::string name, std::optional<std::uin
   spread_.send_resume(p, asks::payloads);
   if (my_.in_history() && !my_.is_joiner()) out_.send_to(process, commits_.holding_now());
   storing_.announce_again();
+  election_.note_link_up(p);
   heartbeats_.beat_all();  // the others learn of the new link at once: a joiner waits for that
   if (my_.is_joiner() && !catch_up_.is_under_way()) joining_.ask_now();
 }

@@ -135,7 +135,8 @@ bool view::has_missed(const own_view& its) const {
 
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
   const std::string ways =
-      ". To keep the data, stop the running group, and start the nodes that have them first. If those wait "
+      ". To keep the data, stop the running group, and start the nodes that have them first: what only the "
+      "running group has is lost then. If those wait "
       "for a node of the stopped group, leave that down, and force the newest of them. To give the data "
       "up, start it once with pc.accept_history=";
   for (const recovered_position& rival : terms.rivals)
@@ -290,7 +291,7 @@ joining_terms record::terms(const stake& brought) const {
   if (has_only_data && accepted != applied.history) {
     made.own = {.line = {{}, applied}, .origin = applied.history, .applied = applied};
   } else if (made.own && !brought.is_foreign) {
-    if (is_stored(applied)) made.own->stored = applied;
+    if (is_stored(applied)) made.own->stored = brought.last_message.value_or(applied);
     // A state file that was restored alone does not know that history.
     const bool is_given_up = newest()->goes_on_from(applied.history) && !newest()->continues(applied);
     if (has_data && !is_given_up) made.own->applied = applied;

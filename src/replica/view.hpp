@@ -138,6 +138,7 @@ struct stake {
   bool wants_durability = false;
   bool is_foreign = false;  ///< another system may have moved the position of that state
   bool ignores_split_brain = false;
+  std::optional<recovered_position> last_message{};  ///< `applied` has only views behind it
 };
 
 struct view {

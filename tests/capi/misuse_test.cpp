@@ -79,6 +79,7 @@ std::vector<std::pair<const char*, call>> calls() {
       {"get_applied", [](group_t g, error_t e) { return hauberk_get_applied(g, &applied, e); }},
       {"reload", [](group_t g, error_t e) { return hauberk_reload(g, 0, e); }},
       {"set_desynced", [](group_t g, error_t e) { return hauberk_set_desynced(g, 0, e); }},
+      {"save_left_out_range", [](group_t g, error_t e) { return hauberk_save_left_out_range(g, 1, 2, e); }},
       {"save_left_out", [](group_t g, error_t e) { return hauberk_save_left_out(g, 1, e); }},
       {"report_problem", [](group_t g, error_t e) { return hauberk_report_problem(g, "", e); }},
       {"reconnect", [](group_t g, error_t e) { return hauberk_reconnect(g, e); }},

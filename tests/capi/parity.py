@@ -21,6 +21,7 @@ OTHERWISE = {
     "group::fence": "hauberk_fence hauberk_fence_async",
     "group::open_stream": "hauberk_open_stream hauberk_open_stream_async",
     "group::begin_leaving": "hauberk_begin_leaving hauberk_begin_leaving_within",
+    "group::save_left_out": "hauberk_save_left_out hauberk_save_left_out_range",
     "group::get_option": "hauberk_get_option_now",
     "group::options": "hauberk_get_options_now",
     "group::closed": "hauberk_receive",

@@ -44,6 +44,7 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
   EXPECT_EQ(found["first"], 1);
   EXPECT_EQ(found["messages"], sent_.load()) << rest.out;
   EXPECT_EQ(found["damage"], "");
+  EXPECT_EQ(found["tail_from"], 0);
   EXPECT_THAT(log_of(file, "").out, HasSubstr("messages  " + std::to_string(sent_)));
 
   {  // where messages stand, and more behind them
@@ -59,6 +60,27 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
   const auto other = log_of(config(0));
   EXPECT_EQ(other.code, 3) << other.out;
   EXPECT_THAT(other.err, HasSubstr("is no history file of Hauberk"));
+}
+
+TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
+  more_ += "pc.durable=yes\n";
+  for (std::size_t i = 0; i < 3; ++i) write_config(i);
+  start_all();
+  ASSERT_TRUE(eventually([&] {
+    return tool({"status", "--config", config(0), "--members", "3"}).code == 0;
+  }));
+  const std::string file = dir_ / "n1/hauberk.history";
+  const auto summary = [&] { return nlohmann::json::parse(log_of(file).out); };
+  nodes_[0]->write("committed\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
+  for (const std::size_t follower : {1U, 2U}) {
+    nodes_[follower]->send_signal(SIGKILL);
+    (void)nodes_[follower]->wait_exit();
+  }
+  nodes_[0]->write("never committed\n");
+  ASSERT_TRUE(eventually([&] { return summary()["messages"] == 2; })) << nodes_[0]->err();
+  EXPECT_EQ(summary()["tail_from"], summary()["last"]);
+  EXPECT_THAT(log_of(file, "--messages").err, HasSubstr("may never have been committed"));
 }
 
 TEST_F(HistoryLog, AndTheDoctorNeedTheKeyOfAnEncryptedFile) {

@@ -12,13 +12,13 @@ namespace hauberk::engine {
 namespace {
 
 // What cannot be read may be one.
-bool has_message(const history::ring& in, position_t first) {
+bool has_message(const history::ring& in, position_t first, position_t last) {
   history::ring::cursor records = in.read(first);
   for (;;) {
     const auto one = records.next();
     if (!one) return true;
     const std::optional<replica::past>& record = *one;
-    if (!record) return false;
+    if (!record || record->first() > last) return false;
     if (record->last_message() >= first) return true;
   }
 }
@@ -40,7 +40,7 @@ std::string lost_path(const std::string& history_file, position_t first) {
 result<void> save_lost(const history::ring& from, position_t shared, position_t last, const std::string& why,
                        const settings& node, const encryption_options& keys) {
   const position_t first = std::max(shared + 1, from.first());
-  if (from.first() == 0 || first > last || !has_message(from, first)) return {};
+  if (from.first() == 0 || first > last || !has_message(from, first, last)) return {};
   const std::string path = lost_path(node.history_file, first);
   auto done = copy_history(from, first, last, path, keys, node.log);
   const bool is_saved = done || std::rename(node.history_file.c_str(), path.c_str()) == 0;

@@ -244,7 +244,7 @@ result<void> stream_links::can_give_state() const {
   };
   if (me == nullptr || !strand_.is_primary)
     return not_now(errc::not_primary, "it is not in the primary component");
-  if (me->arbitrator) return not_now(errc::refused, "it is an arbitrator and has no data");
+  if (me->arbitrator) return not_now(errc::refused, "it has no data, and only votes");
   if (me->catching_up) return not_now(errc::refused, "it is catching up itself");
   if (table_.any_gives_state()) return not_now(errc::refused, "it is sending one to another node");
   return {};

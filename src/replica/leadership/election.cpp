@@ -133,7 +133,7 @@ next_step election::ask_for_pre_votes() {
   if (asking_.epoch != my_.epoch() + 1) asking_.votes = {my_.self};
   asking_.epoch = my_.epoch() + 1;
   stands_at_ = my_.now + my_.settings.suspect_timeout / 8 + random_.below(my_.settings.suspect_timeout / 4);
-  send_request(true, false);
+  out_.send_to_all(request(true));
   return count_pre_votes();
 }
 
@@ -141,20 +141,26 @@ bool election::ask_for_votes(bool is_handover) {
   ballot_.voted_for = my_.self.process;
   ballot_.votes = {my_.self};
   ballot_.dead = my_.dead;
+  ballot_.is_handover = is_handover;
   // A split vote is tried again soon: where a bare quorum is left, all of it must agree on one.
   stands_at_ = my_.now + my_.settings.suspect_timeout / 3 + random_.below(my_.settings.suspect_timeout / 2);
-  send_request(false, is_handover);
+  out_.send_to_all(request(false));
   return has_won();
 }
 
-void election::send_request(bool pre, bool is_handover) {
+void election::note_link_up(const peer& with) {
+  if (my_.is_candidate() && my_.is_in_current_views({with.process, with.seat}))
+    out_.send_to(with.process, request(false));
+}
+
+vote_request election::request(bool pre) const {
   vote_request ask;
   ask.epoch = pre ? asking_.epoch : my_.epoch();
   ask.pre = pre;
-  ask.handover = is_handover;
+  ask.handover = !pre && ballot_.is_handover;
   ask.last_epoch = my_.log.epoch_at(my_.progress.held());
   ask.last_position = my_.progress.held();
-  out_.send_to_all(ask);
+  return ask;
 }
 
 // A candidate may ask for the next epoch while votes for this one are still on their way. The two are never

@@ -41,6 +41,8 @@ class election {
   void schedule(duration within);
   /// As a new candidate. True if it needs no vote but its own.
   [[nodiscard]] bool ask_for_votes(bool is_handover);
+  /// A link that is replaced loses what was on its way, so a candidate asks that peer again.
+  void note_link_up(const peer& with);
   /// There is a leader, or this member has no vote any more: it does not stand.
   void stop_standing();
   /// What this member knew to be proven dead when it stood.
@@ -56,7 +58,7 @@ class election {
   [[nodiscard]] duration disk_patience() const;
   [[nodiscard]] bool is_complete(const vote_request& m) const;
   [[nodiscard]] next_step ask_for_pre_votes();
-  void send_request(bool pre, bool is_handover);
+  [[nodiscard]] vote_request request(bool pre) const;
   [[nodiscard]] next_step count_pre_votes() const;
   [[nodiscard]] bool has_won() const { return my_.wins(ballot_.votes, ballot_.dead); }
   void give_way(const peer& to, const vote_request& m);
@@ -73,6 +75,7 @@ class election {
     uuid voted_for;
     std::vector<seat_id> votes;  ///< for me
     std::vector<seat_id> dead;
+    bool is_handover = false;
   } ballot_;
   /// Whether the next epoch could be won.
   struct {

@@ -2,6 +2,8 @@
 #include "replica/membership/joining.hpp"
 
 #include <algorithm>
+
+#include "replica/recovery/last_message.hpp"
 #include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
@@ -131,7 +133,8 @@ void joining::ask() {
                                        .accepted = my_.identity.accepted_history,
                                        .wants_durability = wants_durability(my_.identity.policy.text),
                                        .is_foreign = my_.identity.has_foreign_state,
-                                       .ignores_split_brain = my_.identity.ignores_split_brain});
+                                       .ignores_split_brain = my_.identity.ignores_split_brain,
+                                       .last_message = last_message_in(recovered_, my_.identity)});
   // Without a state file, the history file speaks for this node if it has more than the application.
   const recovered_position& filed = my_.identity.delivered_on_file;
   if (recorder_.known().is_empty() && filed.position > at_stake.position)

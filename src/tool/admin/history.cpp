@@ -29,6 +29,7 @@ struct contents {
   int version = 1;
   std::uint64_t file_bytes = 0;
   position_t first = 0, last = 0;
+  position_t tail_from = 0;  ///< the file does not know whether a quorum had these messages; 0 = none
   uuid history;
   replica::view_ptr members;  ///< the newest view in it
   position_t members_at = 0;
@@ -115,6 +116,8 @@ result<contents> read(const history_request& what, const message_taker& take) {
   made.last = all.last();
   made.history = all.history();
   if (made.first == 0) return made;
+  if (all.may_have_tail() && all.delivered() < all.last_message())
+    made.tail_from = std::max(made.first, all.delivered() + 1);
   endings ends(made.first, made.first);
   const std::string damage = each_record(all, [&](const replica::past& record) {
     count(record, made);
@@ -130,6 +133,13 @@ std::string size_text(std::uint64_t bytes) {
   const bool is_small = bytes < (1U << 20U);
   return fmt::format("{:.1f} {}", static_cast<double>(bytes) / (is_small ? 1U << 10U : 1U << 20U),
                      is_small ? "KiB" : "MiB");
+}
+
+std::string tail_text(const contents& what) {
+  return fmt::format(
+      "positions {} to {} were written ahead, and may never have been committed. The file of a node that has "
+      "gone on with the group shows whether they were",
+      what.tail_from, what.last);
 }
 
 void print(const std::string& path, const contents& what) {
@@ -148,6 +158,7 @@ void print(const std::string& path, const contents& what) {
   if (what.members)
     std::cout << "members   " << base::join(what.members->members, ", ", &replica::member::name)
               << ", since position " << what.members_at << "\n";
+  if (what.tail_from != 0) std::cout << "tail      " << tail_text(what) << "\n";
   if (!what.damage.empty())
     std::cout << "damage    behind position " << what.read_upto << ": " << what.damage
               << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");
@@ -175,6 +186,7 @@ void print_json(const std::string& path, const contents& what) {
                               {"members", nlohmann::ordered_json::array()},
                               {"damage", what.damage},
                               {"version", what.version},
+                              {"tail_from", what.tail_from},
                               {"encrypted", what.is_encrypted},
                               {"transactions",
                                {{"committed", what.transactions.committed},
@@ -215,6 +227,7 @@ int run_history(const history_request& what) {
         log_level::warning,
         fmt::format("the file does not say how {} of its transactions ended: they are marked{}",
                     found->transactions.unknown, what.binlog ? ", and end with ROLLBACK" : " with '?'"));
+  if (!is_summary && found->tail_from != 0) logger("info")(log_level::warning, tail_text(*found));
   if (!is_summary && !found->damage.empty())
     logger("info")(log_level::warning,
                    fmt::format("behind position {}: {}", found->read_upto, found->damage));

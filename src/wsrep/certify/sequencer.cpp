@@ -49,8 +49,7 @@ void sequencer::take(const ordered& one, const received_set& got, std::span<cons
 }
 
 void sequencer::give_up(const std::string& why) {
-  is_over_ = true;
-  to_.need_copy(why);
+  if (!std::exchange(is_over_, true)) to_.need_copy(why);
 }
 
 void sequencer::take(const view& now) {
@@ -203,13 +202,14 @@ void sequencer::find_way_out() {
         is_unjudged
             ? ". None that runs can, as after a crash if grastate.dat was replaced. Start any that is down"
             : ", whose data may be newer: start it if it is down, or put back its files if it has lost them";
-    to_.tell_wait(
-        lack + ". This server waits for " + way.whom + step +
-        (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"
-                            : "") +
-        ". If none can come, stop all servers, write "
-        "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that with "
-        "--wsrep-new-cluster");
+    to_.tell_wait(lack + ". This server waits for " + way.whom + step +
+                  (way.may_be_renamed
+                       ? ". If that server was only renamed, start it once more under its old name"
+                       : "") +
+                  ". If none can come, stop all servers, write "
+                  "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares them), "
+                  "and start that with "
+                  "--wsrep-new-cluster");
   } else if (skipped_for_ != others_.asked()) {
     send_skip(*from, lack);
   }
@@ -224,12 +224,12 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   if (may_be_acknowledged && !to_.may_overrule()) {
     const way_out way{way_out::kind::wait_away, "a server that has them"};
     if (std::exchange(awaited_, way) != way)
-      to_.tell_wait(
-          "this server cannot apply the transactions from position " + std::to_string(from) +
-          " on, and its bootstrap must not give them up (pc.overrule=no, or gcomm:// without "
-          "grastate.dat). Start the other servers. If none can come, stop all servers, write "
-          "safe_to_bootstrap: 1 to grastate.dat at the one with the highest position, and start that "
-          "with --wsrep-new-cluster and without pc.overrule=no");
+      to_.tell_wait("this server cannot apply the transactions from position " + std::to_string(from) +
+                    " on, and its bootstrap must not give them up (pc.overrule=no, or gcomm:// without "
+                    "grastate.dat). Start the other servers. If none can come, stop all servers, write "
+                    "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares "
+                    "them), and start that "
+                    "with --wsrep-new-cluster and without pc.overrule=no");
     return;
   }
   // A server in doubt may also have re-formed the group, with no more than those whose data are sound.

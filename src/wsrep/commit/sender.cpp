@@ -58,6 +58,7 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
   if (stop != nullptr && *stop) return error(errc::interrupted, "it was aborted");
   last.set_lapses(lapses_);
   refusals.tell(last);
+  streams.tell(last);
   const auto payload = content.payload(last);
   auto ticket = stop != nullptr ? to.broadcast(payload, number) : to.broadcast_urgent(payload, number);
   if (ticket) refusals.told(last);

@@ -12,6 +12,7 @@
 #include "hauberk/group.hpp"
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/commit/counters.hpp"
+#include "wsrep/commit/open_streams.hpp"
 #include "wsrep/commit/transaction.hpp"
 #include "wsrep/core/reach.hpp"
 #include "wsrep/core/server_life.hpp"
@@ -26,11 +27,17 @@ namespace hauberk::wsrep {
 class sender {
  public:
   /// `admit`: see `rollbacks::admit`.
-  sender(const server_exports& names, const gate& committed, const std::atomic<server_life>& life,
-         counters& counted, std::function<bool(os::instant)> admit)
-      : names_(names), committed_(committed), life_(life), counted_(counted), admit_(std::move(admit)) {}
+  sender(const uuid& server, const server_exports& names, const gate& committed,
+         const std::atomic<server_life>& life, counters& counted, std::function<bool(os::instant)> admit)
+      : streams(server),
+        names_(names),
+        committed_(committed),
+        life_(life),
+        counted_(counted),
+        admit_(std::move(admit)) {}
 
   refusals_to_tell refusals;
+  open_streams streams;
 
   /// From here on messages go to this group; to none with null.
   void use(std::shared_ptr<group> to);

@@ -45,6 +45,7 @@ class views {
   void take_nothing(position_t at);
   /// True: grastate.dat is changed for it, which may fail.
   bool take_set(const ordered& one, bool has_passed, bool is_part, position_t seen);
+  void note_open_stream() { has_had_parts_ = true; }
   /// True: a view is shown at its position.
   bool take_note(const ordered& one, const wire::Message& said, position_t applied);
   void take_view(const view& now, const surroundings& around);

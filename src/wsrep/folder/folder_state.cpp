@@ -119,6 +119,7 @@ bool folder_state::begin_copy() {
   now_ = {};
   reached_ = {};
   dropped_.clear();
+  opened_at_ = 0;
   here_.reset();
   return save();
 }
@@ -182,6 +183,15 @@ bool folder_state::add_part_sender(const uuid& server) {
   if (part_senders_.size() >= senders_kept && gone != part_senders_.end()) part_senders_.erase(gone);
   part_senders_.push_back(server);
   return save();
+}
+
+std::vector<uuid> folder_state::keep_parts(position_t at) {
+  opened_at_ = at;
+  return kept_senders_ = servers_with_parts();
+}
+
+bool folder_state::has_dropped_part(const uuid& server, position_t at) const {
+  return at <= opened_at_ && std::ranges::count(kept_senders_, server) == 0;
 }
 
 bool folder_state::forget_earlier_parts() {

@@ -145,6 +145,11 @@ class folder_state {
   [[nodiscard]] const std::vector<uuid>& part_senders() const noexcept { return part_senders_; }
   /// Before a part of that server is applied or committed.
   [[nodiscard]] bool add_part_sender(const uuid& server);
+  /// The server is about to open its tables at that position. Returns whose parts it has to keep.
+  [[nodiscard]] std::vector<uuid> keep_parts(position_t at);
+  /// Whether it has dropped a part that this server had sent at that position. Then grastate.dat was not that
+  /// of its tables.
+  [[nodiscard]] bool has_dropped_part(const uuid& server, position_t at) const;
   /// The tables have no parts but those of `part_senders`.
   [[nodiscard]] bool forget_earlier_parts();
 
@@ -209,6 +214,8 @@ class folder_state {
   recovered_position reached_{};
   std::string remark_;
   std::vector<uuid> part_senders_;
+  std::vector<uuid> kept_senders_;  // the parts of all others are gone, up to `opened_at_`
+  position_t opened_at_ = 0;
   std::vector<aborted_stream> dropped_;
   bool may_have_earlier_parts_ = false;
   std::optional<position_t> change_before_vote_;

@@ -45,8 +45,9 @@ class node {
   gate committed;  ///< strictly in order
   gate applied;    ///< in any order: its mark is what reads may rely on
   counters counted;
-  sender out{host.names, committed, life_, counted,
-             [this](os::instant since) { return voided.admit(since); }};
+  sender out{host.card.server, host.names,
+             committed,        life_,
+             counted,          [this](os::instant since) { return voided.admit(since); }};
   rollbacks voided{out, host.card.server};
   transactions running;
   reading_duty duty;

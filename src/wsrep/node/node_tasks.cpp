@@ -34,7 +34,8 @@ void node::introduce(const recovered_position& here, void* applier) {
   const bool is_connected = host.connected(image);
   // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
   // takes the members that it was shown before for a group that had died.
-  if (const std::vector<uuid> servers = folder.with(&folder_state::servers_with_parts); !servers.empty()) {
+  const auto servers = folder.with([&](folder_state& data) { return data.keep_parts(here.position); });
+  if (!servers.empty()) {
     image.members.clear();
     for (const uuid& one : servers) image.members.push_back(server_card::unknown(one));
     image.members.push_back(server_card::unknown());

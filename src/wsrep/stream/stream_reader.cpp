@@ -188,8 +188,34 @@ void stream_reader::take(const message& one) {
   got_.number = one.cookie;
   if (one.payload.size() >= held_bytes_min) got_.owner = from_.hold();
   order_.index().set_optimistic(options_.is_optimistic());
-  order_.take({one.position, one.sender, one.mine()}, got_, one.payload);
+  const ordered next{one.position, one.sender, one.mine()};
+  if (const position_t since = got_.said.open_since(); since != 0 && !next.is_mine)
+    check_open_stream(from_abi(server_of(next, got_.said)), since);
+  order_.take(next, got_, one.payload);
   got_.owner.reset();
+}
+
+// MariaDB ignores the end of a transaction whose fragments it has dropped, and would differ in silence.
+void stream_reader::check_open_stream(const uuid& server, position_t since) {
+  bool is_dropped = false;
+  of_.keep([&](folder_state& data) {
+    is_dropped = data.has_dropped_part(server, since);
+    return is_dropped ? data.distrust() : data.add_part_sender(server);
+  });
+  of_.decide(&views::note_open_stream);
+  if (is_dropped)
+    order_.give_up(
+        "grastate.dat is not that of these tables, so this server has dropped the fragments of an open "
+        "transaction");
+}
+
+void stream_reader::note_own_part(const wire::Message& said, position_t at) {
+  const bool is_rollback = (said.flags() & abi::rolls_back) != 0;
+  if (!is_rollback && !is_part(said.flags())) return;
+  if (is_rollback || (said.flags() & abi::ends) != 0)
+    of_.out.streams.end(said.transaction());
+  else if ((said.flags() & abi::begins) != 0)
+    of_.out.streams.begin(said.transaction(), at);
 }
 
 void stream_reader::end(const farewell& last) {
@@ -220,10 +246,11 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   const position_t at = one.at;
   if (is_part(said.flags()))
     of_.keep([&](folder_state& data) { return data.add_part_sender(from_abi(server_of(one, said))); });
+  const bool has_passed = judged.what == verdict::passed;
+  if (one.is_mine && has_passed) note_own_part(said, at);
   if (one.is_mine && (said.flags() & abi::rolls_back) != 0 && !of_.voided.end(said.transaction()))
     return take_nothing(at);
   of_.counted.index_size = order_.index().size();
-  const bool has_passed = judged.what == verdict::passed;
   if (has_passed && is_part(said.flags()) && (said.flags() & abi::ends) != 0 &&
       !of_.folder.with([&](folder_state& data) {
         return data.spare({from_abi(server_of(one, said)), said.transaction()});
@@ -315,6 +342,9 @@ void stream_reader::learn_servers(const view& now) {
   of_.counted.index_size = order_.index().size();
   servers_.clear();
   for (const member& one : now.members) servers_[one.name] = to_abi(server_card::of(one).server);
+  const member* const own = find_own(now, of_.host.card);
+  const bool is_new = now.start > std::exchange(view_at_, now.start);
+  if (is_new && (own == nullptr || std::ranges::count(now.joined, own->name) != 0)) of_.out.streams.end_all();
 }
 
 void stream_reader::set_apart(bool is_so) { of_.decide(&views::set_apart, is_so); }

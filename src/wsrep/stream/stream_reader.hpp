@@ -40,6 +40,8 @@ class stream_reader final : private sequence_taker {
   reading_duty::found read_next() noexcept;
   void take(event& one);
   void check_take_over(const event& next);
+  void check_open_stream(const uuid& server, position_t since);
+  void note_own_part(const wire::Message& said, position_t at);
   void take(const view& now);
   void take(const outcome& mine);
   void take(const message& one);
@@ -83,6 +85,7 @@ class stream_reader final : private sequence_taker {
   received_set got_;
   std::map<std::string, abi::id, std::less<>> servers_;
   position_t last_message_ = 0;
+  position_t view_at_ = 0;              // a view comes again when the quorum is back
   std::optional<bool> takes_copy_;      // once the stay is over
   std::atomic<bool> owes_note_{false};  // or one that is put off
   bool awaits_take_over_ = false;       // its data are Galera's, and no event has confirmed them yet

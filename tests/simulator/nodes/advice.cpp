@@ -19,7 +19,10 @@ constexpr int steps_max = 8;
 bool has_said(const node& one, std::string_view words) {
   const auto has_them = [&](const std::string& line) { return line.find(words) != std::string::npos; };
   std::vector<std::string> lines = one.complaints;
-  std::erase_if(lines, [](const std::string& line) { return line.starts_with("has waited "); });
+  // A refusal is advice for the node that gets it.
+  std::erase_if(lines, [](const std::string& line) {
+    return line.starts_with("has waited ") || line.find(": cannot admit ") != std::string::npos;
+  });
   return std::any_of(lines.end() - std::min<std::ptrdiff_t>(std::ssize(lines), 3), lines.end(), has_them);
 }
 

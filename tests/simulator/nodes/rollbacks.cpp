@@ -300,6 +300,26 @@ void administrator::boot_old_machine(bool loses_tables) {
   judge(false, false);
 }
 
+// Such a file has no position, and does not name a server that has begun to stream since.
+void administrator::put_older_position_file_back() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 3) return;
+  group_.time.say("", "-- the operator begins to put an older grastate.dat back --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  node &crashed = *servers[0], &writer = *servers[1];
+  const std::string older = crashed.disk.read("grastate.dat").value_or("");
+  stop_in_order(writer);
+  level();
+  write_at({&writer}, 500ms);
+  crashed.kill();
+  crashed.disk.write("grastate.dat", older);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // After a power cut it tries a bootstrap at each node. Their options still have `pc.restored=yes`.
 void administrator::bootstrap_with_restore_option_left() {
   if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 2) return;

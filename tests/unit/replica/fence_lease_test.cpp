@@ -142,5 +142,19 @@ TEST_F(LostOffer, IsVoidWhenItComesAfterThat) {
   EXPECT_EQ(members_[b].current().as, role::candidate);
 }
 
+TEST_F(LostOffer, ASuccessorAsksAgainOverALinkThatWasReplaced) {
+  is_lost_ = [](std::size_t, const envelope& what) {
+    return std::holds_alternative<vote_request>(what.what);
+  };
+  members_[b].handle_message(now_, ids_[a], envelope{1, offer_});
+  settle();
+  ASSERT_EQ(members_[b].current().as, role::candidate);
+  is_lost_ = [](std::size_t, const envelope&) { return false; };
+  members_[b].handle_link_up(now_, ids_[c], "c");
+  members_[c].handle_link_up(now_, ids_[b], "b");
+  settle();
+  EXPECT_EQ(members_[b].current().as, role::leader);
+}
+
 }  // namespace
 }  // namespace hauberk::replica

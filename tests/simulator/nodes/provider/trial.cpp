@@ -114,7 +114,7 @@ class trial {
     servers_.front().start({.bootstraps = true});
     manage();
     write();
-    demand([this] { return is_whole(); });
+    demand_whole();
     for (const server& one : servers_) backups_.push_back({one.disk.back_up(), one.innodb.now});
     site_.is_stormy = true;
     storm();
@@ -130,12 +130,17 @@ class trial {
  private:
   // DDL can keep every server busy all the time. One that is behind then rightly stays Joined, since nobody
   // waits for it. So the second half of the time has only rows.
-  void settle(bool is_forced = false) {
+  void demand_whole() {
     const time_point ddl_ends_at = time().now() + healing_max / 2;
     demand([&] {
       site_.spares_schema = time().now() > ddl_ends_at;
       return is_whole();
     });
+    site_.spares_schema = false;
+  }
+
+  void settle(bool is_forced = false) {
+    demand_whole();
     for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
     demand([this] { return say_synced(); });
