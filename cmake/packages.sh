@@ -9,7 +9,7 @@ packages_for[provider]="${packages_for[library]} dpkg-dev file"  # cpack finds t
 packages_for[bench]="${packages_for[library]} libcli11-dev nlohmann-json3-dev libbenchmark-dev python3 gnuplot-nox
   openssl"
 packages_for[tests]="${packages_for[tool]} ${packages_for[provider]} ${packages_for[bench]} patch libgtest-dev
-  libgmock-dev libboost-context-dev openssh-client sslscan tcpdump iproute2 abigail-tools"
+  libgmock-dev libboost-context-dev openssh-client sslscan tcpdump iproute2 abigail-tools libsqlite3-dev"
 
 # Prints the packages that are not installed, one on each line.
 missing_packages() {  # PART or PACKAGE…

@@ -14,7 +14,7 @@ build() {
     git archive "$commit" | tar --extract --directory "$folder/unpacked"
     mv "$folder/unpacked" "$folder/source"
   fi
-  local targets=(hauberk_tool)
+  local targets=(hauberk_tool hauberk_static)
   [ ! -d "$folder/source/src/wsrep" ] || targets+=(hauberk_wsrep)
   cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=None -DHAUBERK_{TESTS,BENCH,SHARED}=OFF
   cmake --build "$folder" --parallel "$(nproc)" --target "${targets[@]}"

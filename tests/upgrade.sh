@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Three nodes under load go from a released commit to this one and back, one node after the other: no message is lost
 # or doubled, no view is missing, none is ever without a quorum, and all digests are equal. If that commit has
-# durable groups, one of these does the same.
+# durable groups, one of these does the same, and so does a service.
 #   HAUBERK=build/release/bin/hauberk tests/upgrade.sh [COMMIT…]      default: all of tests/released
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -11,10 +11,16 @@ trap 'rm -rf "$work"' EXIT
 
 protocol_of() { git grep -hoP 'protocol_max = \K[0-9]+' "$@" -- 'src/engine/*policy.hpp'; }  # [COMMIT]
 
+build_counter() {  # SOURCE BUILD PROGRAM
+  c++ -std=c++20 -I"$1/include" "$1/examples/counter.cpp" "$2/libhauberk.a" -o "$3" -pthread \
+    -lssl -lcrypto -lprotobuf-lite -llz4 -lzstd
+}
+
 commits=("$@")
 [ $# -gt 0 ] || mapfile -t commits < <(grep -v '^#' tests/released)
 for commit in "${commits[@]}"; do
-  older=$(tests/older.sh "$commit")/bin/hauberk
+  built=$(tests/older.sh "$commit")
+  older=$built/bin/hauberk
   kinds=("")
   [[ $("$older" options) != *pc.durable* ]] || kinds+=(pc.durable=yes)
   for options in "${kinds[@]}"; do
@@ -22,4 +28,8 @@ for commit in "${commits[@]}"; do
     python3 -B tests/upgrade.py "$older" "$(protocol_of "$commit")" "$hauberk" "$(protocol_of)" \
       "$(mktemp -d -p "$work")" "$options"
   done
+  [ -e "$built/source/include/hauberk/service.hpp" ] || continue
+  build_counter "$built/source" "$built" "$work/older"
+  build_counter . "${hauberk%/bin/*}" "$work/newer"
+  python3 -B tests/examples/counter_upgrade.py "$hauberk" "$work/older" "$work/newer"
 done

@@ -1,4 +1,5 @@
-// For programs that use Boost.Asio 1.74 or later: a group and streams whose calls take a completion token.
+// For programs that use Boost.Asio 1.74 or later: a group, streams and a service whose calls take a
+// completion token.
 //
 //     hauberk::async_group seat(io.get_executor(), std::move(*hauberk::group::join(options)));
 //     while (auto event = co_await seat.async_receive(boost::asio::use_awaitable)) …
@@ -11,6 +12,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -31,6 +33,7 @@
 #endif
 
 #include "hauberk/group.hpp"
+#include "hauberk/service.hpp"
 
 namespace hauberk {
 
@@ -366,6 +369,90 @@ class async_group {
 
   executor_type on_;
   std::shared_ptr<group> seat_;
+};
+
+/// A service for a program that runs on an Asio event loop. Destroying it blocks, like `service::stop`.
+class async_service {
+ public:
+  using executor_type = boost::asio::any_io_executor;
+
+  async_service(executor_type on, service member)
+      : on_(std::move(on)), member_(std::make_shared<service>(std::move(member))) {}
+
+  [[nodiscard]] executor_type get_executor() const noexcept { return on_; }
+  /// For all other calls. Those with a timeout block.
+  service* operator->() const noexcept { return member_.get(); }
+
+  /// Like `service::submit_async`, so it has no time limit. A cancelled command may still take effect.
+  /// Handler: void(result<std::string>)
+  template <typename Token>
+  auto async_submit(std::string_view command, Token&& token) {
+    return ask<result<std::string>>(token, [command = std::string(command)](service& here, auto answer) {
+      return here.submit_async(command, answer);
+    });
+  }
+  /// The same with an id.
+  template <typename Token>
+  auto async_submit(const command_id& id, std::string_view command, Token&& token) {
+    return ask<result<std::string>>(token, [id, command = std::string(command)](service& here, auto answer) {
+      return here.submit_async(id, command, answer);
+    });
+  }
+
+  /// Like `service::read_async`. `look` runs on a thread of the service, and never after the handler.
+  /// Handler: void(result<void>)
+  template <typename Look, typename Token>
+  auto async_read(Look look, Token&& token) {
+    const auto read = std::make_shared<pending_read>();
+    read->look = std::move(look);
+    // The handler may be destroyed without being called.
+    const std::shared_ptr<void> with_handler(nullptr, [read](void*) { read->withdraw(); });
+    return asio_detail::wait<void(result<void>), false>(
+        on_, token,
+        [weak = std::weak_ptr(member_), read](auto ring) {
+          const auto answer = [read, ring](result<void> end) {
+            read->end = std::move(end);
+            ring();
+          };
+          const auto here = weak.lock();
+          const auto begun = here ? here->read_async([read] { read->run(); }, answer) : asio_detail::gone();
+          if (!begun) answer(begun);
+        },
+        [read, with_handler](bool is_cancelled) -> std::optional<std::tuple<result<void>>> {
+          read->withdraw();
+          return is_cancelled ? asio_detail::cancelled() : read->end;
+        });
+  }
+
+ private:
+  struct pending_read {
+    void run() {
+      const std::lock_guard hold(mutex);
+      if (look) look();
+    }
+    void withdraw() {
+      const std::lock_guard hold(mutex);
+      look = nullptr;
+    }
+
+    std::mutex mutex;
+    std::function<void()> look;
+    result<void> end;
+  };
+
+  template <typename Value, typename Token, typename Begin>
+  auto ask(Token& token, Begin begin) {
+    return asio_detail::ask<Value>(on_, token,
+                                   [weak = std::weak_ptr(member_), begin = std::move(begin)](auto answer) {
+                                     const auto here = weak.lock();
+                                     if (!here) return answer(asio_detail::gone());
+                                     if (const auto begun = begin(*here, answer); !begun)
+                                       answer(begun.error());
+                                   });
+  }
+
+  executor_type on_;
+  std::shared_ptr<service> member_;
 };
 
 }  // namespace hauberk

@@ -8,6 +8,7 @@
 
 #include "hauberk/export.hpp"
 #include "hauberk/result.hpp"
+#include "hauberk/version.h"
 
 namespace hauberk {
 

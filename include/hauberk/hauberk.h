@@ -36,6 +36,7 @@
 
 #include "events.h"
 #include "host.h"
+#include "version.h"
 
 /** Marks the functions that the shared library exports. */
 #if defined(__GNUC__)
@@ -52,7 +53,7 @@ extern "C" {
 #define HAUBERK_ABI 13
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
-/** Such as "0.2.0". Do not free it. */
+/** Such as "0.3.0". Do not free it. */
 HAUBERK_C_API const char* hauberk_version(void);
 
 /* ---- errors ---- */

@@ -39,7 +39,30 @@ typedef struct hauberk_state_machine {
   int (*snapshot_frozen)(void* context, void* frozen, hauberk_writer* to);
   /** Frees the copy, on either thread. */
   void (*thaw)(void* context, void* frozen);
+
+  /* The rest is optional, and exists since HAUBERK_ABI 13. */
+  /** For hauberk_service_get_time: how often each member tells its clock, 10 to 1000 milliseconds. */
+  int64_t group_time_step;
+  /** Members compare this, beside the results. */
+  uint64_t (*hash_of_state)(void* context);
+  /** `now` is valid during the call. Neither this function nor the next may change the state. */
+  void (*view_changed)(void* context, const hauberk_view* now);
+  /** This member has gained (1) or lost (0) the lead. */
+  void (*leadership_changed)(void* context, int leads);
+  /** With the next two, for a state on disk: see `disk_state_machine`. Adds `record` to a list, which it empties
+     first with `replaces_all`, and commits that with all changes since the last call. */
+  int (*commit)(void* context, const void* record, size_t size, int replaces_all);
+  /** Returns once all commits are on the disk. */
+  int (*sync)(void* context);
+  /** Gives that list, the oldest first, with one hauberk_write for each record. */
+  int (*records)(void* context, hauberk_writer* to);
 } hauberk_state_machine;
+
+/** See hauberk_service_read_with. This struct never grows. */
+typedef struct hauberk_read_mode {
+  int32_t is_shared; /**< other such reads may run at the same time */
+  int32_t is_local;  /**< it needs no quorum, and may see an old state */
+} hauberk_read_mode;
 
 /** Names a command that a client may repeat, at any member. This struct never grows. */
 typedef struct hauberk_command_id {
@@ -78,6 +101,23 @@ HAUBERK_C_API int hauberk_service_open_session(hauberk_service* service, int64_t
    answered anywhere before this call. No command is applied meanwhile. */
 HAUBERK_C_API int hauberk_service_read(hauberk_service* service, void (*look)(void* context), void* context,
                                        int64_t timeout, hauberk_error* error);
+/** The same in another mode. Since HAUBERK_ABI 13, as the next four. */
+HAUBERK_C_API int hauberk_service_read_with(hauberk_service* service, const hauberk_read_mode* how,
+                                            void (*look)(void* context), void* context, int64_t timeout,
+                                            hauberk_error* error);
+/** Like hauberk_service_read with 10 seconds, but it returns at once. Unless it returns an error, a thread of
+   the service calls `look` if it can, and then `then` once. */
+HAUBERK_C_API int hauberk_service_read_async(hauberk_service* service, void (*look)(void* context),
+                                             void (*then)(void* context, const hauberk_error* why),
+                                             void* context, hauberk_error* error);
+/** In `apply`: the position of the command in the group's log. In `look`: that of the state. Elsewhere 0. */
+HAUBERK_C_API uint64_t hauberk_service_get_position(void);
+/** Likewise the group's time, in milliseconds since 1970. It stays at 0 without `group_time_step`. */
+HAUBERK_C_API int64_t hauberk_service_get_time(void);
+/** Writes a snapshot with every command that was answered before this call to the file `path`. `position`
+   may be NULL. */
+HAUBERK_C_API int hauberk_service_back_up(hauberk_service* service, const char* path, int64_t timeout,
+                                          uint64_t* position, hauberk_error* error);
 /** Blocks until the service has ended. Returns HAUBERK_OK if it was told to stop, else the reason. */
 HAUBERK_C_API int hauberk_service_wait(hauberk_service* service, hauberk_error* error);
 /** Leaves the group within `timeout`, writes a snapshot, and returns like hauberk_service_wait. */

@@ -11,6 +11,7 @@
 #include <ostream>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "hauberk/config.hpp"
 #include "hauberk/events.hpp"
@@ -20,15 +21,18 @@
 
 namespace hauberk {
 
+class disk_state_machine;
+
 /// The state of a `service`. A group begins with the state that this object has at its first node, and the
 /// others `restore` that. The service calls these functions from one thread of its own.
 class state_machine {
  public:
   virtual ~state_machine() = default;
 
-  /// Carries out `command`, and returns its result. Both may depend on nothing but the state and the command:
-  /// no clock, no random numbers, no files. Answer a bad command with a result. An exception ends the
-  /// service, at all members and at each restart, since they all apply that command.
+  /// Carries out `command`, and returns its result. Both may depend on nothing but the state, the command,
+  /// `service::position` and `service::time`: no other clock, no random numbers, no files. Answer a bad
+  /// command with a result. An exception ends the service, at all members and at each restart, since they all
+  /// apply that command.
   virtual std::string apply(std::string_view command) = 0;
   /// Writes the whole state, in any format. No command is applied meanwhile, but `service::read` goes on.
   /// `to` throws if the disk fails. After an exception, or if `to` is left with `failbit`, the snapshot is
@@ -42,6 +46,49 @@ class state_machine {
   /// For a state that can be copied or versioned cheaply: return a function that writes the state as it is
   /// now, in the format of `snapshot`. It runs on another thread, while commands are applied.
   virtual frozen_state freeze() { return {}; }
+
+  /// For a program that uses `service::time`: how often each member tells its clock, from 10 ms to 1 s. The
+  /// time moves in such steps, and each one is a write to the log. `service::start` asks for it.
+  [[nodiscard]] virtual std::chrono::milliseconds group_time_step() const { return {}; }
+  /// Members compare this, beside the results of `apply`. Equal states need equal hashes on every machine, so
+  /// do not use `std::hash`. It is called up to once a second, and less often if it is slow.
+  [[nodiscard]] virtual std::optional<std::uint64_t> hash_of_state() const { return std::nullopt; }
+
+  /// The members have changed, or this one has lost or regained its quorum. Members are not told alike, so
+  /// neither this function nor the next may change the state. Both may be called before `service::start`
+  /// returns.
+  virtual void view_changed(const view& /*now*/) {}
+  /// This member has gained or lost the lead. It may learn that late, so two can believe in it at once.
+  virtual void leadership_changed(bool /*leads*/) {}
+
+  /// How the service recognises a `disk_state_machine`.
+  virtual disk_state_machine* state_on_disk() noexcept { return nullptr; }
+};
+
+/// A state that the program keeps on disk itself, in a store with transactions. The service goes on from it
+/// without `restore`, and calls `snapshot` only for a backup or another member. `apply` works within a
+/// transaction that only `commit` ends: roll back what is open when the service has ended. After a crash
+/// during `restore`, that is called again. An exception from any of the three functions below ends the
+/// service.
+class disk_state_machine : public state_machine {
+ public:
+  /// Adds `record`, which has any bytes, to a list in the store, and commits that together with all that
+  /// `apply` or `restore` has changed since the last call. With `replaces_all`, empty the list first. It need
+  /// not wait for the disk: a power cut may take back the newest commits, but only whole ones.
+  virtual void commit(std::string_view record, bool replaces_all) = 0;
+  /// Returns once all commits are on the disk, also those of an earlier process. It is called about once a
+  /// second.
+  virtual void sync() = 0;
+  /// That list, the oldest first. It is empty at the first start.
+  virtual std::vector<std::string> records() = 0;
+
+  disk_state_machine* state_on_disk() noexcept override { return this; }  ///< see `state_machine`
+};
+
+/// See `service::read_with`.
+struct read_mode {
+  bool is_shared = false;  ///< other such reads may run at the same time
+  bool is_local = false;   ///< it needs no quorum, and may see an old state
 };
 
 /// Names a command that a client may repeat, at any member. It takes effect once.
@@ -53,7 +100,8 @@ struct command_id {
 /// One member of a replicated service. Movable, not copyable. Every function may be called from any thread.
 /// Those that block return errc::refused in a function that this service has called. In a forked child the
 /// handle is closed. Like any thread, a service that still runs at `exit` may find static objects destroyed,
-/// unless they are older than it.
+/// unless they are older than it. With `service.on_difference=stop`, commands and reads also return
+/// errc::refused at a member that differs from most others.
 class HAUBERK_API service {
  public:
   using milliseconds = std::chrono::milliseconds;           ///< type of `timeout`
@@ -94,6 +142,24 @@ class HAUBERK_API service {
   /// call. So the read is linearizable. No command is applied and no other `look` runs meanwhile. Errors:
   /// not_primary, timed_out, closed, internal (`look` has thrown).
   result<void> read(const std::function<void()>& look, milliseconds timeout = std::chrono::seconds(10));
+  /// The same in another mode.
+  result<void> read_with(read_mode how, const std::function<void()>& look,
+                         milliseconds timeout = std::chrono::seconds(10));
+  /// Like `read` with its default timeout, but returns at once. Unless it returns an error, a thread of the
+  /// service calls `look` if it can, and then `then` once. Errors: window_full (16,384 reads wait), closed.
+  result<void> read_async(std::function<void()> look, std::function<void(result<void>)> then);
+
+  /// In `apply`: the position of the command in the group's log. In `look`: that of the state. Elsewhere 0.
+  [[nodiscard]] static position_t position() noexcept;
+  /// Likewise the group's time, which is the same at all members and never goes back. It stays at 0 unless
+  /// the program has a `state_machine::group_time_step`.
+  [[nodiscard]] static std::chrono::sys_time<milliseconds> time() noexcept;
+
+  /// Writes a snapshot to the file `path`, and returns its position. It has every command that was answered
+  /// before this call. An earlier backup of that name is replaced when the new one is complete. Errors:
+  /// bad_option (the path), bad_file, not_primary, timed_out, refused (this member differs from most),
+  /// closed.
+  result<recovered_position> back_up(const std::string& path, milliseconds timeout = std::chrono::hours(1));
 
   /// Blocks until the service has ended, and returns why, unless that was `stop` or `host::stop`. It ends by
   /// itself if this member is evicted or overruled (see `farewell`), or if `apply` or `restore` fails. After
@@ -105,7 +171,7 @@ class HAUBERK_API service {
 
   /// See `group::current_view`. Nothing while this member joins again.
   [[nodiscard]] std::optional<view> current_view() const;
-  /// See `group::prometheus`. Empty while this member joins again.
+  /// See `group::prometheus`; it adds the metrics `hauberk_service_…`. Empty while this member joins again.
   [[nodiscard]] std::string prometheus() const;
   /// See `group::set_options`. The options stay in force when this member joins again.
   result<void> set_options(std::string_view options, milliseconds timeout = std::chrono::seconds(30));

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "capi/calls.hpp"
 #include "capi/patience.hpp"
@@ -17,6 +18,7 @@
 struct hauberk_writer {
   std::string* result = nullptr;
   std::ostream* snapshot = nullptr;
+  std::vector<std::string>* records = nullptr;
   std::string failure{};
 };
 struct hauberk_reader {
@@ -66,6 +68,10 @@ class watched_writer {
   const hauberk_writer* const one_;
 };
 
+void expect_success(int code) {
+  if (code != 0) throw std::runtime_error("it has returned " + std::to_string(code));
+}
+
 /// Calls a function of the state, and throws if that has failed.
 template <typename Channel, typename Call>
 void call_with(Channel channel, Call call) {
@@ -73,12 +79,12 @@ void call_with(Channel channel, Call call) {
   const int code = call(&channel);
   lent_here = outer;
   if (!channel.failure.empty()) throw std::runtime_error(channel.failure);
-  if (code != 0) throw std::runtime_error("it has returned " + std::to_string(code));
+  expect_success(code);
 }
 
 template <typename Call>
-void write_snapshot(std::ostream& bytes, Call call) {
-  call_with(hauberk_writer{nullptr, &bytes}, [&](hauberk_writer* to) {
+void write_watched(const hauberk_writer& writer, Call call) {
+  call_with(writer, [&](hauberk_writer* to) {
     const watched_writer watched(to);
     const int code = call(to);
     if (watched.is_spoilt())
@@ -100,7 +106,7 @@ int on_channel(Channel* channel, Use use) noexcept {
   });
 }
 
-class state_in_c final : public state_machine {
+class state_in_c final : public disk_state_machine {
  public:
   explicit state_in_c(const hauberk_state_machine* from) {
     if (from == nullptr) throw misuse{"state is NULL: a hauberk_state_machine is expected"};
@@ -108,6 +114,11 @@ class state_in_c final : public state_machine {
     expect_function(of_.apply, "apply");
     expect_function(of_.snapshot, "snapshot");
     expect_function(of_.restore, "restore");
+    if (of_.commit != nullptr || of_.sync != nullptr || of_.records != nullptr) {
+      expect_function(of_.commit, "commit");
+      expect_function(of_.sync, "sync");
+      expect_function(of_.records, "records");
+    }
     if (of_.freeze == nullptr) return;
     expect_function(of_.snapshot_frozen, "snapshot_frozen");
     expect_function(of_.thaw, "thaw");
@@ -120,7 +131,7 @@ class state_in_c final : public state_machine {
     return made;
   }
   void snapshot(std::ostream& bytes) const override {
-    write_snapshot(bytes, [&](hauberk_writer* to) { return of_.snapshot(of_.context, to); });
+    write_watched({.snapshot = &bytes}, [&](hauberk_writer* to) { return of_.snapshot(of_.context, to); });
   }
   void restore(std::istream& bytes) override {
     call_with(hauberk_reader{&bytes}, [&](hauberk_reader* from) { return of_.restore(of_.context, from); });
@@ -130,9 +141,34 @@ class state_in_c final : public state_machine {
     if (made == nullptr) return {};
     const std::shared_ptr<void> frozen(made, [this](void* one) { of_.thaw(of_.context, one); });
     return [this, frozen](std::ostream& bytes) {
-      write_snapshot(bytes,
-                     [&](hauberk_writer* to) { return of_.snapshot_frozen(of_.context, frozen.get(), to); });
+      write_watched({.snapshot = &bytes},
+                    [&](hauberk_writer* to) { return of_.snapshot_frozen(of_.context, frozen.get(), to); });
     };
+  }
+
+  [[nodiscard]] std::chrono::milliseconds group_time_step() const override {
+    return std::chrono::milliseconds(of_.group_time_step);
+  }
+  [[nodiscard]] std::optional<std::uint64_t> hash_of_state() const override {
+    if (of_.hash_of_state == nullptr) return std::nullopt;
+    return of_.hash_of_state(of_.context);
+  }
+  void view_changed(const view& now) override {
+    if (of_.view_changed != nullptr) of_.view_changed(of_.context, told_view(now).face());
+  }
+  void leadership_changed(bool leads) override {
+    if (of_.leadership_changed != nullptr) of_.leadership_changed(of_.context, leads ? 1 : 0);
+  }
+
+  disk_state_machine* state_on_disk() noexcept override { return of_.commit != nullptr ? this : nullptr; }
+  void commit(std::string_view record, bool replaces_all) override {
+    expect_success(of_.commit(of_.context, record.data(), record.size(), replaces_all ? 1 : 0));
+  }
+  void sync() override { expect_success(of_.sync(of_.context)); }
+  std::vector<std::string> records() override {
+    std::vector<std::string> all;
+    write_watched({.records = &all}, [&](hauberk_writer* to) { return of_.records(of_.context, to); });
+    return all;
   }
 
  private:
@@ -182,6 +218,8 @@ int hauberk_write(hauberk_writer* to, const void* data, size_t size) {
     const auto all = bytes_at<const char>(data, size, "data");
     if (to->result != nullptr)
       to->result->append(all.begin(), all.end());
+    else if (to->records != nullptr)
+      to->records->emplace_back(all.begin(), all.end());
     else
       to->snapshot->write(all.data(), static_cast<std::streamsize>(size));
     return HAUBERK_OK;
@@ -258,6 +296,46 @@ int hauberk_service_read(hauberk_service* service, void (*look)(void*), void* co
   return on_service(service, error, [&](hauberk::service& here) {
     expect_function(look, "look");
     return here.read([&] { look(context); }, patience(timeout));
+  });
+}
+
+int hauberk_service_read_with(hauberk_service* service, const hauberk_read_mode* how, void (*look)(void*),
+                              void* context, int64_t timeout, hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    if (how == nullptr) throw misuse{"how is NULL: a hauberk_read_mode is expected"};
+    expect_function(look, "look");
+    return here.read_with(
+        {how->is_shared != 0, how->is_local != 0}, [&] { look(context); }, patience(timeout));
+  });
+}
+
+int hauberk_service_read_async(hauberk_service* service, void (*look)(void*),
+                               void (*then)(void*, const hauberk_error*), void* context,
+                               hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    expect_function(look, "look");
+    expect_function(then, "then");
+    const auto tell = [then, context](const hauberk::result<void>& end) {
+      hauberk_error why;
+      report(&why, end);
+      then(context, &why);
+    };
+    return here.read_async([look, context] { look(context); }, tell);
+  });
+}
+
+uint64_t hauberk_service_get_position(void) { return hauberk::service::position(); }
+
+int64_t hauberk_service_get_time(void) { return hauberk::service::time().time_since_epoch().count(); }
+
+int hauberk_service_back_up(hauberk_service* service, const char* path, int64_t timeout, uint64_t* position,
+                            hauberk_error* error) {
+  if (position != nullptr) *position = 0;
+  return on_service(service, error, [&](hauberk::service& here) -> hauberk::result<void> {
+    const auto at = here.back_up(std::string(text(path, "path")), patience(timeout));
+    if (!at) return at.error();
+    if (position != nullptr) *position = at->position;
+    return {};
   });
 }
 

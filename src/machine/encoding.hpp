@@ -4,9 +4,12 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <stdexcept>
 #include <string>
 #include <string_view>
+
+#include "hauberk/types.hpp"
 
 namespace hauberk::machine {
 
@@ -32,6 +35,25 @@ inline std::uint64_t take_number(std::string_view& from) {
   for (std::size_t i = 0; i < number_bytes; ++i)
     number |= std::uint64_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
   return number;
+}
+
+inline void append_text(std::string& to, std::string_view text) {
+  append_number(to, text.size());
+  to += text;
+}
+
+inline std::string_view take_text(std::string_view& from) { return take_bytes(from, take_number(from)); }
+
+inline void append_position(std::string& to, const recovered_position& at) {
+  to.append(at.history.bytes.begin(), at.history.bytes.end());
+  append_number(to, at.position);
+}
+
+inline recovered_position take_position(std::string_view& from) {
+  recovered_position made;
+  std::memcpy(made.history.bytes.data(), take_bytes(from, sizeof(uuid::bytes)).data(), sizeof(uuid::bytes));
+  made.position = take_number(from);
+  return made;
 }
 
 }  // namespace hauberk::machine

@@ -14,6 +14,7 @@ namespace hauberk::machine {
 struct envelope {
   static constexpr std::string_view mark{"\x01hsm"};
   static constexpr char format = 1;
+  static constexpr std::size_t bytes = mark.size() + 1 + 4 * number_bytes;
 
   std::uint64_t session = 0;
   std::uint64_t number = 0;   ///< 0 opens the session

@@ -11,10 +11,13 @@
 
 namespace hauberk::machine {
 
-inline std::string lower_value(const config& options, std::string_view key) {
-  std::string text = *options.get(key);
+inline std::string lower_case(std::string text) {
   std::ranges::transform(text, text.begin(), [](unsigned char one) { return std::tolower(one); });
   return text;
+}
+
+inline std::string lower_value(const config& options, std::string_view key) {
+  return lower_case(*options.get(key));
 }
 
 inline bool is_on(const config& options, std::string_view key) {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "machine/moment.hpp"
 #include "machine/option_values.hpp"
 
 namespace hauberk::machine {
@@ -54,9 +55,15 @@ result<void> check_file_names(const config& options) {
 
 runner::runner(const config& options, state_machine& state, host hooks)
     : around(std::move(hooks)),
+      reads(around,
+            [this](const auto& look, clock::time_point deadline) { return read({}, look, deadline); }),
       options_(options),
       state_(state),
-      snapshots_(options, state, sessions_, around) {}
+      disk_(state.state_on_disk() != nullptr ? std::make_unique<disk_state>(*state.state_on_disk(), books_)
+                                             : nullptr),
+      snapshots_(options, state, books_, disk_.get(), lock_, around),
+      backups_(options, around),
+      others_(options, state, books_, commands, around) {}
 
 void runner::run(const std::function<void()>& has_joined) {
   const std::stop_callback with_the_host(around.hooks().stop, [this] { stop_.request_stop(); });
@@ -68,8 +75,13 @@ void runner::run(const std::function<void()>& has_joined) {
   }
   const bool has_started = stay_ != 0;
   if (!end && has_started) around.log(log_level::error, "the service ends: " + end.error().text);
+  stop_.request_stop();
   set_group(std::nullopt);
+  telling_clock_ = {};
   snapshots_.finish();
+  backups_.close();
+  lock_.close();
+  reads.close();
   commands.close(end ? "the service has stopped" : "the service has ended: " + end.error().text);
   answer_all();
   const std::lock_guard hold(mutex_);
@@ -78,13 +90,10 @@ void runner::run(const std::function<void()>& has_joined) {
 }
 
 result<void> runner::live(const std::function<void()>& has_joined) {
-  if (is_on(options_, "gcache.encryption"))
-    around.log(log_level::warning, "gcache.encryption does not cover the snapshot of a service");
   if (auto checked = check_file_names(options_); !checked) return checked;
-  const auto loaded = snapshots_.load();
-  if (!loaded) return loaded.error();
-  applied_ = loaded->value_or(recovered_position{});
+  if (auto loaded = snapshots_.load(options_); !loaded) return loaded;
   if (auto joined = join(); !joined) return joined;
+  if (others_.time_step != 0ms) telling_clock_ = around.start_thread([this] { tell_clock_until_stop(); });
   while (group_) {
     has_joined();
     const farewell out = follow(*group_);
@@ -93,7 +102,7 @@ result<void> runner::live(const std::function<void()>& has_joined) {
     set_group(std::nullopt);
     const bool is_final = out.reason == errc::evicted || out.is_overruled;
     if (is_final || stop_.stop_requested()) {
-      const auto saved = saves_at_stop_ ? snapshots_.save(applied_) : result<void>();
+      const auto saved = saves_at_stop_ ? snapshots_.save() : result<void>();
       if (is_final) return error(out.reason, out.text);
       return saved ? saved
                    : error(errc::bad_file, "its last snapshot was not written: " + saved.error().text);
@@ -111,7 +120,7 @@ result<void> runner::live(const std::function<void()>& has_joined) {
 // without a snapshot never just applies the history: it takes a copy, or founds the group. The exception is a
 // group in which nobody could ever write a snapshot.
 result<void> runner::join(const history_replay& replay) {
-  if (!applied_.history.is_nil()) return join_from(origin::snapshot, replay);
+  if (!books_.at.history.is_nil()) return join_from(origin::snapshot, replay);
   if (snapshots_.has_never_saved()) return join_from(origin::history, replay);
   has_met_unsaved_donor_ = false;
   if (auto joined = join_from(origin::copy, replay); joined || !has_met_unsaved_donor_) return joined;
@@ -140,7 +149,7 @@ result<void> runner::join_from(origin start, const history_replay& replay) {
     try {
       const auto taken = fatal ? error(errc::internal, "") : snapshots_.take_copy(from, at);
       if (!taken) return taken.error();
-      if (*taken) return applied_ = **taken;
+      if (*taken) return **taken;
       has_met_unsaved_donor_ = true;
       // After errc::timed_out `join` goes on as if nobody had answered.
       return error(start == origin::history ? errc::timed_out : errc::state_transfer_needed,
@@ -152,7 +161,7 @@ result<void> runner::join_from(origin start, const history_replay& replay) {
       return error(errc::internal, exception_text());
     }
   };
-  const auto has = start == origin::copy ? std::nullopt : std::optional(applied_);
+  const auto has = start == origin::copy ? std::nullopt : std::optional(books_.at);
   auto joined =
       group::join(start == origin::copy ? without_force(options_) : options_, has, std::move(hooks), replay);
   if (fatal) std::rethrow_exception(fatal);
@@ -170,7 +179,7 @@ bool runner::join_again() {
     return true;
   };
   do {
-    const auto joined = join(snapshots_.save(applied_) ? history_replay() : keep_unsaved);
+    const auto joined = join(snapshots_.save() ? history_replay() : keep_unsaved);
     if (joined) return true;
     if (!stop_.stop_requested())
       around.log(log_level::warning, "the service cannot join its group yet: " + joined.error().text);
@@ -193,65 +202,140 @@ void runner::set_group(std::optional<group> to) {
     group_.swap(to);
   }
   if (group_) commands.use(&*group_);
+  group_ ? others_.enter() : others_.leave();
+  told_problem_.clear();
+  publish_position();
   const std::lock_guard hold(mutex_);
   if (group_.has_value() != (stay_ % 2 == 1)) ++stay_;
   moved_.notify_all();
 }
 
-// Nothing tells this thread that the send window has room again, so it also looks when no event comes.
-farewell runner::follow(group& in) {
-  const std::stop_callback leaves(stop_.get_token(), [&] { (void)in.begin_leaving(leaves_within_); });
-  clock::time_point looks_at_file{};
-  for (position_t saved = snapshots_.saved();;) {
-    std::optional<event> next = in.receive(50ms);
-    if (!next && in.closed()) return {errc::closed, "its group was closed"};
-    if (auto* const out = next ? std::get_if<farewell>(&*next) : nullptr) return std::move(*out);
-    const std::size_t bytes = next ? take(*next, in) : 0;
-    answer_all();
-    if (clock::now() >= looks_at_file) {
-      looks_at_file = clock::now() + 1s;
-      snapshots_.note_history_from(in.metrics().history_file_start);
-    }
-    if (snapshots_.is_due_after(applied_, bytes)) unhurried(in, [this] { snapshots_.begin(applied_); });
-    if (const position_t now = snapshots_.saved(); std::exchange(saved, now) != now) (void)in.saved(now);
+void runner::tell_clock_until_stop() {
+  while (pause(others_.time_step)) {
+    const std::shared_lock hold(group_mutex_);
+    if (group_) around.call([this, &in = *group_] { others_.tell_clock(in); }, "sending the time");
   }
 }
 
-std::size_t runner::take(event& one, group& in) {
-  const recovered_position at = in.applied();
-  if (auto* const asked = std::get_if<state_request>(&one))
-    unhurried(in, [&] { snapshots_.give_copy(std::move(*asked)); });
+// Nothing tells this thread that the send window has room again, so it also looks when no event comes.
+farewell runner::follow(group& in) {
+  const std::stop_callback leaves(stop_.get_token(), [&] { (void)in.begin_leaving(leaves_within_); });
+  clock::time_point tends_at{};
+  std::optional<event> next;
+  for (position_t saved = snapshots_.saved();;) {
+    if (!next) next = in.receive(50ms);
+    if (!next && in.closed()) return {errc::closed, "its group was closed"};
+    if (auto* const out = next ? std::get_if<farewell>(&*next) : nullptr) return std::move(*out);
+    if (next && std::holds_alternative<message>(*next)) {
+      take_messages(next, in);
+    } else if (next) {
+      take(*next, in);
+      next.reset();
+    }
+    answer_all();
+    const clock::time_point now = clock::now();
+    if (now >= tends_at) {
+      tends_at = now + 40ms;
+      tend(in, now);
+    }
+    save_if_due(in, now);
+    if (const position_t upto = snapshots_.saved(); std::exchange(saved, upto) != upto) (void)in.saved(upto);
+  }
+}
+
+void runner::tend(group& in, clock::time_point now) {
+  others_.tend(in);
+  if (const auto wanted = snapshots_.is_writing() ? std::nullopt : backups_.next())
+    unhurried(in, [&] { snapshots_.begin(*wanted); });
+  std::string problem = others_.problem();
+  if (const std::string failure = snapshots_.written().failure; !failure.empty())
+    problem += (problem.empty() ? "" : "; ") + failure;
+  if (std::exchange(told_problem_, problem) != problem) (void)in.report_problem(problem);
+  if (now < looks_at_files_) return;
+  looks_at_files_ = now + 1s;
+  snapshots_.note_history_from(in.metrics().history_file_start);
+  backups_.answer_tool([this](const std::string& path) -> result<recovered_position> {
+    if (const auto newest = await_newest(clock::now() + 30s); !newest) return newest.error();
+    return back_up(path, clock::now() + std::chrono::years(1));
+  });
+}
+
+void runner::save_if_due(group& in, clock::time_point now) {
+  if (!snapshots_.is_due(now)) return others_.end_pause(in);
+  if (disk_) return snapshots_.sync();
+  if (!others_.may_pause(in, snapshots_.pause())) return;
+  unhurried(in, [this] { snapshots_.begin({}); });
+  others_.end_pause(in);
+}
+
+void runner::take(event& one, group& in) {
+  if (const recovered_position at = in.applied(); at != books_.at) {
+    const bool is_first = books_.at.history.is_nil();
+    lock_.write([&] { books_.at = at; });
+    snapshots_.note_applied(0, {});
+    if (is_first) save_first(in);
+    publish_position();
+  }
+  if (const auto* const now = std::get_if<view>(&one)) others_.take_view(*now, in);
+  if (const auto* const none = std::get_if<filler>(&one); none != nullptr && none->past)
+    others_.take_past_view(*none->past);
   if (const auto* const lost = std::get_if<outcome>(&one))
     commands.take_back(lost->cookie, lost->result != outcome_kind::never);
-  if (at == applied_) return 0;
-  const auto* const got = std::get_if<message>(&one);
-  if (applied_.history.is_nil() && got == nullptr) save_first(in, at);
+  if (auto* const asked = std::get_if<state_request>(&one)) {
+    if (others_.is_outvoted()) return asked->to.close("its state differs from that of most members");
+    unhurried(in, [&] { snapshots_.give_copy(std::move(*asked)); });
+  }
+}
+
+// A state on disk commits once for all commands that have come, and readers must not see it before that.
+void runner::take_messages(std::optional<event>& next, group& in) {
+  constexpr auto batch_max = 10ms;
+  lock_.write([&] {
+    const moment of_apply(books_);
+    const clock::time_point began = clock::now();
+    while (const auto* const got = next ? std::get_if<message>(&*next) : nullptr) {
+      books_.at = in.applied();
+      apply(*got);
+      const clock::duration took = clock::now() - began;
+      if (!disk_) snapshots_.note_applied(got->payload.size(), took);
+      next.reset();
+      if (disk_ && took < batch_max) next = in.receive(0ms);
+    }
+    if (disk_ && disk_->has_uncommitted_commands()) disk_->commit();
+  });
+  publish_position();
+}
+
+void runner::publish_position() {
   const std::lock_guard hold(mutex_);
-  if (got != nullptr) apply(*got);
-  applied_ = at;
+  applied_ = books_.at.position;
   moved_.notify_all();
-  return 1 + (got != nullptr ? got->payload.size() : 0);
 }
 
 // It has founded the group, or applies the whole history.
-void runner::save_first(group& in, const recovered_position& at) {
+void runner::save_first(group& in) {
   result<void> saved;
-  unhurried(in, [&] { saved = snapshots_.save_first(at); });
+  unhurried(in, [&] { saved = snapshots_.save_first(); });
   if (!saved) throw std::runtime_error(saved.error().text);
 }
 
 void runner::apply(const message& one) {
   try {
     std::string_view command = one.text();
-    if (const auto head = one.part ? std::nullopt : envelope::take(command)) {
-      verdict told = sessions_.apply(*head, command, state_);
-      if (one.mine()) commands.settle(one.cookie, std::move(told));
-    } else if (!std::exchange(has_seen_stranger_, true)) {
+    const auto head = one.part ? std::nullopt : envelope::take(command);
+    if (!head && !std::exchange(has_seen_stranger_, true))
       around.log(log_level::warning, "the service ignores messages that are no commands, such as one from " +
                                          std::string(one.sender));
+    if (!head) return;
+    if (const auto said = note::decode(*head, command)) return others_.take(*said, one.mine());
+    verdict told = books_.known.apply(*head, command, state_);
+    if (told.is_new) {
+      books_.results.add(one.position, told.result);
+      others_.note_command();
     }
+    if (disk_) disk_->note_command(*head, told.is_new ? told.result : std::string_view());
+    if (one.mine()) commands.settle(one.cookie, std::move(told));
   } catch (...) {
-    ++stay_;  // no reader gets the state as it is now
     throw std::runtime_error("`apply` has failed for the command at position " +
                              std::to_string(one.position) + ": " + exception_text());
   }
@@ -268,55 +352,6 @@ void runner::answer_all() {
     }
   }
   due_.clear();
-}
-
-result<void> runner::await_start() {
-  std::unique_lock hold(mutex_);
-  moved_.wait(hold, [this] { return stay_ != 0 || end_; });
-  return stay_ == 0 && end_ ? *end_ : result<void>();
-}
-
-// A position counts only in the stay of its fence: a copy may have replaced the state since.
-result<void> runner::read(const std::function<void()>& look, clock::time_point deadline) {
-  const auto left = [deadline] {
-    return std::max(0ms, std::chrono::ceil<milliseconds>(deadline - clock::now()));
-  };
-  const error without_quorum(errc::not_primary, "this member has no quorum, or is joining its group again");
-  const auto fence = [&](group& in) { return in.wait_primary(left()) ? in.fence(left()) : without_quorum; };
-  for (std::unique_lock hold(mutex_); !end_ && !stop_.stop_requested();) {
-    const unsigned stay = stay_;
-    hold.unlock();
-    const auto upto = with_group(result<position_t>(without_quorum), fence);
-    hold.lock();
-    if (upto && stay % 2 == 1) {
-      if (!moved_.wait_until(hold, deadline, [&] { return stay_ != stay || applied_.position >= *upto; }))
-        return error(errc::timed_out, "this member has not applied the newest commands in time");
-      if (stay_ == stay) {
-        const surroundings::inside from_now_on(around);
-        try {
-          look();
-          return {};
-        } catch (...) {
-          return error(errc::internal, "the function for a read has thrown: " + exception_text());
-        }
-      }
-    }
-    if (left() == 0ms) return upto || upto.error().code == errc::closed ? without_quorum : upto.error();
-    moved_.wait_for(hold, 10ms);
-  }
-  return error(errc::closed, "the service has ended");
-}
-
-void runner::request_stop(std::optional<milliseconds> leaves_within) {
-  leaves_within_ = leaves_within.value_or(0ms);
-  if (!leaves_within) saves_at_stop_ = false;
-  stop_.request_stop();
-}
-
-std::optional<result<void>> runner::await_end(clock::time_point deadline) {
-  std::unique_lock hold(mutex_);
-  moved_.wait_until(hold, deadline, [this] { return end_.has_value(); });
-  return end_;
 }
 
 }  // namespace hauberk::machine

@@ -15,7 +15,9 @@
 
 #include "hauberk/group.hpp"
 #include "hauberk/service.hpp"
-#include "machine/sessions.hpp"
+#include "machine/async_reads.hpp"
+#include "machine/backups.hpp"
+#include "machine/colleagues.hpp"
 #include "machine/snapshots.hpp"
 #include "machine/submissions.hpp"
 #include "machine/surroundings.hpp"
@@ -36,10 +38,16 @@ class runner {
 
   const surroundings around;
   submissions commands;
+  async_reads reads;
 
   /// Returns once it has joined, or why it could not.
   result<void> await_start();
-  result<void> read(const std::function<void()>& look, clock::time_point deadline);
+  [[nodiscard]] std::optional<error> refusal() const { return others_.refusal(); }
+  result<void> read(read_mode how, const std::function<void()>& look, clock::time_point deadline);
+  result<recovered_position> back_up(const std::string& path, clock::time_point deadline);
+  /// Encrypts the snapshot with the key that these options name.
+  result<void> change_key(const config& options, clock::time_point deadline);
+  [[nodiscard]] std::string prometheus();
   /// Without a time to leave it drops out at once, and writes no snapshot.
   void request_stop(std::optional<milliseconds> leaves_within);
   /// How it has ended; nothing if it still runs at `deadline`.
@@ -62,9 +70,19 @@ class runner {
   /// False if it is told to stop first.
   bool join_again();
   farewell follow(group& in);
-  /// Returns the bytes that it adds to the log, at least 1 for any position.
-  std::size_t take(event& one, group& in);
-  void save_first(group& in, const recovered_position& at);
+  /// Any event but a message.
+  void take(event& one, group& in);
+  /// Applies the message in `next`, and may go on with later ones. Leaves there what it has received and not
+  /// taken.
+  void take_messages(std::optional<event>& next, group& in);
+  void publish_position();
+  void save_first(group& in);
+  void save_if_due(group& in, clock::time_point now);
+  /// What has time for some milliseconds.
+  void tend(group& in, clock::time_point now);
+  void tell_clock_until_stop();
+  /// Returns the stay in which the state has all that was answered before this call.
+  result<unsigned> await_newest(clock::time_point deadline);
   void apply(const message& one);
   void answer_all();
   void set_group(std::optional<group> to);
@@ -73,8 +91,15 @@ class runner {
 
   config options_;
   state_machine& state_;
-  sessions sessions_;
+  state_lock lock_;  ///< for `state_` and `books_`
+  bookkeeping books_;
+  const std::unique_ptr<disk_state> disk_;  ///< null unless the program keeps its state there
   snapshots snapshots_;
+  backups backups_;
+  colleagues others_;
+  clock::time_point looks_at_files_{};
+  std::string told_problem_;
+  std::jthread telling_clock_;
   std::vector<submissions::reply> due_;
   bool has_seen_stranger_ = false, has_met_unsaved_donor_ = false;
 
@@ -85,10 +110,10 @@ class runner {
   std::shared_mutex group_mutex_;
   std::optional<group> group_;
 
-  std::mutex mutex_;  ///< for `state_` and all below
+  std::mutex mutex_;  ///< for all below
   std::condition_variable moved_;
-  recovered_position applied_;
-  unsigned stay_ = 0;  ///< rises at each join and each farewell, so it is odd in a group
+  position_t applied_ = 0;
+  std::atomic<unsigned> stay_ = 0;  ///< rises at each join and each farewell, so it is odd in a group
   std::optional<result<void>> end_;
 };
 

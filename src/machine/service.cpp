@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "machine/moment.hpp"
 #include "machine/option_values.hpp"
 #include "machine/runner.hpp"
 
@@ -73,11 +74,12 @@ class service::impl : public runner {
 
   result<std::string> submit(const std::optional<command_id>& id, std::string_view command,
                              milliseconds timeout) {
+    if (auto why = refusal()) return std::move(*why);
     const auto deadline = deadline_in(timeout);
     const auto told = std::make_shared<std::promise<result<std::string>>>();
     auto reply = told->get_future();
-    const auto cookie =
-        commands.add(id, command, [told](result<std::string> with) { told->set_value(std::move(with)); });
+    const auto cookie = commands.add(
+        id, command, [told](result<std::string> with) { told->set_value(std::move(with)); }, true);
     if (!cookie) return cookie.error();
     if (reply.wait_until(deadline) != std::future_status::ready)
       if (auto why = commands.withdraw(*cookie)) return std::move(*why);
@@ -86,6 +88,7 @@ class service::impl : public runner {
 
   result<void> submit_async(const std::optional<command_id>& id, std::string_view command, answer then) {
     if (!then) return error(errc::bad_option, "the function for the answer is empty");
+    if (auto why = refusal()) return std::move(*why);
     const auto cookie = commands.add(id, command, std::move(then));
     return cookie ? result<void>() : cookie.error();
   }
@@ -196,7 +199,30 @@ result<std::uint64_t> service::open_session(milliseconds timeout) {
 }
 
 result<void> service::read(const std::function<void()>& look, milliseconds timeout) {
-  return impl::guard(impl_, true, [&](impl& in) { return in.read(look, deadline_in(timeout)); });
+  return read_with({}, look, timeout);
+}
+
+result<void> service::read_with(read_mode how, const std::function<void()>& look, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) { return in.read(how, look, deadline_in(timeout)); });
+}
+
+result<void> service::read_async(std::function<void()> look, std::function<void(result<void>)> then) {
+  if (!look || !then) return error(errc::bad_option, "a function for the read is empty");
+  return impl::guard(impl_, false, [&](impl& in) { return in.reads.add(std::move(look), std::move(then)); });
+}
+
+position_t service::position() noexcept {
+  const machine::bookkeeping* const books = machine::moment::current();
+  return books != nullptr ? books->at.position : 0;
+}
+
+std::chrono::sys_time<service::milliseconds> service::time() noexcept {
+  const machine::bookkeeping* const books = machine::moment::current();
+  return std::chrono::sys_time<milliseconds>(milliseconds(books != nullptr ? books->time.now : 0));
+}
+
+result<recovered_position> service::back_up(const std::string& path, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) { return in.back_up(path, deadline_in(timeout)); });
 }
 
 result<void> service::wait() {
@@ -217,13 +243,22 @@ std::optional<view> service::current_view() const {
 
 std::string service::prometheus() const {
   if (!impl_ || !impl_->is_here()) return {};
-  return impl_->with_group(std::string(), [](group& in) { return in.prometheus(); });
+  return impl_->prometheus();
 }
 
 result<void> service::set_options(std::string_view options, milliseconds timeout) {
   return impl::guard(impl_, true, [&](impl& in) {
-    return in.with_group(result<void>(error(errc::not_primary, "this member is in no group now")),
-                         [&](group& now) { return now.set_options(options, timeout); });
+    const auto deadline = deadline_in(timeout);
+    std::string in_force;
+    auto done = in.with_group(result<void>(error(errc::not_primary, "this member is in no group now")),
+                              [&](group& now) {
+                                auto set = now.set_options(options, timeout);
+                                in_force = now.options();
+                                return set;
+                              });
+    const bool names_key =
+        machine::lower_case(std::string(options)).find("encryption_key_file") != std::string::npos;
+    return done && names_key ? in.change_key(config::parse(in_force).value(), deadline) : done;
   });
 }
 

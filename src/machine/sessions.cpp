@@ -14,24 +14,43 @@ constexpr std::size_t result_overhead = 96;
 }  // namespace
 
 verdict sessions::apply(const envelope& head, std::string_view command, state_machine& state) {
+  if (std::optional<verdict> known = judge(head)) return std::move(*known);
+  verdict made{verdict::done, state.apply(command), true};
+  finish(head, made.result);
+  return made;
+}
+
+void sessions::replay(const envelope& head, std::optional<std::string_view> result) {
+  if (!judge(head)) finish(head, result);
+}
+
+bool sessions::may_have_had_commands() const {
+  return by_id_.size() == count_max ||
+         std::ranges::any_of(by_id_, [](const auto& one) { return one.second->last != 0; });
+}
+
+std::optional<verdict> sessions::judge(const envelope& head) {
   if (head.number == 0) {
     open(head.session);
-    return {};
+    return verdict();
   }
   session* const of = use(head.session);
-  if (of == nullptr) return {verdict::no_session};
+  if (of == nullptr) return verdict{verdict::no_session};
   if (head.number <= of->last) {
     const auto found =
         std::ranges::lower_bound(of->results, head.number, {}, [](const auto& one) { return one.first; });
     const bool is_kept = found != of->results.end() && found->first == head.number;
     return is_kept ? verdict{verdict::done, found->second} : verdict{verdict::too_late};
   }
-  if (of->last < head.follows) return {verdict::too_early};
-  verdict made{verdict::done, state.apply(command)};
-  of->last = head.number;
-  while (!of->results.empty() && of->results.front().first < head.oldest) drop_oldest_result(*of);
-  keep(*of, head.number, made.result);
-  return made;
+  if (of->last < head.follows) return verdict{verdict::too_early};
+  return std::nullopt;
+}
+
+void sessions::finish(const envelope& head, std::optional<std::string_view> result) {
+  session& of = recent_.back();
+  of.last = head.number;
+  while (!of.results.empty() && of.results.front().first < head.oldest) drop_oldest_result(of);
+  if (result) keep(of, head.number, *result);
 }
 
 sessions::session& sessions::open(std::uint64_t id) {
@@ -74,32 +93,40 @@ void sessions::drop_oldest_result(session& of) {
   of.results.pop_front();
 }
 
-std::string sessions::encode() const {
+std::string sessions::encode(std::string_view annex) const {
   std::string made;
   for (const auto* some : {&bare_, &recent_})
     for (const session& one : *some) {
       append_number(made, one.id);
       append_number(made, one.last);
-      append_number(made, one.results.size());
+      const bool carries_annex = !annex.empty() && !one.results.empty();
+      append_number(made, one.results.size() + (carries_annex ? 1 : 0));
       for (const auto& [number, result] : one.results) {
         append_number(made, number);
-        append_number(made, result.size());
-        made += result;
+        append_text(made, result);
       }
+      if (!carries_annex) continue;
+      append_number(made, 0);
+      append_text(made, std::exchange(annex, {}));
     }
   return made;
 }
 
-void sessions::decode(std::string_view from) {
+std::string sessions::decode(std::string_view from) {
+  std::string annex;
   *this = {};
   while (!from.empty()) {
     session& one = open(take_number(from));
     one.last = take_number(from);
     for (std::uint64_t left = take_number(from); left != 0; --left) {
       const std::uint64_t number = take_number(from);
-      keep(one, number, take_bytes(from, take_number(from)));
+      if (number == 0)
+        annex = take_text(from);
+      else
+        keep(one, number, take_text(from));
     }
   }
+  return annex;
 }
 
 }  // namespace hauberk::machine

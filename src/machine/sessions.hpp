@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -25,6 +26,7 @@ struct verdict {
   };
   kind what = done;
   std::string result{};
+  bool is_new = false;  ///< it was applied just now
 };
 
 class sessions {
@@ -35,10 +37,15 @@ class sessions {
 
   /// Has `state` apply the command if it is new and in turn.
   verdict apply(const envelope& head, std::string_view command, state_machine& state);
+  /// The same for one that the program has seen before. No result: it was too large to keep.
+  void replay(const envelope& head, std::optional<std::string_view> result);
 
-  [[nodiscard]] std::string encode() const;
-  /// Replaces all by what `encode` gave. Throws for anything else.
-  void decode(std::string_view from);
+  [[nodiscard]] bool may_have_had_commands() const;
+  /// An annex stands behind the results of a session, with the number 0. Older releases drop it there.
+  [[nodiscard]] bool can_carry_annex() const { return bytes_ != 0; }
+  [[nodiscard]] std::string encode(std::string_view annex = {}) const;
+  /// Replaces all by what `encode` gave, and returns the annex. Throws for anything else.
+  std::string decode(std::string_view from);
 
  private:
   struct session {
@@ -48,6 +55,9 @@ class sessions {
     bool is_bare = false;                                         ///< it is in `bare_`
   };
 
+  /// Nothing: the command is new and in turn, and its session is the most recent one.
+  std::optional<verdict> judge(const envelope& head);
+  void finish(const envelope& head, std::optional<std::string_view> result);
   session& open(std::uint64_t id);
   session* use(std::uint64_t id);
   void keep(session& in, std::uint64_t number, std::string_view result);

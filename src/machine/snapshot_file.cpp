@@ -10,7 +10,6 @@
 #include <array>
 #include <cerrno>
 #include <cstdio>
-#include <cstring>
 #include <filesystem>
 #include <locale>
 #include <memory>
@@ -27,9 +26,17 @@ namespace hauberk::machine {
 namespace {
 
 constexpr std::string_view file_mark = "hauberk snapshot";
-constexpr std::uint64_t file_format = 1;
+constexpr std::uint64_t file_format = 1, format_with_annex = 2;
 constexpr std::size_t head_bytes = file_mark.size() + sizeof(uuid::bytes) + 3 * number_bytes;
 constexpr std::size_t block_bytes = std::size_t{256} << 10U;
+
+struct damaged_block : std::runtime_error {
+  using runtime_error::runtime_error;
+};
+
+std::size_t stored_bytes_of(std::string_view annex) {
+  return annex.empty() ? 0 : number_bytes + annex.size();
+}
 
 void check_call(bool is_done, const char* what, const std::string& path) {
   if (!is_done) throw std::system_error(errno, std::generic_category(), what + (' ' + path));
@@ -178,37 +185,68 @@ std::string fingerprint_of(const std::function<void(std::ostream&)>& write_state
 }
 
 void remove_mark(const std::string& path) {
-  if (::unlink(path.c_str()) == 0) sync_folder_of(path);
+  if (::unlink(path.c_str()) == 0) return sync_folder_of(path);
+  check_call(errno == ENOENT, "cannot remove", path);
 }
 
-snapshot_file::snapshot_file(std::string path, use purpose) : path_(std::move(path)) {
-  if (purpose == use::draft) {
-    if (!path_.empty()) draft_ = path_ + ".new";
-    file_ = path_.empty() ? ::memfd_create("hauberk snapshot", MFD_CLOEXEC)
-                          : ::open(draft_.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    check_call(file_ >= 0, "cannot create", path_.empty() ? "a file in memory" : draft_);
-    return;
-  }
+void rename_file(const std::string& from, const std::string& to) {
+  check_call(std::rename(from.c_str(), to.c_str()) == 0, "cannot replace", to);
+  sync_folder_of(to);
+}
+
+// It delegates, so that the destructor runs if this throws.
+snapshot_file::snapshot_file(std::string path, use purpose, const snapshot_keys& keys)
+    : snapshot_file(std::move(path)) {
+  if (purpose == use::draft || purpose == use::scratch)
+    create(purpose, keys);
+  else
+    open(purpose, keys);
+}
+
+void snapshot_file::create(use purpose, const snapshot_keys& keys) {
+  const std::string name = path_.empty() ? "a file in memory" : path_ + ".new";
+  file_ = path_.empty() ? ::memfd_create("hauberk snapshot", MFD_CLOEXEC)
+                        : ::open(name.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+  check_call(file_ >= 0, "cannot create", name);
+  if (path_.empty()) return;
+  if (purpose == use::scratch)
+    ::unlink(name.c_str());
+  else
+    draft_ = name;
+  if (!keys.wanted) return;
+  cipher_ = snapshot_cipher::for_new_file(*keys.wanted);
+  append_stored(cipher_->header());
+}
+
+void snapshot_file::open(use purpose, const snapshot_keys& keys) {
   struct stat about {};
   check_call(::stat(path_.c_str(), &about) == 0, "cannot open", path_);
-  sync_folder_of(path_);  // its writer may have been killed before that
+  if (!S_ISREG(about.st_mode)) throw std::runtime_error(path_ + " is no regular file");
+  if (purpose == use::read) sync_folder_of(path_);  // its writer may have been killed before that
   file_ = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);
   check_call(file_ >= 0, "cannot open", path_);
+  if (purpose == use::read) check_call(::fsync(file_) == 0, "cannot sync", path_);  // an operator's copy
   size_ = static_cast<std::uint64_t>(about.st_size);
+  std::array<char, snapshot_cipher::header_bytes> header{};
+  cipher_ = snapshot_cipher::for_header({header.data(), read(0, header).size()}, keys);
+  if (!cipher_) return;
+  size_ -= header.size();
+  const std::uint64_t blocks = (size_ + snapshot_cipher::sealed_bytes - 1) / snapshot_cipher::sealed_bytes;
+  size_ -= std::min(size_, blocks * snapshot_cipher::added_bytes);
 }
 
 snapshot_file::~snapshot_file() {
   if (!draft_.empty()) ::unlink(draft_.c_str());
-  ::close(file_);
+  if (file_ >= 0) ::close(file_);
 }
 
 void snapshot_file::write(const recovered_position& at, std::string_view sessions,
-                          const std::function<void(std::ostream&)>& write_state) {
+                          const std::function<void(std::ostream&)>& write_state, std::string_view annex) {
   std::string first(file_mark);
-  append_number(first, file_format);
-  first.append(at.history.bytes.begin(), at.history.bytes.end());
-  append_number(first, at.position);
-  append_number(first, sessions.size());
+  append_number(first, annex.empty() ? file_format : format_with_annex);
+  append_position(first, at);
+  append_number(first, stored_bytes_of(annex) + sessions.size());
+  if (!annex.empty()) append_text(first, annex);
   appending_buffer buffer(*this);
   std::ostream to(&buffer);
   prepare_stream(to);
@@ -224,25 +262,41 @@ void snapshot_file::write(const recovered_position& at, std::string_view session
 }
 
 void snapshot_file::append(std::span<const char> bytes) {
+  if (!cipher_) {
+    append_stored(bytes);
+    size_ += bytes.size();
+    return;
+  }
+  while (!bytes.empty()) {
+    const std::uint64_t number = size_ / snapshot_cipher::clear_bytes;
+    const std::size_t count = std::min(bytes.size(), snapshot_cipher::clear_bytes - unsealed_.size());
+    unsealed_.append(bytes.data(), count);
+    bytes = bytes.subspan(count);
+    size_ += count;
+    if (unsealed_.size() < snapshot_cipher::clear_bytes) return;
+    append_stored(cipher_->seal(number, unsealed_));
+    unsealed_.clear();
+  }
+}
+
+void snapshot_file::append_stored(std::span<const char> bytes) {
   while (!bytes.empty()) {
     const ssize_t count = ::write(file_, bytes.data(), bytes.size());
     if (count < 0 && errno == EINTR) continue;
-    check_call(count > 0, "cannot write", draft_);
+    check_call(count > 0, "cannot write", draft_.empty() ? path_ : draft_);
     bytes = bytes.subspan(static_cast<std::size_t>(count));
-    size_ += static_cast<std::uint64_t>(count);
   }
 }
 
 void snapshot_file::replace() {
-  if (path_.empty()) return;
+  if (draft_.empty()) return;
+  if (!unsealed_.empty()) append_stored(cipher_->seal(size_ / snapshot_cipher::clear_bytes, unsealed_));
   check_call(::fsync(file_) == 0, "cannot sync", draft_);
-  check_call(std::rename(draft_.c_str(), path_.c_str()) == 0, "cannot replace", path_);
+  rename_file(draft_, path_);
   draft_.clear();
-  sync_folder_of(path_);
 }
 
-std::span<char> snapshot_file::read(std::uint64_t offset, std::span<char> into) const {
-  into = into.first(std::min<std::uint64_t>(into.size(), size_ - std::min(offset, size_)));
+void snapshot_file::read_stored(std::uint64_t offset, std::span<char> into) const {
   for (std::size_t filled = 0; filled < into.size();) {
     const ssize_t count =
         ::pread(file_, into.data() + filled, into.size() - filled, static_cast<off_t>(offset + filled));
@@ -251,38 +305,68 @@ std::span<char> snapshot_file::read(std::uint64_t offset, std::span<char> into) 
     check_call(count > 0, "cannot read", path_);
     filled += static_cast<std::size_t>(count);
   }
+}
+
+const std::string& snapshot_file::clear_block(std::uint64_t number) const {
+  const std::uint64_t left = size_ - number * snapshot_cipher::clear_bytes;
+  if (left == unsealed_.size()) return unsealed_;
+  if (block_number_ == number) return block_;
+  block_number_.reset();
+  block_.resize(std::min<std::uint64_t>(left, snapshot_cipher::clear_bytes) + snapshot_cipher::added_bytes);
+  read_stored(snapshot_cipher::header_bytes + number * snapshot_cipher::sealed_bytes, block_);
+  if (!cipher_->unseal(number, block_)) throw damaged_block(path_ + " is damaged");
+  block_number_ = number;
+  return block_;
+}
+
+std::span<char> snapshot_file::read(std::uint64_t offset, std::span<char> into) const {
+  into = into.first(std::min<std::uint64_t>(into.size(), size_ - std::min(offset, size_)));
+  if (!cipher_) read_stored(offset, into);
+  for (std::size_t filled = 0; cipher_ && filled < into.size();) {
+    const std::uint64_t at = offset + filled;
+    filled += clear_block(at / snapshot_cipher::clear_bytes)
+                  .copy(into.data() + filled, into.size() - filled, at % snapshot_cipher::clear_bytes);
+  }
   return into;
 }
 
 bool snapshot_file::is_sound() const {
   if (size_ < head_bytes + checksum_bytes) return false;
   checksum sum;
-  reading_buffer all(*this, 0);
-  for (auto block = all.next_block(); !block.empty(); block = all.next_block()) sum.add(block);
   checksum::value stored{};
-  read(size_ - checksum_bytes, stored);
+  try {
+    reading_buffer all(*this, 0);
+    for (auto block = all.next_block(); !block.empty(); block = all.next_block()) sum.add(block);
+    read(size_ - checksum_bytes, stored);
+  } catch (const damaged_block&) {
+    return false;
+  }
   return sum.finish() == stored;
 }
 
 snapshot_file::head snapshot_file::read_head() const {
   std::array<char, head_bytes> first{};
   std::string_view from(first.data(), read(0, first).size());
-  if (take_bytes(from, file_mark.size()) != file_mark || take_number(from) != file_format)
+  const std::uint64_t format = take_bytes(from, file_mark.size()) == file_mark ? take_number(from) : 0;
+  if (format != file_format && format != format_with_annex)
     throw std::runtime_error("it has the format of a later version: upgrade this node");
   head made;
-  std::memcpy(made.at.history.bytes.data(), take_bytes(from, sizeof(uuid::bytes)).data(),
-              sizeof(uuid::bytes));
-  made.at.position = take_number(from);
+  made.at = take_position(from);
   const std::uint64_t bytes = take_number(from);
   if (bytes > 2 * sessions::bytes_max || bytes > size_ - head_bytes - checksum_bytes)
     throw std::runtime_error("its list of sessions is too long");
   made.sessions.resize(bytes);
   read(head_bytes, made.sessions);
+  if (format == format_with_annex) {
+    std::string_view both = made.sessions;
+    made.annex = take_text(both);
+    made.sessions.erase(0, stored_bytes_of(made.annex));
+  }
   return made;
 }
 
 void snapshot_file::read_state(const head& behind, const std::function<void(std::istream&)>& take) const {
-  reading_buffer buffer(*this, head_bytes + behind.sessions.size());
+  reading_buffer buffer(*this, head_bytes + stored_bytes_of(behind.annex) + behind.sessions.size());
   std::istream from(&buffer);
   prepare_stream(from);
   take(from);

@@ -18,6 +18,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::size_t piece_bytes = std::size_t{256} << 10U, event_overhead = 64;
+constexpr int work_for_each_pause = 10;
 // A copy begins with any number of the first, one a second, so that the joiner's read does not time out.
 constexpr char still_writing = 0, file_follows = 1, never_saved = 2;
 
@@ -28,6 +29,19 @@ std::string snapshot_path(const config& options) {
 
 /// A file of this name says `has_never_saved`.
 std::string mark_beside(const std::string& snapshot) { return snapshot + ".none"; }
+
+/// A state on disk is being restored from a file of this name, so after a crash it is restored again.
+std::string unfinished_beside(const std::string& snapshot) { return snapshot + ".restoring"; }
+
+/// If that cannot be told, opening it names the cause.
+bool is_missing(const std::string& path) {
+  std::error_code unknown;
+  return !std::filesystem::exists(path, unknown) && !unknown;
+}
+
+std::string text_of(const recovered_position& at) {
+  return to_string(at.history) + ":" + std::to_string(at.position);
+}
 
 /// Of the exception that is being handled: a call of the system has failed, as on a full disk.
 bool is_failure_of_system() {
@@ -67,30 +81,84 @@ result<std::string> receive_fingerprint(stream& from) {
 
 }  // namespace
 
-snapshots::snapshots(const config& options, state_machine& state, sessions& known, const surroundings& around)
+snapshots::snapshots(const config& options, state_machine& state, bookkeeping& books, disk_state* disk,
+                     state_lock& lock, const surroundings& around)
     : state_(state),
-      sessions_(known),
+      books_(books),
+      disk_(disk),
+      lock_(lock),
       around_(around),
       path_(snapshot_path(options)),
       founds_(is_on(options, "pc.bootstrap")),
       log_bytes_min_(std::clamp<std::uint64_t>(bytes_of(options, "gcache.size") / 4, 64U << 10U, 64U << 20U)),
       stretch_(1 + 0.25 * std::random_device{}() / std::random_device::max()) {}
 
-result<std::optional<recovered_position>> snapshots::load() {
+result<void> snapshots::load(const config& options) {
+  auto keys = snapshot_keys::of(options);
+  if (!keys) return keys.error();
+  keys_ = std::move(*keys);
+  if (is_on(options, "gcache.encryption") && !keys_.wanted)
+    around_.log(
+        log_level::warning,
+        "gcache.encryption does not cover the snapshot of a service: set service.encrypt_snapshots=yes");
+  if (disk_ != nullptr) return load_from_program();
+  if (path_.empty()) return {};
+  return is_missing(path_) ? load_mark() : load_file(path_);
+}
+
+// A snapshot beside such a state is a backup to restore, or from before the program kept its state itself.
+result<void> snapshots::load_from_program() {
+  if (path_.empty()) return error(errc::bad_option, "a service with a state on disk needs node.state_dir");
+  if (!is_missing(unfinished_beside(path_)))
+    if (auto finished = load_file(unfinished_beside(path_)); !finished) return finished;
+  try {
+    if (!has_saved_ && disk_->load()) {
+      around_.log(log_level::info, "the program's state on disk is at " + text_of(books_.at));
+      sync();  // after a crash of the process it may be in the system's cache alone
+    }
+  } catch (const std::runtime_error& why) {
+    return error(errc::bad_file, std::string("the program's state on disk cannot be used: ") + why.what() +
+                                     ". To take a copy from another member, move that state away");
+  }
+  if (!is_missing(path_)) return load_file(path_);
+  return has_saved_ ? result<void>() : load_mark();
+}
+
+// Positions of different histories do not tell which is newer.
+std::optional<error> snapshots::refusal_to_replace_state(const recovered_position& by) const {
+  const bool is_newer = by.history == books_.at.history && by.position >= books_.at.position;
+  if (!has_saved_ || is_newer) return std::nullopt;
+  return error(errc::bad_file, "the snapshot " + path_ + " is at " + text_of(by) +
+                                   ", and would replace the program's state on disk, which is at " +
+                                   text_of(books_.at) + ". Move away the one that you do not want");
+}
+
+result<void> snapshots::load_file(const std::string& path) {
   std::optional<snapshot_file> file;
   std::optional<snapshot_file::head> head;
   try {
-    if (path_.empty()) return std::optional<recovered_position>();
-    if (!std::filesystem::exists(path_)) return load_mark();
-    if (file.emplace(path_, snapshot_file::use::read).is_sound()) head = file->read_head();
+    if (file.emplace(path, snapshot_file::use::read, keys_).is_sound()) {
+      head = file->read_head();
+      if (auto why = refusal_to_replace_state(head->at)) return std::move(*why);
+      const auto changed = std::chrono::file_clock::to_sys(std::filesystem::last_write_time(path));
+      note_written(file->size(), std::chrono::floor<std::chrono::seconds>(changed));
+      if (disk_ != nullptr) rename_file(path, unfinished_beside(path_));
+    }
   } catch (const std::runtime_error& why) {
-    return error(errc::bad_file, "the snapshot " + path_ + " cannot be used: " + why.what());
+    return error(errc::bad_file, "the snapshot " + path + " cannot be used: " + why.what());
   }
   if (head) {
     restore(*file, *head);
-    return std::optional(head->at);
+    is_owed_ = file->is_encrypted() != keys_.wanted.has_value() || file->has_former_key();
+    return {};
   }
-  const std::string damage = "the snapshot " + path_ + " is damaged";
+  const std::string damage = "the snapshot " + path + " is damaged";
+  if (disk_ != nullptr)
+    return error(
+        errc::bad_file,
+        damage + (path == path_ ? ": replace it, or move it away"
+                                : ", and the program's state may be half restored from it: move both "
+                                  "away, and this node takes a copy"));
   if (founds_)
     return error(
         errc::bad_file,
@@ -106,11 +174,11 @@ result<std::optional<recovered_position>> snapshots::load() {
 
 // A state that the program keeps in a file would get its commands twice. A mark without a fingerprint is an
 // operator's word that the state is the first one, and counts once.
-result<std::optional<recovered_position>> snapshots::load_mark() {
+result<void> snapshots::load_mark() {
   const std::string path = mark_beside(path_);
   std::string noted(fingerprint_bytes, 0);
   try {
-    if (!std::filesystem::exists(path)) return std::optional<recovered_position>();
+    if (!std::filesystem::exists(path)) return {};
     noted.resize(snapshot_file(path, snapshot_file::use::read).read(0, noted).size());
   } catch (const std::runtime_error& why) {
     return error(errc::bad_file, why.what());
@@ -127,7 +195,7 @@ result<std::optional<recovered_position>> snapshots::load_mark() {
         "does have the group's first state, make " +
             path + " an empty file, and start it again");
   }
-  return std::optional<recovered_position>();
+  return {};
 }
 
 std::string snapshots::fingerprint() const {
@@ -135,15 +203,46 @@ std::string snapshots::fingerprint() const {
 }
 
 void snapshots::restore(const snapshot_file& from, const snapshot_file::head& head) {
+  const clock::time_point began = clock::now();
   try {
-    sessions_.decode(head.sessions);
-    from.read_state(head, [this](std::istream& bytes) { state_.restore(bytes); });
+    lock_.write([&] {
+      books_.restore(head);
+      from.read_state(head, [this](std::istream& bytes) { state_.restore(bytes); });
+      if (disk_ == nullptr) return;
+      disk_->begin_anew();
+      disk_->sync();
+      remove_mark(unfinished_beside(path_));
+    });
   } catch (...) {
-    throw std::runtime_error("`restore` has failed for the snapshot at position " +
-                             std::to_string(head.at.position) + ": " + exception_text());
+    throw std::runtime_error(
+        "`restore` has failed for the snapshot at position " + std::to_string(head.at.position) +
+        (disk_ != nullptr ? " in " + unfinished_beside(path_) : "") + ": " + exception_text());
   }
+  took_ = pause_ = clock::now() - began;  // the best guess until one is written
   note_saved(head.at.position, from.size());
   log_bytes_ = 0;
+  replay_time_ = {};
+}
+
+void snapshots::sync() {
+  clock::time_point began;
+  lock_.write([&] {
+    began = clock::now();
+    disk_->sync();
+  });
+  const clock::time_point now = clock::now();
+  syncs_at_ = now + std::max<clock::duration>(1s, work_for_each_pause * (now - began));
+  note_saved(books_.at.position, 0);
+}
+
+snapshots::account snapshots::written() const {
+  const std::lock_guard hold(account_mutex_);
+  return account_;
+}
+
+void snapshots::note_written(std::uint64_t bytes, std::chrono::system_clock::time_point at) {
+  const std::lock_guard hold(account_mutex_);
+  account_ = {at, bytes, account_.failures, {}};
 }
 
 void snapshots::note_saved(position_t at, std::uint64_t bytes) {
@@ -171,22 +270,25 @@ result<void> snapshots::note_never_saved() {
 // Not frozen: after a crash a state that the program keeps in a file would have commands, and no snapshot to
 // replace it. A program may be unable to write an empty state. A disk rather fails with a large one, which
 // the other members would then never get.
-result<void> snapshots::save_first(const recovered_position& at) {
+result<void> snapshots::save_first() {
+  if (disk_ != nullptr) sync();
   if (has_saved_ || has_never_saved()) return {};
   if (path_.empty()) return note_never_saved();
-  begin(at, {}, false);
+  begin({.may_freeze = false});
   if (has_saved_) return {};
   if (!has_system_failed_) return note_never_saved();
-  return error(errc::bad_file, "the group begins with a snapshot of this node's state, and " + told_failure_ +
-                                   ". Remove that cause, and start this node again");
+  return error(errc::bad_file, "the group begins with a snapshot of this node's state, and " +
+                                   written().failure + ". Remove that cause, and start this node again");
 }
 
 // The copy goes to the disk first, so the donor does not wait for the program's `restore`.
 result<std::optional<recovered_position>> snapshots::take_copy(stream& from, const recovered_position& at) {
+  finish();
   std::optional<snapshot_file> file;
   snapshot_file::head head;
   try {
-    const result<bool> got = receive_file(from, file.emplace(path_, snapshot_file::use::draft));
+    const std::string path = disk_ != nullptr ? unfinished_beside(path_) : path_;
+    const result<bool> got = receive_file(from, file.emplace(path, snapshot_file::use::draft, keys_));
     if (!got) return got.error();
     if (!*got) return compare_first_states(from);
     if (!file->is_sound()) throw std::runtime_error("it is damaged, or no snapshot of a service");
@@ -196,6 +298,7 @@ result<std::optional<recovered_position>> snapshots::take_copy(stream& from, con
   } catch (const std::runtime_error& why) {
     return error(errc::bad_file, "the copy from " + from.peer() + " is not taken: " + why.what());
   }
+  note_written(file->size(), std::chrono::system_clock::now());
   restore(*file, head);
   return std::optional(at);
 }
@@ -222,7 +325,7 @@ void snapshots::give_copy(state_request asked) {
     to->close(sent.error().text);
     around_.log(log_level::warning, "gave no copy of the state to " + to->peer() + ": " + sent.error().text);
   });
-  begin(asked.at, written);
+  begin({.told = written, .announced = asked.at});
 }
 
 result<void> snapshots::send(stream& to, const std::shared_future<written_file>& written) const {
@@ -248,31 +351,49 @@ result<void> snapshots::send(stream& to, const std::shared_future<written_file>&
   }
 }
 
-// Snapshots then cost no more than the log, however large the state is.
-bool snapshots::is_due_after(const recovered_position& at, std::size_t bytes) {
-  if (bytes != 0) log_bytes_ += bytes + event_overhead;
-  if (path_.empty() || at.history.is_nil() || is_writing_) return false;
-  if (is_owed_) return clock::now() >= retry_at_;
-  const bool would_close_gap = saved_ + 1 < history_start_ && history_start_ <= at.position + 1;
-  if (would_close_gap) return true;
-  const auto least = static_cast<double>(std::max<std::uint64_t>(log_bytes_min_, saved_bytes_));
-  return static_cast<double>(log_bytes_) >= stretch_ * least;
+void snapshots::note_applied(std::size_t bytes, clock::duration took) {
+  log_bytes_ += bytes + event_overhead;
+  replay_time_ += took;
 }
 
-void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::promise<written_file>>& told,
-                      bool may_freeze) {
+// Snapshots then cost no more than the log, or a tenth of the time of `apply`, however large the state is.
+bool snapshots::is_due(clock::time_point now) const {
+  const recovered_position& at = books_.at;
+  if (path_.empty() || at.history.is_nil()) return false;
+  const bool would_close_gap = saved_ + 1 < history_start_ && history_start_ <= at.position + 1;
+  if (disk_ != nullptr) return would_close_gap || (saved_ != at.position && now >= syncs_at_);
+  if (is_writing_) return false;
+  if (is_owed_) return now >= retry_at_;
+  const auto least = static_cast<double>(std::max<std::uint64_t>(log_bytes_min_, saved_bytes_));
+  const auto replay_max = std::max<clock::duration>(2s, work_for_each_pause * took_.load());
+  return would_close_gap || static_cast<double>(log_bytes_) >= stretch_ * least ||
+         replay_time_ >= stretch_ * replay_max;
+}
+
+void snapshots::begin(const order& wanted) {
   writing_ = {};
-  log_bytes_ = 0;
+  if (wanted.new_keys) keys_ = *wanted.new_keys;
+  if (wanted.new_keys && disk_ != nullptr)
+    return wanted.told->set_value(std::shared_ptr<const snapshot_file>());
+  if (wanted.backup.empty()) {
+    log_bytes_ = 0;
+    replay_time_ = {};
+  }
+  const clock::time_point began = clock::now();
   state_machine::frozen_state frozen;
   try {
-    if (may_freeze) frozen = state_.freeze();
+    if (wanted.may_freeze) frozen = state_.freeze();
   } catch (...) {
     around_.log(log_level::error, "`freeze` has thrown, so `snapshot` is used: " + exception_text());
   }
   const bool is_frozen = frozen != nullptr;
   if (!is_frozen) frozen = [this](std::ostream& to) { state_.snapshot(to); };
-  auto work = [this, at, told, known = sessions_.encode(), frozen = std::move(frozen)]() mutable {
-    const written_file file = write(at, known, std::exchange(frozen, nullptr));
+  snapshot_file::head head = books_.head_of_snapshot();
+  head.at = wanted.announced.value_or(head.at);
+  auto work = [this, began, told = wanted.told, backup = wanted.backup, head = std::move(head),
+               frozen = std::move(frozen)]() mutable {
+    const written_file file = write(head, backup, std::exchange(frozen, nullptr));
+    if (file && backup.empty()) took_ = clock::now() - began;
     if (told) told->set_value(file);
     is_writing_ = false;
   };
@@ -281,34 +402,46 @@ void snapshots::begin(const recovered_position& at, const std::shared_ptr<std::p
     writing_ = around_.start_thread(std::move(work));
   else
     work();
+  if (!wanted.backup.empty()) return;
+  pause_ = clock::now() - began;
   retry_at_ = clock::now() + 5s;
 }
 
-snapshots::written_file snapshots::write(const recovered_position& at, const std::string& known,
+snapshots::written_file snapshots::write(const snapshot_file::head& head, const std::string& backup,
                                          const state_machine::frozen_state& write_state) {
+  const bool is_own = backup.empty() && disk_ == nullptr;
   try {
-    const auto file = std::make_shared<snapshot_file>(path_, snapshot_file::use::draft);
-    file->write(at, known, write_state);
+    const auto purpose = is_own || !backup.empty() ? snapshot_file::use::draft : snapshot_file::use::scratch;
+    const auto file = std::make_shared<snapshot_file>(backup.empty() ? path_ : backup, purpose, keys_);
+    file->write(head.at, head.sessions, write_state, head.annex);
     file->replace();
-    note_saved(at.position, file->size());
-    told_failure_.clear();
+    if (is_own) note_saved(head.at.position, file->size());
+    note_written(file->size(), std::chrono::system_clock::now());
     return std::shared_ptr<const snapshot_file>(file);
   } catch (...) {
-    is_owed_ = true;
+    if (is_own) is_owed_ = true;
     has_system_failed_ = is_failure_of_system();
     const std::string why = exception_text();
-    const std::string line =
-        "no snapshot was written at position " + std::to_string(at.position) + ": " + why;
-    if (std::exchange(told_failure_, line) != line) around_.log(log_level::error, line);
+    const std::string line = std::string(backup.empty() ? "no snapshot" : "no backup") +
+                             " was written at position " + std::to_string(head.at.position) + ": " + why;
+    std::unique_lock hold(account_mutex_);
+    ++account_.failures;
+    const bool is_news = std::exchange(account_.failure, line) != line;  // an idle service keeps trying
+    hold.unlock();
+    if (is_news) around_.log(log_level::error, line);
     return error(errc::bad_file, why);
   }
 }
 
-result<void> snapshots::save(const recovered_position& at) {
+result<void> snapshots::save() {
   finish();
-  if (path_.empty() || at.history.is_nil() || (saved_ == at.position && !is_owed_)) return {};
+  if (path_.empty() || books_.at.history.is_nil() || (saved_ == books_.at.position && !is_owed_)) return {};
+  if (disk_ != nullptr) {
+    sync();
+    return {};
+  }
   const auto told = std::make_shared<std::promise<written_file>>();
-  begin(at, told);
+  begin({told});
   finish();
   const written_file made = told->get_future().get();
   return made ? result<void>() : made.error();

@@ -5,6 +5,8 @@
 #include <span>
 #include <utility>
 
+#include "base/limits.hpp"
+
 namespace hauberk::machine {
 namespace {
 
@@ -20,13 +22,40 @@ std::uint64_t draw_session() {
   return std::uniform_int_distribution<std::uint64_t>(1, INT64_MAX)(source);
 }
 
-result<cookie_t> submissions::add(const std::optional<command_id>& id, std::string_view command,
-                                  service::answer then) {
-  submission made{id, std::string(command), std::move(then)};
+std::optional<error> submissions::refusal() const {
+  if (closed_ || (waiting_.size() < count_max && bytes_ < bytes_max)) return closed_;
+  return error(errc::window_full, "too many commands wait at this member: submit it again after an answer");
+}
+
+std::optional<error> submissions::refusal_of_size(std::size_t bytes) {
   const std::lock_guard hold(mutex_);
-  if (closed_) return *closed_;
-  if (waiting_.size() >= count_max || bytes_ >= bytes_max)
-    return error(errc::window_full, "too many commands wait at this member: submit it again after an answer");
+  if (auto why = refusal()) return why;
+  const auto room = to_ != nullptr ? to_->wait_writable(envelope::bytes + bytes, {}) : result<void>();
+  if (!room && room.error().code == errc::payload_too_large)
+    return error(errc::payload_too_large,
+                 "the command and its head exceed repl.max_ws_size: " + room.error().text);
+  if (envelope::bytes + bytes <= base::limits::payload_bytes_max) return std::nullopt;
+  return error(errc::payload_too_large, "a command has less than 2 GiB");
+}
+
+bool submissions::is_empty() {
+  const std::lock_guard hold(mutex_);
+  return waiting_.empty();
+}
+
+void submissions::await_time(bool is_so) {
+  const std::lock_guard hold(mutex_);
+  awaits_time_ = is_so;
+}
+
+result<cookie_t> submissions::add(const std::optional<command_id>& id, std::string_view command,
+                                  service::answer then, bool is_awaited) {
+  constexpr std::size_t cheap_to_copy = 16U << 10U;
+  if (command.size() > cheap_to_copy)
+    if (auto why = refusal_of_size(command.size())) return std::move(*why);
+  submission made{id, std::string(command), std::move(then), is_awaited};
+  const std::lock_guard hold(mutex_);
+  if (auto why = refusal()) return std::move(*why);
   waiting_.emplace_hint(waiting_.end(), ++last_cookie_, std::move(made));
   bytes_ += command.size();
   send_all();
@@ -42,8 +71,11 @@ std::optional<error> submissions::withdraw(cookie_t cookie) {
   if (!one->second.is_in_flight) finish(one, std::string());
   if (is_open) return not_known("it has not come back in time");
   if (to_ != nullptr && to_->wait_primary({}))
-    return error(errc::window_full,
-                 "the command was not sent in time: the group takes no more now. The log may say why");
+    return error(
+        errc::window_full,
+        awaits_time_
+            ? "the command was not sent in time: this member is still catching up with the group's time"
+            : "the command was not sent in time: the group takes no more now. The log may say why");
   return error(errc::not_primary,
                "the command was not sent in time: this member has no quorum, or is joining");
 }
@@ -106,7 +138,10 @@ void submissions::send_again(place one) {
 }
 
 void submissions::finish(place one, result<std::string> with) {
-  if (one->second.then) due_.push_back({std::move(one->second.then), std::move(with)});
+  if (one->second.then && one->second.is_awaited)
+    one->second.then(std::move(with));
+  else if (one->second.then)
+    due_.push_back({std::move(one->second.then), std::move(with)});
   bytes_ -= one->second.command.size();
   waiting_.erase(one);
 }
@@ -126,7 +161,7 @@ void submissions::advance(std::vector<reply>& due) {
 }
 
 void submissions::send_all() {
-  if (to_ == nullptr || (begins_anew_ && in_flight_ != 0)) return;
+  if (to_ == nullptr || awaits_time_ || (begins_anew_ && in_flight_ != 0)) return;
   if (std::exchange(begins_anew_, false)) sent_ = sent_own_ = 0;
   if (sent_ == last_cookie_) return;
   for (auto next = waiting_.upper_bound(sent_); next != waiting_.end();)
@@ -150,7 +185,8 @@ bool submissions::send(place one) {
                               : envelope{session_, cookie, sent_own_, waiting_.begin()->first};
   const auto ticket = broadcast(head, it.command, cookie);
   if (!ticket) {
-    if (ticket.error().code != errc::payload_too_large) return false;
+    const bool lacks_memory = ticket.error().code == errc::internal;
+    if (ticket.error().code != errc::payload_too_large && !lacks_memory) return false;
     finish(one, it.may_have_happened ? not_known(ticket.error().text) : ticket.error());
     return true;
   }

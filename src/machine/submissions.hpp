@@ -31,14 +31,19 @@ class submissions {
   };
 
   /// Without an id it goes in this member's own session. Returns the cookie of its broadcasts.
-  result<cookie_t> add(const std::optional<command_id>& id, std::string_view command, service::answer then);
-  /// Its caller stops waiting. Returns what to tell it, or nothing if its reply is due already.
+  /// `is_awaited`: `then` only wakes a thread, so it need not wait behind functions of the program.
+  result<cookie_t> add(const std::optional<command_id>& id, std::string_view command, service::answer then,
+                       bool is_awaited = false);
+  [[nodiscard]] bool is_empty();
+  /// Its caller stops waiting. Returns what to tell it, or nothing if it has its reply.
   std::optional<error> withdraw(cookie_t cookie);
 
   // For the service's thread:
 
   /// Null: the group has ended, and it is not known what became of the commands on their way.
   void use(group* to);
+  /// While it is so, nothing is sent: see `own_clock::is_current`.
+  void await_time(bool is_so);
   /// A command of this member has come back.
   void settle(cookie_t cookie, verdict told);
   /// It will not come back.
@@ -52,7 +57,8 @@ class submissions {
   struct submission {
     std::optional<command_id> id;
     std::string command;
-    service::answer then;       ///< empty once it is withdrawn
+    service::answer then;  ///< empty once it is withdrawn
+    bool is_awaited = false;
     std::uint64_t sent_in = 0;  ///< the session
     bool is_in_flight = false;
     bool may_have_happened = false;
@@ -60,6 +66,8 @@ class submissions {
   using place = std::map<cookie_t, submission>::iterator;
   static constexpr cookie_t opening_cookie = 1;  ///< of the broadcast that opens this member's own session
 
+  [[nodiscard]] std::optional<error> refusal() const;
+  [[nodiscard]] std::optional<error> refusal_of_size(std::size_t bytes);
   void send_all();
   /// False if it has to wait.
   bool send(place one);
@@ -76,6 +84,7 @@ class submissions {
   cookie_t last_cookie_ = opening_cookie;
   cookie_t sent_ = 0, sent_own_ = 0;  ///< the last that was sent; of those without an id
   bool begins_anew_ = false;          ///< nothing is sent while any is in flight, and then all are
+  bool awaits_time_ = false;
   std::uint64_t session_ = 0, opening_ = 0;
   std::string head_;
   std::vector<reply> due_;

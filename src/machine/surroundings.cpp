@@ -8,6 +8,7 @@
 #include <ctime>
 #include <exception>
 #include <memory>
+#include <new>
 #include <utility>
 
 namespace hauberk::machine {
@@ -32,6 +33,8 @@ void print_line(log_level level, const std::string& text) {
 std::string exception_text() {
   try {
     throw;
+  } catch (const std::bad_alloc&) {
+    return "out of memory";
   } catch (const std::exception& why) {
     return why.what();
   } catch (...) {

@@ -21,6 +21,8 @@ class surroundings {
   [[nodiscard]] const host& hooks() const { return hooks_; }
   void log(log_level level, const std::string& text) const noexcept;
   void write(const log_line& line) const;
+  /// Logs what that function of the program throws.
+  void call(const std::function<void()>& hook, const char* name) const;
   /// The thread takes no signals, and counts as inside. `work` must not throw.
   [[nodiscard]] std::jthread start_thread(std::function<void()> work) const;
 
@@ -40,8 +42,6 @@ class surroundings {
   [[nodiscard]] bool is_inside() const;
 
  private:
-  void call(const std::function<void()>& hook, const char* name) const;
-
   const host hooks_;
 };
 

@@ -14,7 +14,7 @@ constexpr const char* how_to_replay =
 
 constexpr const char* how_to_lend =
     ". If a service has to be forced, and this node's history file is the newest, first give it another "
-    "node's hauberk.snapshot";
+    "node's hauberk.snapshot, or its state on disk";
 
 // Else the advice to start as usual would lead to the same refusal.
 constexpr const char* how_to_join =

@@ -6,11 +6,9 @@
 #include <string>
 
 #include "net/standard_files.hpp"
-#include "tool/admin/history.hpp"
 #include "tool/admin/links.hpp"
 #include "tool/admin/member.hpp"
 #include "tool/admin/option_list.hpp"
-#include "tool/admin/position.hpp"
 #include "tool/admin/rotate.hpp"
 #include "tool/admin/status.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
@@ -24,6 +22,7 @@
 #include "tool/setup/setup.hpp"
 #include "tool/usage/certs_usage.hpp"
 #include "tool/usage/documents.hpp"
+#include "tool/usage/files_usage.hpp"
 #include "tool/usage/to_galera_usage.hpp"
 
 namespace {
@@ -307,43 +306,6 @@ void describe(CLI::App& command, member_request& member) {
   command.add_option("VALUE", member.value, "evict: the reason; weight: 0 to 255");
 }
 
-void describe(CLI::App& command, history_request& log) {
-  command.footer(
-      "Shows which positions the history file of a node has, who was a member last, and whether the file\n"
-      "can be read to its end. If it cannot, the command ends with 3. The node may be running.\n"
-      "A file with 'lost' in its name has messages that the group went on without. Read those of MariaDB\n"
-      "with: hauberk log FILE --binlog | mariadb-binlog --verbose -\n"
-      "What was rolled back is left out, and what the file has no end of is marked.\n"
-      "Example: hauberk log /var/lib/db1/hauberk.history\n");
-  command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
-  command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
-      ->type_name("FILE");
-  auto* json = command.add_flag("--json", log.json, "one JSON object");
-  auto* messages =
-      command.add_flag("--messages", log.messages, "print each message in a line, behind its position");
-  command.add_flag("--binlog", log.binlog, "write MariaDB's transactions as a binary log")
-      ->excludes(json, messages->excludes(json));
-}
-
-void describe(CLI::App& command, position_request& position) {
-  command.footer(
-      "Prints how far the data of a stopped node go, its history file included. If you have to force a\n"
-      "group, do so at the node with the highest era, and among those the highest position. Of a node\n"
-      "with era 0 compare only the position. Leave out nodes that have missed a force or a restore.\n"
-      "Example: hauberk position --config /etc/mysql/my.cnf\n");
-  command.add_option("--options", position.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", position.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
-  command
-      .add_option("--recovered", position.recovered,
-                  "what mariadbd --wsrep-recover prints, or a program has saved")
-      ->type_name("UUID:POSITION");
-  command.add_flag("--json", position.json, "one JSON object");
-}
-
 void describe(CLI::App& command, bench_request& bench) {
   command.footer(
       "Sends over 127.0.0.1 with each cipher and each compression, and ends with the options to use. Run it\n"
@@ -425,6 +387,9 @@ int run(int argc, char** argv) {
   position_request position;
   auto* position_command = app.add_subcommand("position", "show how far the data of a stopped node go");
   describe(*position_command, position);
+  backup_request backup;
+  auto* backup_command = app.add_subcommand("backup", "back up a running service, or check a backup");
+  describe(*backup_command, backup);
   bench_request bench;
   auto* bench_command = app.add_subcommand("bench", "measure ciphers and compression on this machine");
   describe(*bench_command, bench);
@@ -442,7 +407,7 @@ int run(int argc, char** argv) {
     if (app.get_subcommands().empty())
       throw CLI::RequiredError(
           "a command (node, status, monitor, certs, setup, to-galera, arbitrator, doctor, rotate, links, "
-          "member, log, position, bench or options)");
+          "member, log, position, backup, bench or options)");
     need_options(node_command, node);
     need_options(doctor_command, doctor);
     need_options(rotate_command, rotate);
@@ -471,6 +436,7 @@ int run(int argc, char** argv) {
   if (member_command->parsed()) return run_member(member);
   if (log_command->parsed()) return run_history(log);
   if (position_command->parsed()) return run_position(position);
+  if (backup_command->parsed()) return run_backup(backup);
   if (bench_command->parsed()) return run_bench(bench);
   return node_command->parsed() ? run_node(node) : hauberk::tool::run(certs);
 }

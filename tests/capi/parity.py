@@ -36,6 +36,7 @@ OTHERWISE = {
     "service::submit": "hauberk_service_submit hauberk_service_submit",
     "service::submit_async": "hauberk_service_submit_async hauberk_service_submit_async",
     "service::current_view": "hauberk_service_get_view",
+    "state_machine::state_on_disk": "state_machine.commit",
     "host::stop": "hauberk_interrupt",
     "error::code": "error.code",
     "farewell::reason": "farewell.code",

@@ -61,6 +61,10 @@ class CService : public CGroupTest {
   std::uint64_t sum_ = 0;
   std::atomic<int> frozen_{0}, thawed_{0};
   std::promise<std::string> told_;
+  std::vector<std::string> records_;
+  std::uint64_t committed_sum_ = 0;
+  std::atomic<int> leads_{0};
+  std::atomic<std::size_t> members_{0};
 };
 
 TEST_F(CService, SubmitsReadsAndRestarts) {
@@ -125,6 +129,61 @@ TEST_F(CService, UsesNoSnapshotThatLacksAWriteWhateverItsFunctionReturns) {
   ASSERT_EQ(begin(state, ""), HAUBERK_OK) << why_.text;
   EXPECT_EQ(submit(nullptr, "x"), "6");
   EXPECT_EQ(hauberk_service_stop(service_, 30000, &why_), HAUBERK_OK) << "an empty write is no failure";
+}
+
+TEST_F(CService, KeepsItsStateItselfAndKnowsTheTime) {
+  hauberk_state_machine state = counter();
+  state.group_time_step = 50;
+  state.view_changed = [](void* context, const hauberk_view* now) {
+    of(context).members_ = now->members_count;
+  };
+  state.leadership_changed = [](void* context, int leads) { of(context).leads_ = leads; };
+  state.commit = [](void* context, const void* record, size_t size, int replaces_all) {
+    if (replaces_all != 0) of(context).records_.clear();
+    of(context).records_.emplace_back(static_cast<const char*>(record), size);
+    of(context).committed_sum_ = of(context).sum_;
+    return 0;
+  };
+  EXPECT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_MISUSE);
+  state.sync = [](void*) { return 0; };
+  state.records = [](void* context, hauberk_writer* to) {
+    of(context).sum_ = of(context).committed_sum_;
+    for (const std::string& one : of(context).records_) hauberk_write(to, one.data(), one.size());
+    return 0;
+  };
+  state.restore = [](void*, hauberk_reader*) { return 1; };
+  ASSERT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "four"), "4");
+  ASSERT_EQ(begin(state, ""), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "x"), "5");
+  EXPECT_TRUE(eventually([&] { return leads_ == 1 && members_ == 1; }));
+
+  const auto look = [](void*) {
+    EXPECT_GT(hauberk_service_get_position(), 0U);
+    EXPECT_LT(std::abs(hauberk_service_get_time() / 1000 - std::time(nullptr)), 60);
+  };
+  const hauberk_read_mode how{1, 1};
+  EXPECT_EQ(hauberk_service_read_with(service_, &how, look, this, 30000, &why_), HAUBERK_OK);
+  const auto tell = [](void* context, const hauberk_error* why) {
+    of(context).told_.set_value(why->code == HAUBERK_OK ? "read" : why->text);
+  };
+  ASSERT_EQ(hauberk_service_read_async(service_, look, tell, this, &why_), HAUBERK_OK);
+  EXPECT_EQ(told_.get_future().get(), "read");
+  std::uint64_t position = 0;
+  EXPECT_EQ(hauberk_service_back_up(service_, (folder_ / "backup").c_str(), 30000, &position, &why_),
+            HAUBERK_OK);
+  EXPECT_GT(position, 0U);
+}
+
+TEST_F(CService, TakesTheStructOfAnOlderHeader) {
+  hauberk_state_machine state = counter();
+  state.struct_size = offsetof(hauberk_state_machine, group_time_step);
+  state.sync = [](void*) { return 1; };
+  ASSERT_EQ(begin(state, "pc.bootstrap=yes"), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(submit(nullptr, "x"), "1");
+  constexpr int number = HAUBERK_VERSION_NUMBER;
+  EXPECT_EQ(hauberk_version(), std::to_string(number / 10000) + "." + std::to_string(number / 100 % 100) +
+                                   "." + std::to_string(number % 100));
 }
 
 TEST_F(CService, AnswersMistakesWithCodes) {

@@ -14,3 +14,8 @@ if(HAUBERK_TOOL)  # it makes the certificates of the scripts
   target_compile_definitions(examples_map PRIVATE HAUBERK_BINARY="$<TARGET_FILE:replicated_map>")
   add_dependencies(examples_map replicated_map)
 endif()
+
+if(TARGET replicated_sqlite)
+  add_test(NAME examples.sqlite COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/sqlite_story.py ${PROJECT_BINARY_DIR}/bin)
+  set_tests_properties(examples.sqlite PROPERTIES LABELS tool TIMEOUT 300 PROCESSORS 2)
+endif()

@@ -25,6 +25,7 @@ constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
 [[nodiscard]] section flow_options();
 [[nodiscard]] section history_options();
 [[nodiscard]] section tls_options();
+[[nodiscard]] section service_options();
 [[nodiscard]] section unsupported_options();
 
 inline verdict good() { return {}; }

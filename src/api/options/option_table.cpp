@@ -48,8 +48,8 @@ std::string_view scope_of(change_kind what) {
 }
 
 std::vector<section> sections() {
-  return {identity_options(), membership_options(), timeout_options(),    flow_options(),
-          history_options(),  tls_options(),        unsupported_options()};
+  return {identity_options(), membership_options(), timeout_options(), flow_options(),
+          history_options(),  tls_options(),        service_options(), unsupported_options()};
 }
 
 const std::vector<row>& rows() {

@@ -77,7 +77,8 @@ std::string lacks_peers(reader of) {
 std::string needs_snapshot(std::string_view node, std::string_view donor) {
   return fmt::format(
       "{0} has lost its state, and its history file may have the newest commands. To keep them, stop {0}, "
-      "put a copy of the hauberk.snapshot of {1} into its node.state_dir, and start it again",
+      "put a copy of the hauberk.snapshot of {1} into its node.state_dir (of a state on disk, copy the "
+      "program's files), and start it again",
       node, donor);
 }
 

@@ -45,9 +45,11 @@ std::optional<recovered_position> position_of(std::string_view text) {
 }
 
 /// Of a service. Nil if there is no sound snapshot.
-recovered_position position_of_snapshot(const std::filesystem::path& state_dir) {
+recovered_position position_of_snapshot(const config& options) {
+  const std::filesystem::path state_dir = *options.get("node.state_dir");
   try {
-    const machine::snapshot_file file(state_dir / "hauberk.snapshot", machine::snapshot_file::use::read);
+    const machine::snapshot_file file(state_dir / "hauberk.snapshot", machine::snapshot_file::use::inspect,
+                                      machine::snapshot_keys::to_read(options));
     return file.is_sound() ? file.read_head().at : recovered_position{};
   } catch (const std::runtime_error&) {
     return {};
@@ -118,8 +120,9 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
   std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
                             "--wsrep-recover prints\n"
                           : "note      there is no sound hauberk.snapshot, without which a service cannot be "
-                            "forced: give it that of another node, and ask again. For another program, add "
-                            "--recovered with the position of its data\n");
+                            "forced: give it that of another node, and ask again. For a state on disk or "
+                            "another program, add "
+                            "--recovered with the position of its data, which a service logs at its start\n");
 }
 
 void print_restore(const config& options) {
@@ -146,7 +149,7 @@ int run_position(const position_request& what) {
     return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");
   const bool is_server = *options->get("node.profile") == "mariadb";
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
-  if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options->get("node.state_dir"));
+  if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options);
   if (is_server && has_void_data(*options->get("node.state_dir")))
     return words.said(
         bad_material,

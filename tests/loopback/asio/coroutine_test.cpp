@@ -1,5 +1,6 @@
 // Members that are coroutines (g++, or a clang++ whose coroutines Boost knows).
 #include "loopback/asio/members.hpp"
+#include "loopback/service/services.hpp"
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -34,6 +35,32 @@ asio::awaitable<void> echo(async_group seat, std::string name, std::vector<std::
   EXPECT_TRUE(seat->begin_leaving());
   while (co_await seat.async_receive(asio::use_awaitable)) continue;
   EXPECT_TRUE(seat->closed());
+}
+
+asio::awaitable<void> submit_and_read(async_service member, const word_list& state, command_id id,
+                                      std::size_t& count) {
+  const auto first = co_await member.async_submit("one", asio::use_awaitable);
+  EXPECT_EQ(first.value(), "1");
+  for (int i = 0; i < 2; ++i) {
+    const auto second = co_await member.async_submit(id, "two", asio::use_awaitable);
+    EXPECT_EQ(second.value(), "2");
+  }
+  const auto thrown = co_await member.async_read([] { throw std::runtime_error("no"); }, asio::use_awaitable);
+  EXPECT_EQ(thrown.error().code, errc::internal);
+  const auto read = co_await member.async_read([&] { count = state.words.size(); }, asio::use_awaitable);
+  EXPECT_TRUE(read);
+}
+
+TEST_F(Services, SubmitAndReadInACoroutine) {
+  begin("a");
+  const command_id id{at("a").open_session(patience).value(), 1};
+  asio::io_context context;
+  std::size_t count = 0;
+  asio::co_spawn(context,
+                 submit_and_read({context.get_executor(), std::move(at("a"))}, state("a"), id, count),
+                 asio::detached);
+  context.run_for(patience);
+  EXPECT_EQ(count, 2U);
 }
 
 TEST_F(CoroutineAsio, ThreeMembersEchoEachOther) {

@@ -13,8 +13,14 @@
 
 namespace hauberk::test {
 
+/// What a `word_list` has committed. It outlives the member.
+struct word_store {
+  std::vector<std::string> words, records;
+  std::atomic<bool> fails_to_sync{false};
+};
+
 /// A list of words. A command is a word, and anything behind a blank; its result is the length of the list.
-struct word_list : state_machine {
+struct word_list : disk_state_machine {
   std::string apply(std::string_view command) override {
     if (before_apply) before_apply(command);
     words.emplace_back(command.substr(0, command.find(' ')));
@@ -39,8 +45,25 @@ struct word_list : state_machine {
       ++snapshots;
     };
   }
+  std::chrono::milliseconds group_time_step() const override { return time_step; }
+  void view_changed(const view& now) override { members = now.primary ? now.members.size() : 0; }
+  void leadership_changed(bool is_leader) override { leads += is_leader ? 1 : -1; }
+  disk_state_machine* state_on_disk() noexcept override { return store ? this : nullptr; }
+  void commit(std::string_view record, bool replaces_all) override {
+    if (replaces_all) store->records.clear();
+    store->records.emplace_back(record);
+    store->words = words;
+  }
+  void sync() override {
+    if (store->fails_to_sync) throw std::runtime_error("I/O error");
+  }
+  std::vector<std::string> records() override { return store->records; }
 
   std::vector<std::string> words;
+  std::shared_ptr<word_store> store;
+  std::chrono::milliseconds time_step{};
+  std::atomic<std::size_t> members{0};
+  std::atomic<int> leads{0};
   std::function<void(std::string_view)> before_apply;
   std::function<void()> before_snapshot, before_restore, while_frozen;
   std::atomic<bool> has_empty_part{false};  ///< the stream then drops the words

@@ -200,7 +200,8 @@ void administrator::start_first() {
   expect_members();
   keeps_bootstrap_ = !expects_ && !group_.is_mariadb && chance_.percent(50);
   if (!expects_ && chance_.percent(40)) return repeat_first_start();
-  if (!expects_ && !group_.is_mariadb && chance_.percent(50)) return found_without_snapshot();
+  if (!expects_ && !group_.is_mariadb && group_.file_of_state == nullptr && chance_.percent(50))
+    return found_without_snapshot();
   for (node* one : shuffled()) {
     start(*one, {.bootstraps = !expects_ && one->index == 0});
     group_.run_for(chance_.below(duration(300ms)));

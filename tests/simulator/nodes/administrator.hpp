@@ -43,7 +43,7 @@ class administrator {
   static constexpr duration stop_max = 40s;
   /// Shorter than `pc.wait_prim_timeout`, which would end a node that ignores TERM.
   static constexpr duration waiter_stop_max = 15s;
-  static constexpr const char* snapshot_file = "hauberk.snapshot";
+  [[nodiscard]] const char* snapshot_file() const { return group_.state_of_service(); }
   [[nodiscard]] const char* state_file() const {
     return group_.is_mariadb ? "hauberk.gvwstate.dat" : "hauberk.state";
   }

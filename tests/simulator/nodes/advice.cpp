@@ -39,7 +39,7 @@ bool lacks_state(const node& one) {
     return line.find("snapshot is damaged") != std::string::npos;
   };
   return !one.group.is_mariadb &&
-         (!one.disk.read("hauberk.snapshot") || std::ranges::any_of(one.complaints, is_damage));
+         (!one.disk.read(one.group.state_of_service()) || std::ranges::any_of(one.complaints, is_damage));
 }
 
 }  // namespace
@@ -163,10 +163,10 @@ void administrator::lend_snapshot(node& at) {
                                 [&](node* one) { return has_said(at, before + one->name + after); });
   };
   node &to = **named("To keep them, stop ", ", "), &from = **named("hauberk.snapshot of ", " into");
-  const std::optional<std::string> snapshot = from.disk.read(snapshot_file);
+  const std::optional<std::string> snapshot = from.disk.read(snapshot_file());
   if (!snapshot) return force_newest(at);
   stop_in_order(to);
-  to.disk.write(snapshot_file, *snapshot);
+  to.disk.write(snapshot_file(), *snapshot);
 }
 
 void administrator::bootstrap_here(node& at) {
@@ -221,11 +221,11 @@ void administrator::force_newest(node& at) {
 }
 
 void administrator::give_up_if_told(node& best) {
-  const std::map<std::string_view, std::string> in_the_way{{"move that file away, and repeat", snapshot_file},
-                                                           {"or move the file away", best.history_file()}};
+  const std::map<std::string_view, std::string> in_the_way{
+      {"move that file away, and repeat", snapshot_file()}, {"or move the file away", best.history_file()}};
   for (const auto& [words, file] : in_the_way) {
     if (!best.has_failed() || !has_said(best, words)) continue;
-    const bool may_lack_key = file != snapshot_file && !has_ruined_history_file(best);
+    const bool may_lack_key = file != snapshot_file() && !has_ruined_history_file(best);
     may_lack_key ? name_all_keys(best) : best.disk.remove(file);
     start(best, {.forces = true});
     group_.run_until([&] { return best.serves() || !best.is_up(); }, reads_logs_after);

@@ -65,9 +65,13 @@ struct cluster {
   bool has_first_data = false;            ///< a service that does not begin empty
   bool has_history_apart = false;         ///< a service whose `gcache.dir` is another folder
   bool cannot_write_empty_state = false;  ///< a service whose `snapshot` has `to << part.rdbuf()`
+  const char* file_of_state = nullptr;    ///< of a service that keeps its state on disk itself
   bool spares_schema = false;             ///< clients send no DDL for now
   scheduling threads;
 
+  [[nodiscard]] const char* state_of_service() const {
+    return file_of_state != nullptr ? file_of_state : "hauberk.snapshot";
+  }
   /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.
   [[nodiscard]] bool outlives_crash() const { return is_durable || is_mariadb; }
 

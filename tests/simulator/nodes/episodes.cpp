@@ -35,7 +35,7 @@ void administrator::repeat_first_start() {
 // The others must not begin without the data that the founder cannot write.
 void administrator::found_without_snapshot() {
   node& first = *group_.nodes.front();
-  first.disk.foreign_file = first.disk.path_of(std::string(snapshot_file) + ".new");
+  first.disk.foreign_file = first.disk.path_of(std::string(snapshot_file()) + ".new");
   first.reach(moment::start_hindered);
   for (node* one : shuffled()) start(*one, {.bootstraps = one == &first});
   write_for(chance_.below(duration(12s)));
@@ -339,7 +339,7 @@ void administrator::start_with_halves() {
   for (node* one : group_.nodes) {
     one->kill();
     const bool keeps_history = group_.is_durable ? one != &first : one == &first;  // there, a quorum does
-    one->disk.remove(keeps_history ? snapshot_file : one->history_file());
+    one->disk.remove(keeps_history ? snapshot_file() : one->history_file());
   }
   bring_up();
   judge(false, false);
@@ -473,7 +473,7 @@ void administrator::take_service_back() {
   for (node* one : shuffled())
     if (one != overlooked) stop_in_order(*one);
   const backup& kept = backups_.at(first.index);
-  first.disk.write(snapshot_file, kept.files.at(snapshot_file));
+  first.disk.write(snapshot_file(), kept.files.at(snapshot_file()));
   // A history file in another folder shows by the state file that it has missed the restore.
   const bool needs_option = !group_.has_history_apart || overlooked != nullptr || chance_.percent(30);
   if (!needs_option) {

@@ -88,9 +88,9 @@ void administrator::bootstrap_with_older_data(node& last, const backup& older) {
   last.say("gets its older data, and keeps its other files");
   last.replace_data(older.data);
   if (!group_.is_mariadb) {
-    const auto snapshot = older.files.find(snapshot_file);
+    const auto snapshot = older.files.find(snapshot_file());
     const volume::image newest_files = last.disk.back_up();
-    if (snapshot != older.files.end()) last.disk.write(snapshot_file, snapshot->second);
+    if (snapshot != older.files.end()) last.disk.write(snapshot_file(), snapshot->second);
     if (group_.is_durable || chance_.percent(40)) return bootstrap_alone(last);
     // Without its history file only the state file shows what is missing.
     last.disk.remove(last.history_file());
@@ -312,7 +312,7 @@ void administrator::crash_and_lose_tables() {
 void administrator::start_without_last_snapshot(node& last) {
   if (last.has_complained_of("kept only in memory"))
     return bootstrap_alone(last);  // the snapshot is the only copy
-  chance_.percent(50) ? last.disk.remove(snapshot_file) : last.disk.damage(snapshot_file, chance_);
+  chance_.percent(50) ? last.disk.remove(snapshot_file()) : last.disk.damage(snapshot_file(), chance_);
   last.reach(moment::file_damaged);
   if (chance_.percent(50)) {
     start(last);
@@ -363,7 +363,7 @@ void administrator::crash_after_restore(node& restored) {
   for (node* one : group_.nodes) done_[one->index].is_rolled_back = true;  // so theirs is the wrong line
   wipe(restored);
   restored.replace_data(older.data);
-  if (!group_.is_mariadb) restored.disk.write(snapshot_file, older.files.at(snapshot_file));
+  if (!group_.is_mariadb) restored.disk.write(snapshot_file(), older.files.at(snapshot_file()));
   const std::uint64_t more = chance_.below(3);
   if (more == 0) restored.disk.restore(older.files);
   if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));

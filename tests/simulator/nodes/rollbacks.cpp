@@ -53,8 +53,8 @@ void administrator::roll_back_volume() {
 
   wipe(other);
   other.replace_data(given_up.data);
-  if (const auto file = given_up.files.find(snapshot_file); file != given_up.files.end())
-    other.disk.write(snapshot_file, file->second);
+  if (const auto file = given_up.files.find(snapshot_file()); file != given_up.files.end())
+    other.disk.write(snapshot_file(), file->second);
   if (group_.is_mariadb) other.disk.write("grastate.dat", written_by_hand(given_up.data.at));
   other.reach(moment::data_restored);
   bring_up(force::needless);

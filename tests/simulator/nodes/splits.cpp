@@ -37,9 +37,9 @@ void administrator::replace_first_node() {
   }
   group_.run_for(5s);
   wipe(first);
-  if (const auto snapshot = older.files.find(snapshot_file); chance_.percent(50)) {
+  if (const auto snapshot = older.files.find(snapshot_file()); chance_.percent(50)) {
     first.replace_data(older.data);
-    if (snapshot != older.files.end()) first.disk.write(snapshot_file, snapshot->second);
+    if (snapshot != older.files.end()) first.disk.write(snapshot_file(), snapshot->second);
   }
   for (node* one : is_hidden ? others : std::vector<node*>()) {
     group_.wires.block(first, *one);
@@ -157,7 +157,7 @@ void administrator::start_overruled_node_first() {
     wipe(chosen);
     done_.clear();
     chosen.replace_data(cold.data);
-    if (!group_.is_mariadb) chosen.disk.write(snapshot_file, cold.files.at(snapshot_file));
+    if (!group_.is_mariadb) chosen.disk.write(snapshot_file(), cold.files.at(snapshot_file()));
     if (how == way::backup_of_folder) chosen.disk.restore(cold.files);
   }
   // In memory a mere bootstrap shows, too. But a later one at the other node is then as good.

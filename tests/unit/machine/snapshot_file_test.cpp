@@ -9,6 +9,7 @@
 #include "machine/sessions.hpp"
 #include "support/certificates.hpp"
 #include "support/full_disk.hpp"
+#include "tls/files/key_file.hpp"
 
 namespace hauberk::machine {
 namespace {
@@ -20,9 +21,22 @@ constexpr std::string_view stored_format_1 =
     "34327468652073746174659dbb245f3794f4158eea7b3af6ab85a567033f3ad498864d528655c486441bff";
 
 struct snapshot_files : testing::Test {
-  snapshot_files() {
-    for (std::size_t i = 0; i < stored_format_1.size(); i += 2)
-      stored += static_cast<char>(std::stoi(std::string(stored_format_1.substr(i, 2)), nullptr, 16));
+  snapshot_files() { use(stored_format_1); }
+  void use(std::string_view digits) {
+    stored.clear();
+    for (std::size_t i = 0; i < digits.size(); i += 2)
+      stored += static_cast<char>(std::stoi(std::string(digits.substr(i, 2)), nullptr, 16));
+  }
+  [[nodiscard]] snapshot_keys keys() const {
+    std::ofstream(folder / "key") << std::string(64, '1');
+    return {tls::read_key_file(folder / "key").value().key, {folder / "key"}};
+  }
+  [[nodiscard]] std::string state_with(const snapshot_keys& with) const {
+    const snapshot_file file(path, snapshot_file::use::inspect, with);
+    if (!file.is_sound()) return "damaged";
+    std::string state;
+    file.read_state(file.read_head(), [&](std::istream& from) { std::getline(from, state); });
+    return file.read_head().annex + state;
   }
   void put(const std::string& bytes) const { std::ofstream(path, std::ios::binary) << bytes; }
   [[nodiscard]] std::string content() const {
@@ -64,6 +78,38 @@ TEST_F(snapshot_files, each_changed_or_missing_byte_is_noticed) {
       put(bytes);
       EXPECT_FALSE(snapshot_file(path, snapshot_file::use::read).is_sound()) << i;
     }
+  }
+}
+
+TEST_F(snapshot_files, format_2_opens_encrypted_and_each_change_is_noticed) {
+  use("6861756265726b207365616c656420315c48b63a89b1972c1ac1a53f734cb27a07e28ff8a4720bda6e163f1f593e"
+      "076ea837dc005685764500000000fb8faa6489792b5a1bc159a4e03a71be1d1003729c50efd6502d1bbac25e6e99"
+      "3a45ae83e1fe66b000dfff1c958f8f17f11267f1b5c7f858afef6b606b7ef766ce04f494daa9894abb21733cb544"
+      "5fe73aa73c5fe7fa9beacd119acef4904e3b07af697ebf4b35b66c6eb8709484e10a65202acb349d4fed6f60631a"
+      "1ee0111739225a32275fcbf7");
+  put(stored);
+  const snapshot_keys with = keys();
+  EXPECT_EQ(state_with(with), "annex, state");
+  EXPECT_THROW(static_cast<void>(state_with({})), std::runtime_error);
+  for (std::size_t i = 0; i < stored.size(); ++i) {
+    std::string changed = stored;
+    changed[i] ^= 1;
+    for (const std::string& wrong : {changed, stored.substr(0, i)}) {
+      put(wrong);
+      EXPECT_EQ(state_with(with), "damaged") << i;
+    }
+  }
+}
+
+TEST_F(snapshot_files, an_encrypted_one_may_end_anywhere_in_a_block) {
+  constexpr std::size_t fills_two_blocks = 2 * snapshot_cipher::clear_bytes - 88;
+  for (const std::size_t size : {fills_two_blocks - 1, fills_two_blocks, fills_two_blocks + 1}) {
+    snapshot_file draft(path, snapshot_file::use::draft, keys());
+    draft.write({}, {}, [&](std::ostream& to) { to << std::string(size, 'x'); });
+    EXPECT_EQ(draft.size() % snapshot_cipher::clear_bytes == 0, size == fills_two_blocks);
+    EXPECT_TRUE(draft.is_sound());
+    draft.replace();
+    EXPECT_TRUE(state_with(keys()) == std::string(size, 'x'));
   }
 }
 

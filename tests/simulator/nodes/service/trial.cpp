@@ -17,16 +17,22 @@ class service_trial {
       : chance_(order.seed), group_(time, reached) {
     const auto count = pick<std::size_t>(chance_, {1, 2, 3, 3, 3, 3, 5});
     const bool has_arbitrator = count == 3 && chance_.percent(25);
-    const program runs{chance_.percent(50), chance_.percent(30),
-                       pick<std::uint64_t>(chance_, {10, 4000, 30000})};
+    program runs{chance_.percent(50), chance_.percent(30), pick<std::uint64_t>(chance_, {10, 4000, 30000})};
+    if (chance_.percent(40)) group_.file_of_state = store::file;
+    runs.keeps_state_in_file = runs.keeps_state_in_file || group_.file_of_state != nullptr;
+    if (chance_.percent(order.has_operator ? 10 : 40)) runs.time_step = 430ms;
+    if (!order.has_operator) runs.times = std::make_shared<decltype(runs.times)::element_type>();
     for (std::size_t i = 0; i < count; ++i)
       members_.emplace_back(group_, has_arbitrator && i + 1 == count, runs);
+    if (count > 1) members_[1].clock_error = pick(chance_, {0s, 60s, -60s});
     group_.is_durable = !order.has_operator || chance_.percent(75);
     group_.has_history_apart = chance_.percent(30);
     // Only then the first state and the history file replace a snapshot, so that no person is needed.
     group_.cannot_write_empty_state = chance_.percent(50) && group_.is_durable && !runs.keeps_state_in_file;
     group_.draw(chance_);
-    time.say("", group_.options + (runs.keeps_state_in_file ? ", the state is in a file" : ""));
+    time.say("", group_.options + (runs.keeps_state_in_file ? ", the state is in a file" : "") +
+                     (group_.file_of_state != nullptr ? " of its own" : "") +
+                     (runs.time_step != 0ms ? ", with time" : ""));
     if (!chance_.percent(50)) return;
     group_.has_first_data = true;
     tables older;

@@ -32,6 +32,7 @@ class machine {
   std::string address;
   volume disk;
   duration sync_max{};
+  std::chrono::seconds clock_error{};  ///< of its calendar clock
 
   // What the kernel keeps for its process.
   std::map<int, std::shared_ptr<cached_file>> open_files;  ///< null for a folder

@@ -14,6 +14,7 @@
 #include <ctime>
 #include <random>
 
+#include "simulator/nodes/system/machine.hpp"
 #include "simulator/nodes/system/process.hpp"
 #include "simulator/nodes/system/real_call.hpp"
 
@@ -23,7 +24,7 @@ namespace {
 /// What that clock shows when a run begins.
 std::chrono::seconds zero_of(clockid_t clock) {
   constexpr std::chrono::seconds year_2030{1'893'456'000}, since_boot{3600};
-  return clock == CLOCK_REALTIME ? year_2030 : since_boot;
+  return clock == CLOCK_REALTIME ? year_2030 + process::current().home.clock_error : since_boot;
 }
 
 duration span_of(const timespec& written) {

@@ -1,0 +1,49 @@
+// The table of options: those that only a service reads. Without a default they stay out of the lists of
+// other programs.
+#include <strings.h>
+
+#include <utility>
+
+#include "api/options/option_setters.hpp"
+#include "base/options.hpp"
+
+namespace hauberk::options {
+namespace {
+
+verdict check_on_difference(draft& /*to*/, const std::string& text) {
+  for (const char* known : {"", "report", "stop", "ignore"})
+    if (::strcasecmp(text.c_str(), known) == 0) return good();
+  return not_allowed();
+}
+
+verdict check_yes_or_no(draft& /*to*/, const std::string& text) {
+  return text.empty() || base::options::parse_boolean(text) ? good() : not_allowed();
+}
+
+}  // namespace
+
+section service_options() {
+  std::vector<row> all = {
+      {.key = "service.on_difference",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = "report, stop or ignore",
+       .apply = check_on_difference,
+       .meaning = "what a member of a service does if it differs from others. Default: report",
+       .manual =
+           "What this member does when [members differ](../services.md#members-that-differ). The default "
+           "is `report`. With `stop`, it also refuses calls while it differs from most others. With "
+           "`ignore`, it does not compare."},
+      {.key = "service.encrypt_snapshots",
+       .type = option_type::text,
+       .fallback = "",
+       .allowed = yes_or_no,
+       .apply = check_yes_or_no,
+       .meaning = "encrypts a service's snapshots and backups with the history's key. Default: no",
+       .manual = "Whether [snapshots and backups](../services.md#backups) are encrypted with the key in "
+                 "`gcache.encryption_key_file`. The default is `no`."},
+  };
+  return {"Services", std::move(all)};
+}
+
+}  // namespace hauberk::options

@@ -1,0 +1,72 @@
+#include "machine/async_reads.hpp"
+
+#include <utility>
+
+namespace hauberk::machine {
+namespace {
+
+constexpr std::size_t waiting_reads_max = 16'384;
+constexpr std::chrono::seconds read_patience{10};
+
+}  // namespace
+
+result<void> call_look(const std::function<void()>& look) {
+  try {
+    look();
+    return {};
+  } catch (...) {
+    return error(errc::internal, "the function for a read has thrown: " + exception_text());
+  }
+}
+
+result<void> async_reads::add(std::function<void()> look, std::function<void(result<void>)> then) {
+  const std::lock_guard hold(mutex_);
+  if (is_closed_) return error(errc::closed, "the service has ended");
+  if (waiting_.size() >= waiting_reads_max)
+    return error(errc::window_full, "too many reads wait at this member: try again after an answer");
+  if (!thread_.joinable()) thread_ = around_.start_thread([this] { work(); });
+  waiting_.push_back({std::move(look), std::move(then), clock::now() + read_patience});
+  changed_.notify_one();
+  return {};
+}
+
+void async_reads::work() {
+  for (std::deque<wanted> batch;;) {
+    {
+      std::unique_lock hold(mutex_);
+      changed_.wait(hold, [this] { return is_closed_ || !waiting_.empty(); });
+      if (waiting_.empty()) return;
+      batch.swap(waiting_);
+    }
+    while (!batch.empty()) serve(batch);
+  }
+}
+
+// After a failure only the oldest has used up its time.
+void async_reads::serve(std::deque<wanted>& batch) {
+  const auto look_all = [&] {
+    for (wanted& one : batch) one.end = call_look(one.look);
+  };
+  result<void> done;
+  try {
+    done = read_(look_all, batch.front().deadline);
+  } catch (...) {
+    done = error(errc::internal, exception_text());
+  }
+  do {
+    wanted& one = batch.front();
+    around_.call([&] { one.then(done ? one.end : done); }, "the function for the end of a read");
+    batch.pop_front();
+  } while (!batch.empty() && (done || batch.front().deadline <= clock::now()));
+}
+
+void async_reads::close() {
+  {
+    const std::lock_guard hold(mutex_);
+    is_closed_ = true;
+    changed_.notify_one();
+  }
+  thread_ = {};
+}
+
+}  // namespace hauberk::machine

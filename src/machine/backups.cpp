@@ -1,0 +1,91 @@
+#include "machine/backups.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <utility>
+
+namespace hauberk::machine {
+
+// A slip must not cost the program's database or the history file.
+std::string objection_to_backup(const std::filesystem::path& path, const std::filesystem::path& folder) {
+  namespace fs = std::filesystem;
+  std::error_code unknown;
+  const bool is_own_name = path.filename().string().starts_with("hauberk.snapshot");
+  if (is_own_name && fs::equivalent(path.parent_path(), folder, unknown))
+    return path.string() + " is a name that the service uses itself: choose another";
+  if (!fs::is_directory(path.parent_path(), unknown))
+    return path.parent_path().string() + " is no directory" + (unknown ? ": " + unknown.message() : "");
+  if (!fs::exists(path, unknown)) return {};
+  if (!fs::is_regular_file(path, unknown))
+    return path.string() + " is no regular file: name the backup's file";
+  std::string mark(16, 0);
+  std::ifstream(path).read(mark.data(), std::ssize(mark));
+  if (mark == "hauberk snapshot" || mark.starts_with("hauberk sealed") || fs::is_empty(path, unknown))
+    return {};
+  return path.string() + " exists, and is no earlier backup: remove it, or choose another name";
+}
+
+backups::backups(const config& options, const surroundings& around) : around_(around) {
+  if (const std::string folder = *options.get("node.state_dir"); !folder.empty())
+    request_.emplace(std::filesystem::absolute(folder));
+}
+
+result<recovered_position> backups::await(snapshots::order wanted,
+                                          std::chrono::steady_clock::time_point deadline) {
+  wanted.told = std::make_shared<std::promise<snapshots::written_file>>();
+  auto written = wanted.told->get_future();
+  std::unique_lock hold(mutex_);
+  if (is_closed_) return error(errc::closed, "the service has ended");
+  waiting_.push_back(wanted);
+  hold.unlock();
+  if (written.wait_until(deadline) == std::future_status::ready) {
+    const snapshots::written_file file = written.get();
+    if (!file) return file.error();
+    return wanted.backup.empty() ? recovered_position() : (*file)->read_head().at;
+  }
+  hold.lock();
+  const auto is_it = [&](const snapshots::order& one) { return one.told == wanted.told; };
+  if (!wanted.new_keys && std::erase_if(waiting_, is_it) != 0)
+    return error(errc::timed_out, "the snapshot was not begun in time: the service is busy, or joins again");
+  return error(errc::timed_out, "the snapshot is not complete yet. Its file appears when it is");
+}
+
+std::optional<snapshots::order> backups::next() {
+  const std::lock_guard hold(mutex_);
+  if (waiting_.empty()) return std::nullopt;
+  snapshots::order first = std::move(waiting_.front());
+  waiting_.pop_front();
+  return first;
+}
+
+void backups::answer_tool(const std::function<result<recovered_position>(const std::string& path)>& back_up) {
+  namespace fs = std::filesystem;
+  if (!request_ || is_answering_) return;
+  std::error_code failure;
+  if (fs::exists(request_->running, failure)) fs::remove(request_->running, failure);  // from before a crash
+  if (!fs::exists(request_->wanted, failure)) return;
+  for (const fs::path& earlier : {request_->made, request_->failure}) fs::remove(earlier, failure);
+  fs::rename(request_->wanted, request_->running, failure);
+  if (failure) return;
+  is_answering_ = true;
+  answering_ = around_.start_thread([this, files = *request_, back_up] {
+    try {
+      if (const auto done = back_up(files.made); !done) std::ofstream(files.failure) << done.error().text;
+      fs::remove(files.running);
+    } catch (...) {
+      around_.log(log_level::error, "no backup was written: " + exception_text());
+    }
+    is_answering_ = false;
+  });
+}
+
+void backups::close() {
+  {
+    const std::lock_guard hold(mutex_);
+    is_closed_ = true;
+  }
+  while (const auto one = next()) one->told->set_value(error(errc::closed, "the service has ended"));
+  answering_ = {};
+}
+
+}  // namespace hauberk::machine

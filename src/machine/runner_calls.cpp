@@ -1,0 +1,100 @@
+// What other threads ask of the service's thread, and how they wait for it.
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "machine/moment.hpp"
+#include "machine/runner.hpp"
+#include "machine/service_metrics.hpp"
+
+namespace hauberk::machine {
+
+using namespace std::chrono_literals;
+
+result<void> runner::await_start() {
+  std::unique_lock hold(mutex_);
+  moved_.wait(hold, [this] { return stay_ != 0 || end_; });
+  return stay_ == 0 && end_ ? *end_ : result<void>();
+}
+
+// A position counts only in the stay of its fence: a copy may have replaced the state since.
+result<unsigned> runner::await_newest(clock::time_point deadline) {
+  const auto left = [deadline] {
+    return std::max(0ms, std::chrono::ceil<milliseconds>(deadline - clock::now()));
+  };
+  const error without_quorum(errc::not_primary, "this member has no quorum, or is joining its group again");
+  const auto fence = [&](group& in) { return in.wait_primary(left()) ? in.fence(left()) : without_quorum; };
+  while (!stop_.stop_requested()) {
+    const unsigned stay = stay_;
+    const auto upto = with_group(result<position_t>(without_quorum), fence);
+    std::unique_lock hold(mutex_);
+    if (upto && stay % 2 == 1) {
+      if (!moved_.wait_until(hold, deadline, [&] { return stay_ != stay || applied_ >= *upto; }))
+        return error(
+            errc::timed_out,
+            "this member has not applied the newest commands in time: they wait for earlier ones, for "
+            "another read, or for a snapshot");
+      if (stay_ == stay) return stay;
+    }
+    if (left() == 0ms) return upto || upto.error().code == errc::closed ? without_quorum : upto.error();
+    moved_.wait_for(hold, 10ms);
+  }
+  return error(errc::closed, "the service has ended");
+}
+
+result<void> runner::read(read_mode how, const std::function<void()>& look, clock::time_point deadline) {
+  for (;;) {
+    const result<unsigned> stay = how.is_local ? result<unsigned>(0U) : await_newest(deadline);
+    if (!stay) return stay.error();
+    if (auto entered = lock_.begin_read(how.is_shared, deadline); !entered) return entered;
+    const auto end_read = [](state_lock* of) { of->end_read(); };
+    const std::unique_ptr<state_lock, decltype(end_read)> at_the_end(&lock_, end_read);
+    if (auto why = refusal()) return std::move(*why);
+    if (!how.is_local && stay_ != *stay) continue;
+    const surroundings::inside from_now_on(around);
+    const moment of_look(books_);
+    return call_look(look);
+  }
+}
+
+result<recovered_position> runner::back_up(const std::string& path, clock::time_point deadline) {
+  if (path.empty()) return error(errc::bad_option, "the path of the backup is empty");
+  const std::filesystem::path whole = std::filesystem::absolute(path);
+  if (const auto why = objection_to_backup(whole, std::filesystem::path(snapshots_.path()).parent_path());
+      !why.empty())
+    return error(errc::bad_option, why);
+  if (const auto newest = await_newest(deadline); !newest) return newest.error();
+  if (others_.is_outvoted())
+    return error(errc::refused, "this member differs from most others: back up another");
+  return backups_.await({.backup = whole}, deadline);
+}
+
+result<void> runner::change_key(const config& options, clock::time_point deadline) {
+  auto keys = snapshot_keys::of(options);
+  if (keys && !keys->wanted) return {};
+  const auto done = keys ? backups_.await({.new_keys = std::move(*keys)}, deadline) : keys.error();
+  if (done) return {};
+  return error(
+      done.error().code,
+      "the history file has the new key, but keep the old one for the snapshot: " + done.error().text);
+}
+
+std::string runner::prometheus() {
+  std::string page = with_group(std::string(), [](group& in) { return in.prometheus(); });
+  add_metrics(page, snapshots_.written(), others_);
+  return page;
+}
+
+void runner::request_stop(std::optional<milliseconds> leaves_within) {
+  leaves_within_ = leaves_within.value_or(0ms);
+  if (!leaves_within) saves_at_stop_ = false;
+  stop_.request_stop();
+}
+
+std::optional<result<void>> runner::await_end(clock::time_point deadline) {
+  std::unique_lock hold(mutex_);
+  moved_.wait_until(hold, deadline, [this] { return end_.has_value(); });
+  return end_;
+}
+
+}  // namespace hauberk::machine

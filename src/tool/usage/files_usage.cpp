@@ -1,0 +1,62 @@
+#include "tool/usage/files_usage.hpp"
+
+namespace hauberk::tool {
+namespace {
+
+template <typename Request>
+void add_node_options(CLI::App& command, Request& request) {
+  command.add_option("--options", request.options, "the node's options, as 'key=value; key=value'")
+      ->type_name("TEXT")
+      ->expected(1)
+      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  command.add_option("--config", request.config_file, "read this option file first; a my.cnf is one, too")
+      ->type_name("FILE");
+}
+
+}  // namespace
+
+void describe(CLI::App& command, history_request& log) {
+  command.footer(
+      "Shows which positions the history file of a node has, who was a member last, and whether the file\n"
+      "can be read to its end. If it cannot, the command ends with 3. The node may be running.\n"
+      "A file with 'lost' in its name has messages that the group went on without. Read those of MariaDB\n"
+      "with: hauberk log FILE --binlog | mariadb-binlog --verbose -\n"
+      "What was rolled back is left out, and what the file has no end of is marked.\n"
+      "Example: hauberk log /var/lib/db1/hauberk.history\n");
+  command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
+  command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
+      ->type_name("FILE");
+  auto* json = command.add_flag("--json", log.json, "one JSON object");
+  auto* messages =
+      command.add_flag("--messages", log.messages, "print each message in a line, behind its position");
+  command.add_flag("--binlog", log.binlog, "write MariaDB's transactions as a binary log")
+      ->excludes(json, messages->excludes(json));
+}
+
+void describe(CLI::App& command, position_request& position) {
+  command.footer(
+      "Prints how far the data of a stopped node go, its history file included. If you have to force a\n"
+      "group, do so at the node with the highest era, and among those the highest position. Of a node\n"
+      "with era 0 compare only the position. Leave out nodes that have missed a force or a restore.\n"
+      "Example: hauberk position --config /etc/mysql/my.cnf\n");
+  add_node_options(command, position);
+  command
+      .add_option("--recovered", position.recovered,
+                  "what mariadbd --wsrep-recover prints, or a program has saved")
+      ->type_name("UUID:POSITION");
+  command.add_flag("--json", position.json, "one JSON object");
+}
+
+void describe(CLI::App& command, backup_request& backup) {
+  command.footer(
+      "Run it on the machine of a member, as a user who may write to its node.state_dir. The backup has\n"
+      "every command that was answered before. It replaces an earlier one only when it is whole.\n"
+      "Example: hauberk backup /var/backups/counter.snapshot --config counter.cnf\n");
+  command.add_option("FILE", backup.file, "the backup")->required();
+  add_node_options(command, backup);
+  command.add_flag("--check", backup.only_checks, "only verify an existing backup; this needs no options");
+  command.add_option("--key-file", backup.key_file, "the key of an encrypted backup")->type_name("FILE");
+  command.add_flag("--json", backup.json, "one JSON object");
+}
+
+}  // namespace hauberk::tool
