@@ -148,6 +148,9 @@ for name in "${names[@]}"; do
       [[ $name == start_gives_up_* ]] && look env HAUBERK_MUTANT="$name" "$unit" && break
       [ "$round" = 1 ] || unnoticed+=("$name")
     done
+  elif [[ $name == service_* ]]; then
+    look "$provider" --service --mutant "$name" --from 1 --seeds 100 --jobs 2 ||
+      look "$provider" --service --operator --mutant "$name" --from 1 --seeds "$seeds" --jobs 2 || unnoticed+=("$name")
   elif [[ $name == guest_* ]]; then
     "$tree"/cmake/build.sh release -DHAUBERK_BENCH=OFF -DHAUBERK_TOOL=OFF -- loopback_streams >"$log"
     guests=("$tree/build/release/tests/loopback/loopback_streams" '--gtest_filter=DurableGroupState.*')

@@ -334,6 +334,13 @@
   M(start_service_unsaved, "a founder applies commands before its first snapshot")                          \
   M(start_position_unknown, "a server does not look for the position of its tables")                        \
   M(start_ignores_term, "a server that waits ignores TERM")                                                 \
+  M(start_overlooks_lost_parts, "goes on after an older grastate.dat has cost it fragments")                \
+  /* services */                                                                                            \
+  M(service_trusts_half_copy, "believes the records of a state that was half restored")                     \
+  M(service_forgets_commands, "leaves the sessions' changes out of a record")                               \
+  M(service_skips_sync, "takes a state on disk for saved without a sync")                                   \
+  M(service_forgets_hash, "begins its hash anew after a start, and does not say so")                        \
+  M(service_trusts_one_clock, "takes the highest clock for the time")                                       \
   /* durable groups */                                                                                      \
   M(durable_tail_unbounded, "writes more messages ahead than a padding covers")                             \
   M(durable_acknowledges_twice, "a follower says what it holds before it has synced that")                  \
