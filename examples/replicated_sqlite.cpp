@@ -1,5 +1,6 @@
 // replicated_sqlite OPTIONS: a member of a replicated SQLite database, which is `data.sqlite` in its
-// node.state_dir. Each line of input is one transaction, and gets one line as its answer.
+// node.state_dir. Each line of input is one transaction, and gets one line as its answer. The members compare
+// their results, but not their files: hashing those would take too long.
 #include <sqlite3.h>
 #include <hauberk/service.hpp>
 
@@ -55,9 +56,16 @@ std::string answer(const connection& db, const std::string& sql) {
       static_cast<std::string*>(to)->append(i == 0 ? " " : "|").append(values[i] != nullptr ? values[i] : "");
     return 0;
   };
+  bool has_last_rowid = false;  // behind it SQLite draws them at random
+  const auto watch_rowids = [](void* found, int /*action*/, const char*, const char*, sqlite3_int64 rowid) {
+    if (rowid == INT64_MAX) *static_cast<bool*>(found) = true;
+  };
+  sqlite3_update_hook(db.get(), watch_rowids, &has_last_rowid);
   sqlite3_set_authorizer(db.get(), authorize, nullptr);
   const int code = sqlite3_exec(db.get(), sql.c_str(), add_row, &rows, nullptr);
   sqlite3_set_authorizer(db.get(), nullptr, nullptr);
+  sqlite3_update_hook(db.get(), nullptr, nullptr);
+  if (has_last_rowid) return "error: the largest rowid cannot be replicated";
   for (const int mistake : {SQLITE_ERROR, SQLITE_CONSTRAINT, SQLITE_AUTH, SQLITE_MISMATCH, SQLITE_TOOBIG})
     if (code == mistake) return std::string("error: ") + sqlite3_errmsg(db.get());
   check(code);

@@ -34,7 +34,7 @@ class state_machine {
   /// command with a result. An exception ends the service, at all members and at each restart, since they all
   /// apply that command.
   virtual std::string apply(std::string_view command) = 0;
-  /// Writes the whole state, in any format. No command is applied meanwhile, but `service::read` goes on.
+  /// Writes the whole state, in any format. No command is applied meanwhile, but a `service::read` may run.
   /// `to` throws if the disk fails. After an exception, or if `to` is left with `failbit`, the snapshot is
   /// not used: the service logs that, and tries again later. `<< rdbuf()` of something empty sets `failbit`.
   virtual void snapshot(std::ostream& to) const = 0;

@@ -86,16 +86,23 @@ void agreement::count_votes(const round& of, const note& newest) {
   }
 }
 
-// A member may come back with a copy. If it does not, it asks for a check.
+// A member that joins has to learn of a difference, or may have ended it with a copy.
 void agreement::take_view(const view& now, bool is_own) {
-  const bool has_entered = is_own && !std::exchange(is_member_, true);
-  if (has_entered && (is_outvoted() || !differences_.empty())) needs_check_ = true;
-  const auto erased = std::erase_if(differences_, [&](const auto& one) {
+  is_member_ = is_member_ || is_own;
+  if (is_outvoted() || !differences_.empty()) needs_check_ = true;
+  std::erase_if(differences_, [&](const auto& one) {
     return std::ranges::count(now.members, one.first, &member::name) == 0;
   });
-  const bool has_one_returned =
-      std::ranges::any_of(now.joined, [&](const std::string& name) { return differences_.contains(name); });
-  if (erased != 0 || has_one_returned) needs_check_ = true;
+}
+
+// Its copy would be a second vote for a state that may be the wrong one.
+std::string agreement::objection_to_copy(const std::string& joiner) const {
+  if (is_outvoted()) return "its state differs from that of most members";
+  for (const auto& [name, how] : differences_)
+    if (name != joiner && how.last > own_.agreed_upto)
+      return "its state differs from that of " + name +
+             ", and no majority decides: stop the one that is wrong";
+  return {};
 }
 
 void agreement::leave() {

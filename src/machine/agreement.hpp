@@ -42,6 +42,8 @@ class agreement {
   /// The members that differ from this one.
   [[nodiscard]] std::size_t differing() const { return differences_.size(); }
   [[nodiscard]] bool is_outvoted() const { return own_.outvoted_at != 0; }
+  /// Empty if this member may give that one a copy.
+  [[nodiscard]] std::string objection_to_copy(const std::string& joiner) const;
   /// For operators; empty if all agree.
   [[nodiscard]] std::string problem() const;
 

@@ -1,28 +1,55 @@
 #include "machine/backups.hpp"
 
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <fstream>
 #include <utility>
 
 namespace hauberk::machine {
+namespace {
+
+bool is_earlier_backup(const std::string& path) {
+  std::error_code unknown;
+  if (!std::filesystem::is_regular_file(path, unknown)) return false;
+  std::string mark(16, 0);
+  std::ifstream(path).read(mark.data(), std::ssize(mark));
+  return mark == "hauberk snapshot" || mark.starts_with("hauberk sealed") ||
+         std::filesystem::is_empty(path, unknown);
+}
+
+/// After a crash of the service or of the tool, which has the folder locked while it runs.
+void remove_leftovers(const backup_files& files) {
+  namespace fs = std::filesystem;
+  std::error_code failure;
+  if (fs::remove(files.running, failure)) fs::remove(files.made.string() + ".new", failure);
+  if (!fs::exists(files.made, failure)) return;
+  const int folder = ::open(files.made.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (folder < 0) return;
+  const bool is_abandoned = ::flock(folder, LOCK_EX | LOCK_NB) == 0;
+  ::close(folder);
+  if (is_abandoned) fs::remove(files.made, failure);
+}
+
+}  // namespace
 
 // A slip must not cost the program's database or the history file.
 std::string objection_to_backup(const std::filesystem::path& path, const std::filesystem::path& folder) {
   namespace fs = std::filesystem;
   std::error_code unknown;
   const bool is_own_name = path.filename().string().starts_with("hauberk.snapshot");
-  if (is_own_name && fs::equivalent(path.parent_path(), folder, unknown))
-    return path.string() + " is a name that the service uses itself: choose another";
+  const bool is_in_state_dir = fs::equivalent(path.parent_path(), folder, unknown) ||
+                               fs::exists(path.parent_path() / "hauberk.state", unknown);
+  if (is_own_name && is_in_state_dir)
+    return path.string() + " is a name that a service uses itself: choose another";
   if (!fs::is_directory(path.parent_path(), unknown))
     return path.parent_path().string() + " is no directory" + (unknown ? ": " + unknown.message() : "");
-  if (!fs::exists(path, unknown)) return {};
-  if (!fs::is_regular_file(path, unknown))
-    return path.string() + " is no regular file: name the backup's file";
-  std::string mark(16, 0);
-  std::ifstream(path).read(mark.data(), std::ssize(mark));
-  if (mark == "hauberk snapshot" || mark.starts_with("hauberk sealed") || fs::is_empty(path, unknown))
-    return {};
-  return path.string() + " exists, and is no earlier backup: remove it, or choose another name";
+  for (const std::string& name : {path.string(), path.string() + ".new"})
+    if (fs::exists(name, unknown) && !is_earlier_backup(name))
+      return name + " exists, and is no earlier backup: name another file";
+  return {};
 }
 
 backups::backups(const config& options, const surroundings& around) : around_(around) {
@@ -62,9 +89,11 @@ void backups::answer_tool(const std::function<result<recovered_position>(const s
   namespace fs = std::filesystem;
   if (!request_ || is_answering_) return;
   std::error_code failure;
-  if (fs::exists(request_->running, failure)) fs::remove(request_->running, failure);  // from before a crash
+  remove_leftovers(*request_);
   if (!fs::exists(request_->wanted, failure)) return;
-  for (const fs::path& earlier : {request_->made, request_->failure}) fs::remove(earlier, failure);
+  for (const fs::path& earlier :
+       {request_->made, fs::path(request_->made.string() + ".new"), request_->failure})
+    fs::remove(earlier, failure);
   fs::rename(request_->wanted, request_->running, failure);
   if (failure) return;
   is_answering_ = true;

@@ -16,6 +16,7 @@ colleagues::colleagues(const config& options, state_machine& state, bookkeeping&
       name_(*options.get("node.name")),
       compares_(lower_value(options, "service.on_difference") != "ignore"),
       stops_if_outvoted_(lower_value(options, "service.on_difference") == "stop"),
+      has_peers_(!options.get("gmcast.peers")->empty()),
       state_(state),
       books_(books),
       commands_(commands),
@@ -97,6 +98,12 @@ void colleagues::take_past_view(const view& then) {
   turns_.take_view(then);
 }
 
+void colleagues::enter() {
+  entered_at_ = clock::now();
+  if (!compares_) books_.results.outvoted_at = 0;  // an operator has chosen this state
+  publish();
+}
+
 void colleagues::leave() {
   note_members(0);
   note_lead(false);
@@ -133,8 +140,16 @@ void colleagues::tend(group& in) {
 
 void colleagues::tell_clock(group& in) {
   if (time_step == 0ms) return;
-  if (auto said = clock_.tell(std::chrono::system_clock::now(), clock::now(), !commands_.is_empty()))
-    send(in, std::move(*said));
+  const clock::time_point now = clock::now();
+  const bool expects_second_clock = has_peers_ && now < entered_at_.load() + 5s;
+  const bool is_needed = !expects_second_clock && (is_time_wanted_ || !commands_.is_empty());
+  if (auto said = clock_.tell(std::chrono::system_clock::now(), now, is_needed)) send(in, std::move(*said));
+}
+
+bool colleagues::ask_for_time() {
+  if (time_step == 0ms || clock_.is_current()) return true;
+  is_time_wanted_ = true;
+  return false;
 }
 
 bool colleagues::may_pause(group& in, clock::duration pause) {

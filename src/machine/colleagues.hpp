@@ -33,7 +33,7 @@ class colleagues {
   void take(const note& said, bool is_own);
 
   /// Before the first event of a group, and after its last.
-  void enter() { publish(); }
+  void enter();
   void leave();
   void take_view(const view& now, group& in);
   void take_past_view(const view& then);
@@ -44,9 +44,14 @@ class colleagues {
   [[nodiscard]] bool may_pause(group& in, clock::duration pause);
   void end_pause(group& in);
   [[nodiscard]] const std::string& problem() const { return problem_; }
+  [[nodiscard]] std::string objection_to_copy(const std::string& joiner) const {
+    return compares_ ? agreement_.objection_to_copy(joiner) : std::string();
+  }
 
   // For any thread.
   void tell_clock(group& in);
+  /// False while a read would get no time, or that from before an outage.
+  [[nodiscard]] bool ask_for_time();
   [[nodiscard]] std::size_t differing() const { return differing_; }
   [[nodiscard]] bool is_outvoted() const { return is_outvoted_; }
   /// Why this member answers no calls.
@@ -60,7 +65,7 @@ class colleagues {
   void publish();
 
   const std::string name_;
-  const bool compares_, stops_if_outvoted_;
+  const bool compares_, stops_if_outvoted_, has_peers_;
   state_machine& state_;
   bookkeeping& books_;
   submissions& commands_;
@@ -76,7 +81,8 @@ class colleagues {
   clock::duration state_hash_took_{};
   std::string problem_;
   std::atomic<std::size_t> differing_{0};
-  std::atomic<bool> is_outvoted_{false};
+  std::atomic<bool> is_outvoted_{false}, is_time_wanted_{false};
+  std::atomic<clock::time_point> entered_at_{};
 };
 
 }  // namespace hauberk::machine

@@ -63,12 +63,12 @@ bool own_clock::is_current() const {
 }
 
 std::optional<note> own_clock::tell(std::chrono::system_clock::time_point wall, steady_time now,
-                                    bool has_commands) const {
+                                    bool is_needed) const {
   const std::lock_guard hold(mutex_);
   if (members_ == 0) return std::nullopt;
   const bool are_others_silent = own_in_a_row_ >= 2 && now > heard_other_at_ + others_silent_max;
   // A founder waits for a second clock as long as nobody needs the time.
-  const bool is_alone = (members_ == 1 || are_others_silent) && (offset_ || has_commands);
+  const bool is_alone = (members_ == 1 || are_others_silent) && (offset_ || is_needed);
   if (members_ == 1 && !is_alone) return std::nullopt;
   // So a clock that is behind holds nothing up, and one that is ahead does not count when it is left alone.
   const std::int64_t continued = offset_ ? *offset_ + milliseconds_of(now) : 0;

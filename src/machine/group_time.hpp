@@ -36,9 +36,10 @@ class own_clock {
   void note_members(std::size_t count, const group_time& state, steady_time now);
   /// The time has caught up since this member got its quorum. Until then it is that from before an outage.
   [[nodiscard]] bool is_current() const;
-  /// Nothing if this member has nothing to say now.
+  /// Nothing if this member has nothing to say now. `is_needed`: the first time cannot wait for a second
+  /// clock.
   [[nodiscard]] std::optional<note> tell(std::chrono::system_clock::time_point wall, steady_time now,
-                                         bool has_commands) const;
+                                         bool is_needed) const;
 
  private:
   void follow(const group_time& state, steady_time now);

@@ -255,7 +255,7 @@ void runner::tend(group& in, clock::time_point now) {
   looks_at_files_ = now + 1s;
   snapshots_.note_history_from(in.metrics().history_file_start);
   backups_.answer_tool([this](const std::string& path) -> result<recovered_position> {
-    if (const auto newest = await_newest(clock::now() + 30s); !newest) return newest.error();
+    if (const auto newest = await_newest(clock::now() + 10s); !newest) return newest.error();
     return back_up(path, clock::now() + std::chrono::years(1));
   });
 }
@@ -282,7 +282,8 @@ void runner::take(event& one, group& in) {
   if (const auto* const lost = std::get_if<outcome>(&one))
     commands.take_back(lost->cookie, lost->result != outcome_kind::never);
   if (auto* const asked = std::get_if<state_request>(&one)) {
-    if (others_.is_outvoted()) return asked->to.close("its state differs from that of most members");
+    if (const std::string why = others_.objection_to_copy(asked->to.peer()); !why.empty())
+      return asked->to.close(why);
     unhurried(in, [&] { snapshots_.give_copy(std::move(*asked)); });
   }
 }

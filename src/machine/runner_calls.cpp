@@ -29,11 +29,14 @@ result<unsigned> runner::await_newest(clock::time_point deadline) {
     const auto upto = with_group(result<position_t>(without_quorum), fence);
     std::unique_lock hold(mutex_);
     if (upto && stay % 2 == 1) {
-      if (!moved_.wait_until(hold, deadline, [&] { return stay_ != stay || applied_ >= *upto; }))
+      if (!moved_.wait_until(hold, deadline,
+                             [&] { return stay_ != stay || (applied_ >= *upto && others_.ask_for_time()); }))
         return error(
             errc::timed_out,
-            "this member has not applied the newest commands in time: they wait for earlier ones, for "
-            "another read, or for a snapshot");
+            applied_ >= *upto
+                ? "this member is still catching up with the group's time"
+                : "this member has not applied the newest commands in time: they wait for earlier ones, for "
+                  "another read, or for a snapshot");
       if (stay_ == stay) return stay;
     }
     if (left() == 0ms) return upto || upto.error().code == errc::closed ? without_quorum : upto.error();
@@ -59,7 +62,9 @@ result<void> runner::read(read_mode how, const std::function<void()>& look, cloc
 
 result<recovered_position> runner::back_up(const std::string& path, clock::time_point deadline) {
   if (path.empty()) return error(errc::bad_option, "the path of the backup is empty");
-  const std::filesystem::path whole = std::filesystem::absolute(path);
+  std::error_code failure;
+  const auto whole = std::filesystem::weakly_canonical(std::filesystem::absolute(path), failure);
+  if (failure) return error(errc::bad_file, path + ": " + failure.message());
   if (const auto why = objection_to_backup(whole, std::filesystem::path(snapshots_.path()).parent_path());
       !why.empty())
     return error(errc::bad_option, why);

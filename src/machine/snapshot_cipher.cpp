@@ -66,7 +66,7 @@ std::unique_ptr<snapshot_cipher> snapshot_cipher::for_header(std::string_view he
   }
   throw std::runtime_error("it is encrypted" +
                            (tried.empty() ? "" : " with another key than that in " + tried) +
-                           ", and is left as it is: name its key with " + keys.option);
+                           ": name its key with " + keys.option);
 }
 
 std::string snapshot_cipher::header() {

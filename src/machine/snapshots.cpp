@@ -429,7 +429,7 @@ snapshots::written_file snapshots::write(const snapshot_file::head& head, const 
     const bool is_news = std::exchange(account_.failure, line) != line;  // an idle service keeps trying
     hold.unlock();
     if (is_news) around_.log(log_level::error, line);
-    return error(errc::bad_file, why);
+    return error(errc::bad_file, backup.empty() ? why : line);
   }
 }
 

@@ -181,6 +181,8 @@ abi::status sst_sent(abi::provider* self, const abi::gtid*, int code) {
 }
 abi::status sst_received(abi::provider* self, const abi::gtid* at, const abi::buffer*, int code) {
   return guarded(self, abi::node_failed, [&](provider& p) {
+    p.inside().host.lost.clear();
+    p.inside().host.lost.collect();
     p.state.taken(from_abi(*at), code);
     return abi::ok;
   });

@@ -56,6 +56,7 @@
   <elf-symbol name='constant_HAUBERK_TEXT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TIMED_OUT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_UNKNOWN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_VERSION_NUMBER' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_FINISH' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_READ' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_WRITE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -111,12 +112,20 @@
   <elf-symbol name='hauberk_receive_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reconnect_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reload_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_report_problem_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_save_left_out_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_save_left_out_range_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_saved_in_HAUBERK_1_7' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_back_up_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_close_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_get_position_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_prometheus_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_get_time_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_view_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_open_session_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_read_async_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_read_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_read_with_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_set_options_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_start_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_stop_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -166,6 +175,7 @@
   <elf-symbol name='type_hauberk_policy' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_position' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_progress' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_hauberk_read_mode' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_hauberk_view' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
  </elf-function-symbols>
@@ -212,6 +222,9 @@
   </array-type-def>
   <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='16' id='49f79167'>
    <subrange length='2' type-id='f0981eeb' id='52efc4ef' />
+  </array-type-def>
+  <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='2416' id='0a990304'>
+   <subrange length='302' type-id='f0981eeb' id='301ce40c' />
   </array-type-def>
   <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='24' id='4df9d64a'>
    <subrange length='3' type-id='f0981eeb' id='56f209d2' />
@@ -849,7 +862,15 @@
     <var-decl name='paces_senders' type-id='3ff5601b' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_state_machine' size-in-bits='512' is-struct='yes' visibility='default' id='e92c5037'>
+  <class-decl name='hauberk_read_mode' size-in-bits='64' is-struct='yes' visibility='default' id='9ecc407e'>
+   <data-member access='public' layout-offset-in-bits='0'>
+    <var-decl name='is_shared' type-id='3ff5601b' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='32'>
+    <var-decl name='is_local' type-id='3ff5601b' visibility='default' />
+   </data-member>
+  </class-decl>
+  <class-decl name='hauberk_state_machine' size-in-bits='960' is-struct='yes' visibility='default' id='e92c5037'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -873,6 +894,27 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='448'>
     <var-decl name='thaw' type-id='debb4ee8' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='512'>
+    <var-decl name='group_time_step' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='576'>
+    <var-decl name='hash_of_state' type-id='caa804f2' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='640'>
+    <var-decl name='view_changed' type-id='535b2e1d' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='704'>
+    <var-decl name='leadership_changed' type-id='1ed1e4cd' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='768'>
+    <var-decl name='commit' type-id='3c5c540a' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='832'>
+    <var-decl name='sync' type-id='b9b212f5' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='896'>
+    <var-decl name='records' type-id='408b7fd1' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_view' size-in-bits='1280' is-struct='yes' visibility='default' id='6ec23061'>
@@ -971,6 +1013,7 @@
   <typedef-decl name='hauberk_policy' type-id='e28d8d3a' id='7fa92e77' />
   <typedef-decl name='hauberk_position' type-id='f71dcb73' id='3a3706b2' />
   <typedef-decl name='hauberk_progress' type-id='8484dcb3' id='68a6a3ce' />
+  <typedef-decl name='hauberk_read_mode' type-id='9ecc407e' id='78e6062d' />
   <typedef-decl name='hauberk_reader' type-id='be542bf3' id='2e87116e' />
   <typedef-decl name='hauberk_service' type-id='f4aa62e3' id='48db22bc' />
   <typedef-decl name='hauberk_state_machine' type-id='e92c5037' id='d2d99bd0' />
@@ -1003,6 +1046,7 @@
   <pointer-type-def type-id='89feb1ec' size-in-bits='64' id='01f1dab2' />
   <pointer-type-def type-id='664ac0b7' size-in-bits='64' id='a4ad3727' />
   <pointer-type-def type-id='49f79167' size-in-bits='64' id='bdb9bc37' />
+  <pointer-type-def type-id='0a990304' size-in-bits='64' id='dce0016a' />
   <pointer-type-def type-id='4df9d64a' size-in-bits='64' id='204c7920' />
   <pointer-type-def type-id='8e0573fd' size-in-bits='64' id='69955b75' />
   <pointer-type-def type-id='4a08da88' size-in-bits='64' id='2df02d06' />
@@ -1065,6 +1109,8 @@
   <pointer-type-def type-id='62609367' size-in-bits='64' id='2b07e237' />
   <qualified-type-def type-id='3a3706b2' const='yes' id='5cca8c02' />
   <pointer-type-def type-id='5cca8c02' size-in-bits='64' id='3adaa2f8' />
+  <qualified-type-def type-id='78e6062d' const='yes' id='2143c83d' />
+  <pointer-type-def type-id='2143c83d' size-in-bits='64' id='74b3fc35' />
   <qualified-type-def type-id='d2d99bd0' const='yes' id='ca2709a0' />
   <pointer-type-def type-id='ca2709a0' size-in-bits='64' id='c574043e' />
   <qualified-type-def type-id='e67f0e80' const='yes' id='7a063a70' />
@@ -1100,6 +1146,7 @@
   <pointer-type-def type-id='7fa92e77' size-in-bits='64' id='1bab1438' />
   <pointer-type-def type-id='3a3706b2' size-in-bits='64' id='1a88f653' />
   <pointer-type-def type-id='68a6a3ce' size-in-bits='64' id='cd1bf5f3' />
+  <pointer-type-def type-id='78e6062d' size-in-bits='64' id='c3b40b64' />
   <pointer-type-def type-id='2e87116e' size-in-bits='64' id='d4c0cd63' />
   <pointer-type-def type-id='48db22bc' size-in-bits='64' id='700135b3' />
   <pointer-type-def type-id='700135b3' size-in-bits='64' id='eae75fdb' />
@@ -1119,6 +1166,7 @@
   <pointer-type-def type-id='6d5542fa' size-in-bits='64' id='c9f93f3c' />
   <pointer-type-def type-id='c89c1617' size-in-bits='64' id='7b10462b' />
   <pointer-type-def type-id='88da2432' size-in-bits='64' id='257e14ec' />
+  <pointer-type-def type-id='04b7be2b' size-in-bits='64' id='02770ebf' />
   <pointer-type-def type-id='2405b4aa' size-in-bits='64' id='fd2346cc' />
   <pointer-type-def type-id='84a8f232' size-in-bits='64' id='757b7d44' />
   <pointer-type-def type-id='5cfc7e24' size-in-bits='64' id='ab9bf67e' />
@@ -1137,6 +1185,7 @@
   <pointer-type-def type-id='72888d7d' size-in-bits='64' id='9ec03431' />
   <pointer-type-def type-id='0e54d0b7' size-in-bits='64' id='d178337b' />
   <pointer-type-def type-id='ec59c24a' size-in-bits='64' id='8609aaec' />
+  <pointer-type-def type-id='88ae1170' size-in-bits='64' id='0089a972' />
   <pointer-type-def type-id='bd2aa516' size-in-bits='64' id='6598d888' />
   <pointer-type-def type-id='a4700c61' size-in-bits='64' id='a6aaf03d' />
   <pointer-type-def type-id='a359eb2d' size-in-bits='64' id='9e666951' />
@@ -1150,12 +1199,15 @@
   <pointer-type-def type-id='3dc76f1f' size-in-bits='64' id='e9d73b83' />
   <pointer-type-def type-id='d3a34fef' size-in-bits='64' id='80765123' />
   <pointer-type-def type-id='8336d6d6' size-in-bits='64' id='25d76ee0' />
+  <pointer-type-def type-id='13f79f75' size-in-bits='64' id='816fb941' />
   <pointer-type-def type-id='dad68f11' size-in-bits='64' id='e047479d' />
   <pointer-type-def type-id='e54d45b3' size-in-bits='64' id='f803e0ef' />
+  <pointer-type-def type-id='d2d165b8' size-in-bits='64' id='98a1fb52' />
   <pointer-type-def type-id='10fb7353' size-in-bits='64' id='58e7ee0f' />
   <pointer-type-def type-id='72aa36e4' size-in-bits='64' id='30077d7e' />
   <pointer-type-def type-id='7bfcc5af' size-in-bits='64' id='3e3c7623' />
   <pointer-type-def type-id='d886cc96' size-in-bits='64' id='972e4cf0' />
+  <pointer-type-def type-id='e27ad032' size-in-bits='64' id='e6afa21c' />
   <pointer-type-def type-id='0e718dfc' size-in-bits='64' id='8c672a3e' />
   <pointer-type-def type-id='5e2aafe3' size-in-bits='64' id='ac6725ff' />
   <pointer-type-def type-id='ca6bb8fe' size-in-bits='64' id='377c2d28' />
@@ -1177,20 +1229,27 @@
   <pointer-type-def type-id='cc181815' size-in-bits='64' id='408b7fd1' />
   <pointer-type-def type-id='b51e73b9' size-in-bits='64' id='aef29b05' />
   <pointer-type-def type-id='9a69e267' size-in-bits='64' id='c8d175cb' />
+  <pointer-type-def type-id='4971bc98' size-in-bits='64' id='3c5c540a' />
   <pointer-type-def type-id='b59d7dce' size-in-bits='64' id='78c01427' />
+  <pointer-type-def type-id='276427e1' size-in-bits='64' id='1db260e5' />
   <pointer-type-def type-id='ca4f66ef' size-in-bits='64' id='40a3f6a3' />
   <pointer-type-def type-id='ed912ee7' size-in-bits='64' id='e4e39473' />
   <pointer-type-def type-id='ae2eaa42' size-in-bits='64' id='0838a534' />
+  <pointer-type-def type-id='ae2eaa43' size-in-bits='64' id='0838a535' />
+  <pointer-type-def type-id='2ea97d28' size-in-bits='64' id='caa804f2' />
   <pointer-type-def type-id='149c6638' size-in-bits='64' id='8a121f49' />
   <pointer-type-def type-id='9c313c2d' size-in-bits='64' id='5d6479ae' />
   <pointer-type-def type-id='c5c76c9c' size-in-bits='64' id='b7f9d8e6' />
   <pointer-type-def type-id='cbfeef0d' size-in-bits='64' id='435497f9' />
+  <pointer-type-def type-id='f260babc' size-in-bits='64' id='d5daf2fe' />
   <pointer-type-def type-id='eb6ee11e' size-in-bits='64' id='56c90630' />
   <pointer-type-def type-id='0ecf5ba1' size-in-bits='64' id='61434c5d' />
   <pointer-type-def type-id='392c0f7a' size-in-bits='64' id='a84a21bc' />
+  <pointer-type-def type-id='fc210ed1' size-in-bits='64' id='535b2e1d' />
   <pointer-type-def type-id='c9f9ffea' size-in-bits='64' id='2fecbff4' />
   <pointer-type-def type-id='469ce3c2' size-in-bits='64' id='df55c5ec' />
   <pointer-type-def type-id='1df336f9' size-in-bits='64' id='16154b15' />
+  <pointer-type-def type-id='2922fb19' size-in-bits='64' id='1ed1e4cd' />
   <pointer-type-def type-id='60d93f92' size-in-bits='64' id='03e976a4' />
   <pointer-type-def type-id='ce754d06' size-in-bits='64' id='dd8842d8' />
   <pointer-type-def type-id='80a0d3f5' size-in-bits='64' id='8e5496a9' />
@@ -1303,6 +1362,10 @@
   </function-decl>
   <function-decl name='type_hauberk_state_machine' mangled-name='type_hauberk_state_machine' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_state_machine'>
    <parameter type-id='23fe778f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_hauberk_read_mode' mangled-name='type_hauberk_read_mode' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_read_mode'>
+   <parameter type-id='c3b40b64' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='type_hauberk_command_id' mangled-name='type_hauberk_command_id' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_hauberk_command_id'>
@@ -1553,6 +1616,10 @@
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='constant_HAUBERK_VERSION_NUMBER' mangled-name='constant_HAUBERK_VERSION_NUMBER' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_VERSION_NUMBER'>
+   <parameter type-id='dce0016a' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_abi_in_HAUBERK_1' mangled-name='hauberk_abi_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_abi_in_HAUBERK_1'>
    <parameter type-id='0838a534' />
    <return type-id='48b5725f' />
@@ -1753,16 +1820,40 @@
    <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_report_problem_in_HAUBERK_1_9' mangled-name='hauberk_report_problem_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_report_problem_in_HAUBERK_1_9'>
+   <parameter type-id='02770ebf' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_save_left_out_in_HAUBERK_1_9' mangled-name='hauberk_save_left_out_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_save_left_out_in_HAUBERK_1_9'>
+   <parameter type-id='8609aaec' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_save_left_out_range_in_HAUBERK_1_9' mangled-name='hauberk_save_left_out_range_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_save_left_out_range_in_HAUBERK_1_9'>
+   <parameter type-id='0089a972' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_saved_in_HAUBERK_1_7' mangled-name='hauberk_saved_in_HAUBERK_1_7' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_saved_in_HAUBERK_1_7'>
    <parameter type-id='8609aaec' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_back_up_in_HAUBERK_1_9' mangled-name='hauberk_service_back_up_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_back_up_in_HAUBERK_1_9'>
+   <parameter type-id='816fb941' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_close_in_HAUBERK_1_8' mangled-name='hauberk_service_close_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_close_in_HAUBERK_1_8'>
    <parameter type-id='e9d73b83' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_get_position_in_HAUBERK_1_9' mangled-name='hauberk_service_get_position_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_position_in_HAUBERK_1_9'>
+   <parameter type-id='0838a535' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_get_prometheus_in_HAUBERK_1_8' mangled-name='hauberk_service_get_prometheus_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_prometheus_in_HAUBERK_1_8'>
    <parameter type-id='80765123' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_get_time_in_HAUBERK_1_9' mangled-name='hauberk_service_get_time_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_time_in_HAUBERK_1_9'>
+   <parameter type-id='1db260e5' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_get_view_in_HAUBERK_1_8' mangled-name='hauberk_service_get_view_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_view_in_HAUBERK_1_8'>
@@ -1775,6 +1866,14 @@
   </function-decl>
   <function-decl name='hauberk_service_read_in_HAUBERK_1_8' mangled-name='hauberk_service_read_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_in_HAUBERK_1_8'>
    <parameter type-id='8c672a3e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_read_async_in_HAUBERK_1_9' mangled-name='hauberk_service_read_async_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_async_in_HAUBERK_1_9'>
+   <parameter type-id='e6afa21c' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_read_with_in_HAUBERK_1_9' mangled-name='hauberk_service_read_with_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_with_in_HAUBERK_1_9'>
+   <parameter type-id='98a1fb52' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_set_options_in_HAUBERK_1_8' mangled-name='hauberk_service_set_options_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_set_options_in_HAUBERK_1_8'>
@@ -1888,6 +1987,9 @@
    <parameter type-id='b59d7dce' />
    <return type-id='e826c2d1' />
   </function-type>
+  <function-type size-in-bits='64' id='276427e1'>
+   <return type-id='9da381c4' />
+  </function-type>
   <function-type size-in-bits='64' id='5c938b2e'>
    <parameter type-id='80f4b756' />
    <parameter type-id='7d3cd834' />
@@ -1965,6 +2067,12 @@
    <parameter type-id='1c954643' />
    <parameter type-id='80f4b756' />
    <parameter type-id='7408d286' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='04b7be2b'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='80f4b756' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2092,6 +2200,13 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='88ae1170'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='9c313c2d' />
+   <parameter type-id='9c313c2d' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='0e54d0b7'>
    <parameter type-id='1c954643' />
    <parameter type-id='b59d7dce' />
@@ -2186,6 +2301,14 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='13f79f75'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='dad68f11'>
    <parameter type-id='700135b3' />
    <parameter type-id='f6f32ff8' />
@@ -2203,6 +2326,15 @@
    <parameter type-id='b59d7dce' />
    <parameter type-id='435497f9' />
    <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='d2d165b8'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='74b3fc35' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9da381c4' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2227,6 +2359,14 @@
    <parameter type-id='700135b3' />
    <parameter type-id='9da381c4' />
    <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='e27ad032'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='d5daf2fe' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2367,8 +2507,22 @@
    <parameter type-id='c006e7bf' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='4971bc98'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='95e97e5e' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='ae2eaa42'>
    <return type-id='8f92235e' />
+  </function-type>
+  <function-type size-in-bits='64' id='ae2eaa43'>
+   <return type-id='9c313c2d' />
+  </function-type>
+  <function-type size-in-bits='64' id='2ea97d28'>
+   <parameter type-id='eaa32e2f' />
+   <return type-id='9c313c2d' />
   </function-type>
   <function-type size-in-bits='64' id='ed912ee7'>
    <parameter type-id='eaa32e2f' />
@@ -2388,6 +2542,11 @@
    <parameter type-id='413146e9' />
    <return type-id='48b5725f' />
   </function-type>
+  <function-type size-in-bits='64' id='f260babc'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='413146e9' />
+   <return type-id='48b5725f' />
+  </function-type>
   <function-type size-in-bits='64' id='eb6ee11e'>
    <parameter type-id='eaa32e2f' />
    <parameter type-id='1b776417' />
@@ -2401,6 +2560,11 @@
   <function-type size-in-bits='64' id='392c0f7a'>
    <parameter type-id='eaa32e2f' />
    <parameter type-id='f8bec743' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='fc210ed1'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='71cddbae' />
    <return type-id='48b5725f' />
   </function-type>
   <function-type size-in-bits='64' id='c9f9ffea'>
@@ -2418,6 +2582,11 @@
    <parameter type-id='eaa32e2f' />
    <parameter type-id='3d3d1206' />
    <parameter type-id='413146e9' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='2922fb19'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='95e97e5e' />
    <return type-id='48b5725f' />
   </function-type>
   <function-type size-in-bits='64' id='60d93f92'>

@@ -78,7 +78,7 @@ result<void> await_service(const machine::backup_files& files, const fs::path& s
   std::string why;
   std::getline(std::ifstream(files.failure), why, '\0');
   fs::remove(files.failure);
-  return error(errc::refused, "the service has written no backup: " +
+  return error(errc::refused, "the service gives no backup: " +
                                   (why.empty() ? "it has restarted, or its log says why"
                                                : link::printable(why, base::limits::reason_bytes_max)));
 }
@@ -98,7 +98,9 @@ result<checked_backup> move_backup(const fs::path& from, const fs::path& to,
     found = error(errc::bad_file, why.what());
   }
   for (const fs::path& left : {from, draft}) fs::remove(left, failure);
-  return found;
+  if (found) return found;
+  return error(errc::bad_file,
+               "the new backup is discarded, and " + to.string() + " is as it was: " + found.error().text);
 }
 
 result<checked_backup> take_backup(const fs::path& to, const config& options,
@@ -128,7 +130,8 @@ result<checked_backup> carry_out(const backup_request& what) {
   const auto options = read_options(what.config_file, what.options);
   if (!options) return options.error();
   for (const std::string& file : machine::snapshot_keys::to_read(*options).files) keys.files.push_back(file);
-  return what.only_checks ? check() : take_backup(fs::absolute(what.file), *options, keys);
+  return what.only_checks ? check()
+                          : take_backup(fs::weakly_canonical(fs::absolute(what.file)), *options, keys);
 }
 
 }  // namespace

@@ -59,6 +59,12 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(free_text, "my_free", no_own_gtid);
   want(on_error, "error_handler_hook", "wsrep_ignore_apply_errors must not be set while DDL runs");
   want(error_text, "thd_get_error_message", "DDL with a wrong foreign key waits for all servers");
+  constexpr const char* unloaded =
+      "it does not notice if it cannot load an open streamed transaction at its start";
+  want(is_applying, "wsrep_thd_is_applying", unloaded);
+  want(transaction_id, "wsrep_thd_transaction_id", unloaded);
+  want(transaction_position, "wsrep_thd_trx_seqno", unloaded);
+  want(fragment_store, "wsrep_SR_store_type", "wsrep_sr_store has to stay at table");
   constexpr const char* uncompared = "DDL that fails here alone may be noticed only by what follows it";
   want(ignored_errors, "wsrep_ignore_apply_errors", uncompared);
   want(skips_errors, "use_slave_mask", uncompared);

@@ -97,8 +97,12 @@ struct server_exports {
   int (*kill_level)(const void* session) = nullptr;
   unsigned (*error_number)(const void* session) = nullptr;
   const char* (*error_text)(const void* session) = nullptr;
-  unsigned* ignored_errors = nullptr;  ///< `wsrep_ignore_apply_errors`
-  bool* skips_errors = nullptr;        ///< `slave_skip_errors` names some
+  char (*is_applying)(const void* session) = nullptr;
+  std::uint64_t (*transaction_id)(const void* session) = nullptr;
+  long long (*transaction_position)(const void* session) = nullptr;
+  unsigned long* fragment_store = nullptr;  ///< `wsrep_sr_store`
+  unsigned* ignored_errors = nullptr;       ///< `wsrep_ignore_apply_errors`
+  bool* skips_errors = nullptr;             ///< `slave_skip_errors` names some
   using error_hook = void (*)(unsigned code, const char* text, unsigned long flags);
   error_hook* on_error = nullptr;  ///< every error of the server passes through it
   // `replicate_do_db` and its kin, by which appliers skip statements, too.

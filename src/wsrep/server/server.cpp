@@ -89,6 +89,11 @@ server::server(const abi::start& from)
   card.founds_with = gtids_.founds_with();
   card.compares_ddl = can_compare_ddl(names);
   for (const std::string& line : names.bypasses()) log(log_level::warning, line);
+  constexpr unsigned long in_table = 1;
+  if (names.fragment_store != nullptr && std::exchange(*names.fragment_store, in_table) != in_table)
+    log(log_level::warning,
+        "wsrep_sr_store=none is ignored: this server would lose the streamed transactions that are open at "
+        "its start");
   if (names.has_replication_filter().value_or(false))
     log(log_level::warning,
         "this server has replication filters, such as replicate_do_db, and so may skip DDL. While it is a "
@@ -132,7 +137,9 @@ bool server::connected(const view_image& to) const {
 
 bool server::show(const view_image& now, void* applier) const {
   gtids_.before(now);
+  lost_streams::begin();
   if (call_.view(call_.server, applier, native_view(now, card.server).get(), nullptr, 0) != 0) return false;
+  lost.collect();
   gtids_.after(now);
   return true;
 }

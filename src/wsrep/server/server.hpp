@@ -14,6 +14,7 @@
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/abi.hpp"
 #include "wsrep/server/gtids.hpp"
+#include "wsrep/server/lost_streams.hpp"
 #include "wsrep/server/view_image.hpp"
 
 namespace hauberk::wsrep {
@@ -36,6 +37,7 @@ class server {
   const std::string options;
   const std::optional<recovered_position> recovered;
   const server_exports names{os::find_symbol};
+  mutable lost_streams lost{names};
 
   void log(log_level level, std::string_view text) const;
   /// A line of the group's.

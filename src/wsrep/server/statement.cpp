@@ -2,6 +2,8 @@
 
 #include <atomic>
 
+#include "wsrep/server/lost_streams.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -42,15 +44,19 @@ ignored_errors ignored_errors::of(const server_exports& names) {
 }
 
 // The hook stays: this library is never unloaded.
+void watch_errors(const server_exports& names) {
+  if (names.on_error == nullptr || *names.on_error == reported_errors::before_error) return;
+  servers_hook() = *names.on_error;
+  std::atomic_ref(*names.on_error).store(reported_errors::before_error);
+}
+
 reported_errors::reported_errors(const server_exports& names)
     : names_(names), setting_(ignored_errors::of(names)) {
   if (names.ignored_errors == nullptr) return;
   stop_ignoring();
   has_skipped_ = names.skips_errors != nullptr && std::atomic_ref(*names.skips_errors).exchange(false);
   reported_on_this_thread() = this;
-  if (names.on_error == nullptr || *names.on_error == before_error) return;
-  servers_hook() = *names.on_error;
-  std::atomic_ref(*names.on_error).store(before_error);
+  watch_errors(names);
 }
 
 reported_errors::~reported_errors() {
@@ -74,6 +80,7 @@ void reported_errors::stop_ignoring() {
 void reported_errors::before_error(unsigned code, const char* text, unsigned long flags) {
   if (reported_errors* const reported = reported_on_this_thread()) reported->stop_ignoring();
   servers_hook().load()(code, text, flags);
+  lost_streams::note_error(code);
 }
 
 bool can_compare_ddl(const server_exports& names) {

@@ -20,13 +20,17 @@ struct statement_error {
 
 /// `wsrep_ignore_apply_errors`: which errors the server keeps from its provider.
 struct ignored_errors {
-  static constexpr unsigned needless_drops = 1, all_ddl = 4;
+  static constexpr unsigned needless_drops = 1, missing_rows = 2, all_ddl = 4;
   unsigned bits = 0;
 
   [[nodiscard]] static ignored_errors of(const server_exports& names);
   [[nodiscard]] bool has_needless_drops() const noexcept { return (bits & (needless_drops | all_ddl)) != 0; }
+  [[nodiscard]] bool has_missing_rows() const noexcept { return (bits & missing_rows) != 0; }
   [[nodiscard]] bool has_all_ddl() const noexcept { return (bits & all_ddl) != 0; }
 };
+
+/// From now on `reported_errors` and `lost_streams` see each error of the server.
+void watch_errors(const server_exports& names);
 
 /// An applier leaves no trace of an error that it has ignored. So while this lives, the server ignores no
 /// error of DDL, and the provider decides (`core/apply_error.hpp`). One lives at a time, as DDL runs alone.
@@ -41,6 +45,7 @@ class reported_errors {
   [[nodiscard]] ignored_errors setting() const noexcept { return setting_; }
 
  private:
+  friend void watch_errors(const server_exports& names);
   void stop_ignoring();
   static void before_error(unsigned code, const char* text, unsigned long flags);
 

@@ -57,6 +57,19 @@ bool warn_of_other_name_case(node& at, const remote_set& set) {
   return true;
 }
 
+// Its tables still have the fragments, so the next start can load them.
+bool stops_at_lost_stream(node& at, const remote_set& set) {
+  const bool is_later_part = is_part(set.flags) && (set.flags & abi::begins) == 0;
+  if (!is_later_part || !at.host.lost.has(set.about.from.transaction, set.open_since)) return false;
+  at.lose(set.at);
+  at.fail(
+      "this server could not load an open streamed transaction at its start, and would commit it without "
+      "some "
+      "rows. The errors before \"SR trx recovery\" say why. Remove that cause, and start it again. Or remove "
+      "grastate.dat, and it takes an SST");
+  return true;
+}
+
 }  // namespace
 
 // The source's position is written before its transaction, which the stream brings again after a crash in
@@ -69,6 +82,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
+  if (stops_at_lost_stream(at, set)) return;
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   const std::string skipped = is_ddl && at.has_failed_in_vain(set.at) ? without_last_statement(data) : "";
   if (!skipped.empty()) data = {skipped.data(), skipped.size()};

@@ -21,6 +21,7 @@ struct remote_set {
   std::optional<binlog_gtid> source;
   abi::meta about{};
   lasting_bytes data;
+  position_t open_since = 0;
 };
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last);

@@ -303,7 +303,8 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
                  {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
                   {server_of(one, said), said.transaction(), said.client()},
                   static_cast<abi::seqno>(after)},
-                 lasting_bytes::of(got, got.data)};
+                 lasting_bytes::of(got, got.data),
+                 said.open_since()};
   of_.counted.queued.add(of_.queue.size());
   push({.at = one.at,
         .after = after,

@@ -43,6 +43,7 @@ TEST_F(Services, GiveEachCommandOnePositionAndOneTime) {
   const auto began = now();
   for (const char* name : {"a", "b", "c"}) {
     begin(name, {}, notes_moments);
+    EXPECT_TRUE(at(name).read([&] { EXPECT_GE(service::time().time_since_epoch().count(), began); }));
     submit(name, "x");
   }
   const std::vector<std::string> all = read("a");

@@ -165,3 +165,28 @@ def fragments_ddl(cluster, _):
         again.client.query(f"INSERT INTO {TABLE} VALUES ({aborted.rows[0]}, 'again')")
         again.commit()
         cluster.check_equal()
+
+
+@fault("unloaded-stream", "a server that cannot load an open transaction commits no part of it")
+def unloaded_stream(cluster, given):
+    first, _, third = cluster.servers
+    first.query("CREATE DATABASE away")
+    first.query("CREATE TABLE away.t (a INT PRIMARY KEY)")
+    with step("n3 starts without the folder of a database"), first.connect() as client:
+        client.query("SET wsrep_trx_fragment_size = 1")
+        client.query("BEGIN")
+        client.query("INSERT INTO away.t VALUES (1), (2)")
+        third.query("SELECT * FROM away.t", sync=True)
+        third.stop()
+        (third.folder / "data/away").rename(third.folder / "away")
+        third.restart()
+        third.wait_synced(3)
+        client.query("COMMIT")
+        first.wait_synced(2)
+        demand("it says why", "could not load an open streamed transaction" in third.log())
+    with step("with that folder it has the rows, whatever wsrep_sr_store says"):
+        third.stop()
+        (third.folder / "away").rename(third.folder / "data/away")
+        third.restart("--wsrep-sr-store=none")
+        cluster.wait_synced()
+        demand("two rows", int(third.value("SELECT COUNT(*) FROM away.t", sync=True)) == 2)

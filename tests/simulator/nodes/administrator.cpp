@@ -75,7 +75,7 @@ void administrator::work() {
     force_with_file_of_arbitrator(/*removes_position=*/true);
   if (group_.is_mariadb && group_.is_durable && chance_.percent(20)) boot_old_machine(/*loses_tables=*/true);
   if (group_.is_mariadb && chance_.percent(15)) give_restore_up();
-  if (group_.is_mariadb && chance_.percent(30)) put_older_position_file_back();
+  if (group_.is_mariadb && chance_.percent(30)) restart_under_open_streams();
 }
 
 void administrator::level() {

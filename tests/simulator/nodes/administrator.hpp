@@ -133,7 +133,7 @@ class administrator {
   void roll_backup_forward(bool is_interrupted = false);
   void interrupt_restore(node& at);
   void give_restore_up();
-  void put_older_position_file_back();
+  void restart_under_open_streams();
   void boot_old_machine(bool loses_tables = false);
   void bootstrap_with_restore_option_left();
   void begin_from_snapshot(node& last, const backup& snapshot, node* overlooked);

@@ -67,6 +67,7 @@ struct cluster {
   bool cannot_write_empty_state = false;  ///< a service whose `snapshot` has `to << part.rdbuf()`
   const char* file_of_state = nullptr;    ///< of a service that keeps its state on disk itself
   bool spares_schema = false;             ///< clients send no DDL for now
+  bool streams_all = false;               ///< clients send each transaction in fragments for now
   scheduling threads;
 
   [[nodiscard]] const char* state_of_service() const {

@@ -300,12 +300,13 @@ void administrator::boot_old_machine(bool loses_tables) {
   judge(false, false);
 }
 
-// Such a file has no position, and does not name a server that has begun to stream since.
-void administrator::put_older_position_file_back() {
+// The server may not read its tables at first. Or it gets an older grastate.dat, which has no position, and
+// does not name a server that has begun to stream since.
+void administrator::restart_under_open_streams() {
   std::vector<node*> servers = shuffled();
   std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
   if (servers.size() < 3) return;
-  group_.time.say("", "-- the operator begins to put an older grastate.dat back --");
+  group_.time.say("", "-- the operator begins to restart a server under open streams --");
   done_.clear();
   group_.spares_schema = true;
   level();
@@ -313,9 +314,18 @@ void administrator::put_older_position_file_back() {
   const std::string older = crashed.disk.read("grastate.dat").value_or("");
   stop_in_order(writer);
   level();
-  write_at({&writer}, 500ms);
+  group_.streams_all = true;
+  write_at({&writer}, 300ms);
+  group_.streams_all = false;
   crashed.kill();
-  crashed.disk.write("grastate.dat", older);
+  if (chance_.percent(50)) {
+    crashed.disk.write("grastate.dat", older);
+  } else {
+    start(crashed, {.cannot_apply = true});
+    group_.run_for(5s);
+    stop_in_order(crashed);
+    start(crashed);
+  }
   bring_up(force::needless);
   judge(false, false);
 }

@@ -53,7 +53,7 @@ TEST_F(compared_members, one_other_result_is_named_with_its_range_and_stays) {
     EXPECT_EQ(all[0].side.problem(), "c differs from a in its results, since a position from 103 to 104");
     EXPECT_THAT(all[2].side.problem(),
                 HasSubstr("most members of the service, since a position from 103 to 104"));
-    EXPECT_FALSE(all[1].side.is_outvoted());
+    EXPECT_EQ(all[1].side.objection_to_copy("d"), "");
   }
   all[2].hash = all[0].hash;  // a copy
   check();
@@ -72,7 +72,11 @@ TEST_F(compared_members, nobody_is_outvoted_without_a_majority) {
   for (; all.size() >= 2; all.pop_back()) {
     check();
     for (const one_member& one : all) EXPECT_TRUE(one.side.differing() != 0 && !one.side.is_outvoted());
+    EXPECT_THAT(all[0].side.objection_to_copy("b"), HasSubstr("differs from that of c"));
   }
+  all[0].side.take_view({}, true);
+  EXPECT_EQ(all[0].side.objection_to_copy("b"), "");
+  EXPECT_TRUE(all[0].side.needs_check());
 }
 
 TEST_F(compared_members, states_are_compared_where_both_have_a_hash) {

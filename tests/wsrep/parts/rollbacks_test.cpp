@@ -11,7 +11,8 @@ TEST(Rollbacks, keep_the_parts_of_a_transaction_that_may_be_committed_elsewhere)
   const gate committed;
   const std::atomic<server_life> life;
   counters counted;
-  sender out(names, committed, life, counted, [](os::instant) { return true; });
+  const uuid server;
+  sender out(server, names, committed, life, counted, [](os::instant) { return true; });
   rollbacks voided(out, {});
   voided.add(1, true);
   voided.note_unknown_end(2);

@@ -49,7 +49,7 @@ void server::replace_data(const tables& by) {
 
 void server::run_client() {
   statement kind = chance().percent(10) ? statement::read : statement::rows;
-  if (chance().percent(around.percent_streamed)) kind = statement::streamed_rows;
+  if (chance().percent(around.percent_streamed) || around.streams_all) kind = statement::streamed_rows;
   if (chance().percent(around.percent_ddl) && !around.spares_schema)
     kind = pick(chance(),
                 {statement::alter, statement::alter, statement::failing_alter, statement::create_select});

@@ -44,6 +44,14 @@ void member::await_backlog() {
   });
 }
 
+void member::back_up(const std::string& file) {
+  ++clients_;
+  running_process().start_thread([this, file, &running = *services_.back()] {
+    if (const auto done = running.back_up(disk.path_of(file)); !done) fail("backup", done.error().text);
+    --clients_;
+  });
+}
+
 void member::read(service& from) {
   const std::uint32_t due = group.book.acknowledged();
   if (from.read_with(

@@ -35,6 +35,8 @@ class member final : public node, private disk_state_machine {
   void replace_data(const tables& by) override { state_ = by; }
   void run_client() override;
   void await_backlog() override;
+  /// Starts a client that writes that file.
+  void back_up(const std::string& file);
   [[nodiscard]] bool has_client() override { return is_up() && clients_ != 0; }
 
  private:

@@ -57,6 +57,7 @@ class service_trial {
     for (member& one : members_) one.resume();
     settle();
     group_.await_backlogs();
+    if (members_.size() > 1 && !group_.cannot_write_empty_state) cut_power_during_restore();
     group_.book.close(members_.front().data(), true);
   }
 
@@ -81,6 +82,20 @@ class service_trial {
     if (blow < 6) return;
     group_.wires.heal();
     restart_all();
+  }
+
+  void cut_power_during_restore() {
+    member &restored = members_[0], &other = members_[1];
+    restored.terminate();
+    group_.run_until([&] { return !restored.is_up(); }, 40s);
+    other.back_up("backup");
+    group_.run_until([&] { return !other.has_client(); }, 40s);
+    restored.disk.write("hauberk.snapshot", other.disk.read("backup").value_or(""));
+    restored.start();
+    group_.run_for(chance_.below(duration(400ms)));
+    restored.cut_power();
+    settle();
+    group_.await_backlogs();
   }
 
   void settle() {

@@ -53,6 +53,8 @@ class mariadb {
   [[nodiscard]] void* find_symbol(const std::string& name);
 
  private:
+  /// That of the running process, for functions without a context.
+  static mariadb& self();
   enum class link : std::uint8_t { disconnected, connected, disconnecting };
 
   void load(const recovered_position& given);
@@ -110,7 +112,7 @@ class mariadb {
   const char *address_ = peers_.c_str(), *start_position_ = "";
   std::string tables_folder_;
   bool skips_errors_ = false;
-  wsrep::server_exports::error_hook on_error_ = nullptr;
+  unsigned long fragment_store_ = 1;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;
 };

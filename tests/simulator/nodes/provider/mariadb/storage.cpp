@@ -217,6 +217,8 @@ int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event
   auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
   if (begins && !ends && !streams_.try_emplace(what.id, me).second)
     fail("once", home.name + " gets the first part of transaction " + std::to_string(what.id) + " again");
+  if (ends && unloaded_.contains(what.id))
+    fail("parts", home.name + " commits transaction " + std::to_string(what.id) + " without its first rows");
   if (!begins && !is_replay) {
     if (!streams_.contains(what.id)) return in_order(set, {}) ? 0 : 1;
     me = streams_.at(what.id);
@@ -248,6 +250,13 @@ void storage::end_stream(transaction_id which) {
 void storage::recover_streams() {
   if (std::exchange(has_recovered_streams_, true)) return;
   for (const auto& [which, has] : std::map(data.parts)) {
+    if (home.cannot_apply) {
+      recovering = which;
+      ddl_thread = &process::this_thread();
+      on_error(ddl_error = 1146, "Table 'd.t' doesn't exist", 0);
+      ddl_error = 0;
+      unloaded_.insert(which);
+    }
     const auto me = streams_[which] = make_holder(holder::kind::stream, which, has.server);
     // Parts that were about to be rolled back may have rows that others have taken since.
     for (std::size_t i = 0; i < has.rows; ++i)

@@ -10,6 +10,7 @@
 #include "simulator/nodes/provider/site.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/abi.hpp"
+#include "wsrep/server/exports.hpp"
 
 namespace hauberk::simulator::nodes {
 
@@ -75,9 +76,12 @@ class storage {
   std::map<transaction_id, std::shared_ptr<holder>> streaming_clients;
   time_point stalled_until{};  ///< its appliers do nothing
   mishap next_mishap = mishap::none;
-  unsigned ignored_errors;      ///< `wsrep_ignore_apply_errors`
-  fiber* ddl_thread = nullptr;  ///< of the last DDL
-  unsigned ddl_error = 0;       ///< what its session still shows
+  unsigned ignored_errors;  ///< `wsrep_ignore_apply_errors`
+  wsrep::server_exports::error_hook on_error = [](unsigned /*code*/, const char* /*text*/,
+                                                  unsigned long /*flags*/) {};
+  transaction_id recovering = 0;  ///< whose parts it cannot load
+  fiber* ddl_thread = nullptr;    ///< of the last DDL
+  unsigned ddl_error = 0;         ///< what its session still shows
 
   /// Whoever has changed anything that a thread may wait for says so.
   void notify() { threads.wake(this); }
@@ -129,6 +133,7 @@ class storage {
   std::array<std::shared_ptr<holder>, rows_max> locks_;
   std::map<transaction_id, std::shared_ptr<holder>> streams_;
   std::set<transaction_id> taken_back_;
+  std::set<transaction_id> unloaded_;
   bool has_recovered_streams_ = false;
   transaction_id unseen_ = 0;  // committed, and its position not written yet
 };

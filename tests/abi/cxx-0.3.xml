@@ -15,8 +15,11 @@
   <elf-symbol name='symbol_ZN7hauberk5group13begin_leavingEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13change_policyB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEEbNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13force_primaryENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group13save_left_outEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group13save_left_outEmm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group16broadcast_urgentESt4spanIKSt4byteLm18446744073709551615EEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group17call_when_primaryESt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -64,16 +67,21 @@
   <elf-symbol name='symbol_ZN7hauberk6streamD1Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamD2Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service4timeEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4waitEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service7back_upERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service8positionEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service9read_withENS_9read_modeERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7serviceC1EOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7serviceC1ESt10shared_ptrINS0_4implEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7serviceC2EOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -109,6 +117,7 @@
   <elf-symbol name='type_command_id' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_condition' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_config' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_disk_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_donor_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_errc' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_error' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -135,6 +144,7 @@
   <elf-symbol name='type_peer' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_policy' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_policy_step' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_read_mode' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_recovered_position' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_refusals' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_service' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -175,6 +185,7 @@
   <pointer-type-def type-id='e67e5faf' size-in-bits='64' id='2a39a1ab' />
   <pointer-type-def type-id='a4d41e8d' size-in-bits='64' id='b2a50389' />
   <pointer-type-def type-id='ffe75410' size-in-bits='64' id='4941c962' />
+  <pointer-type-def type-id='f6a8a5d3' size-in-bits='64' id='d977137f' />
   <pointer-type-def type-id='4914c1cc' size-in-bits='64' id='09ecad46' />
   <pointer-type-def type-id='dc3a1004' size-in-bits='64' id='a5c294ce' />
   <pointer-type-def type-id='4ab8f77c' size-in-bits='64' id='98894bbe' />
@@ -225,6 +236,8 @@
   <pointer-type-def type-id='00b093f3' size-in-bits='64' id='eef8be9b' />
   <qualified-type-def type-id='e325c15d' const='yes' id='9cc03bde' />
   <pointer-type-def type-id='9cc03bde' size-in-bits='64' id='b69e611c' />
+  <qualified-type-def type-id='9e9c19b3' const='yes' id='5e69687e' />
+  <pointer-type-def type-id='5e69687e' size-in-bits='64' id='f3ef3c3c' />
   <qualified-type-def type-id='e77f78f1' const='yes' id='d7bdf296' />
   <pointer-type-def type-id='d7bdf296' size-in-bits='64' id='5c051df4' />
   <qualified-type-def type-id='2557d7a0' const='yes' id='f4f040d9' />
@@ -246,6 +259,8 @@
   <qualified-type-def type-id='1ddec4d4' const='yes' id='3cd6d277' />
   <reference-type-def kind='lvalue' type-id='3cd6d277' size-in-bits='64' id='172d1583' />
   <pointer-type-def type-id='3cd6d277' size-in-bits='64' id='232d2867' />
+  <qualified-type-def type-id='33d4a87a' const='yes' id='e89a85c5' />
+  <reference-type-def kind='lvalue' type-id='e89a85c5' size-in-bits='64' id='0e40c459' />
   <qualified-type-def type-id='494bb0a0' const='yes' id='6efb6495' />
   <reference-type-def kind='lvalue' type-id='6efb6495' size-in-bits='64' id='68bf85c9' />
   <pointer-type-def type-id='77d0108c' size-in-bits='64' id='64924c0e' />
@@ -303,6 +318,7 @@
   <reference-type-def kind='lvalue' type-id='8ae1361d' size-in-bits='64' id='85d6be29' />
   <reference-type-def kind='rvalue' type-id='8ae1361d' size-in-bits='64' id='c00d319d' />
   <pointer-type-def type-id='8ae1361d' size-in-bits='64' id='91d6d10d' />
+  <pointer-type-def type-id='deecce6a' size-in-bits='64' id='fcb0c348' />
   <pointer-type-def type-id='893a2537' size-in-bits='64' id='345e18bf' />
   <pointer-type-def type-id='7cae12fc' size-in-bits='64' id='9f570a83' />
   <pointer-type-def type-id='610f955f' size-in-bits='64' id='5444aa37' />
@@ -332,11 +348,15 @@
   <pointer-type-def type-id='384f83cf' size-in-bits='64' id='9605f4a7' />
   <pointer-type-def type-id='6579e3e1' size-in-bits='64' id='2b5247d9' />
   <pointer-type-def type-id='eca12725' size-in-bits='64' id='207e483e' />
+  <pointer-type-def type-id='f8dff587' size-in-bits='64' id='788ab1ff' />
+  <reference-type-def kind='lvalue' type-id='4caf7f1e' size-in-bits='64' id='f05dc9f0' />
+  <reference-type-def kind='rvalue' type-id='4caf7f1e' size-in-bits='64' id='39a4bbe2' />
   <pointer-type-def type-id='4caf7f1e' size-in-bits='64' id='fc5ddcd4' />
   <pointer-type-def type-id='435f47fe' size-in-bits='64' id='1cf4b6d4' />
   <pointer-type-def type-id='fa9b3a87' size-in-bits='64' id='509e730f' />
   <pointer-type-def type-id='223e4362' size-in-bits='64' id='6caad450' />
   <pointer-type-def type-id='e325c15d' size-in-bits='64' id='873f6a7d' />
+  <pointer-type-def type-id='9e9c19b3' size-in-bits='64' id='ea302b73' />
   <pointer-type-def type-id='e77f78f1' size-in-bits='64' id='6009b209' />
   <pointer-type-def type-id='2557d7a0' size-in-bits='64' id='8eb9bd76' />
   <pointer-type-def type-id='69208bd0' size-in-bits='64' id='5b88fb96' />
@@ -393,6 +413,8 @@
   <pointer-type-def type-id='f668db9b' size-in-bits='64' id='5cfe390b' />
   <pointer-type-def type-id='643d00b4' size-in-bits='64' id='050a9a6e' />
   <pointer-type-def type-id='b9248546' size-in-bits='64' id='11d2eed0' />
+  <pointer-type-def type-id='f8ae30ce' size-in-bits='64' id='7b4db978' />
+  <pointer-type-def type-id='ae2eaa42' size-in-bits='64' id='0838a534' />
   <pointer-type-def type-id='ce8664fb' size-in-bits='64' id='0ced1757' />
   <reference-type-def kind='lvalue' type-id='f0981eeb' size-in-bits='64' id='8c787cb7' />
   <reference-type-def kind='rvalue' type-id='f0981eeb' size-in-bits='64' id='b2ac1843' />
@@ -535,6 +557,14 @@
    <parameter type-id='7316bd8c' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='type_disk_state_machine' mangled-name='type_disk_state_machine' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_disk_state_machine'>
+   <parameter type-id='fcb0c348' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_read_mode' mangled-name='type_read_mode' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_read_mode'>
+   <parameter type-id='788ab1ff' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='type_command_id' mangled-name='type_command_id' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_command_id'>
    <parameter type-id='4a2c8cda' />
    <return type-id='48b5725f' />
@@ -623,12 +653,24 @@
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13save_left_outEm' mangled-name='symbol_ZN7hauberk5group13save_left_outEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13save_left_outEm'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group13save_left_outEmm' mangled-name='symbol_ZN7hauberk5group13save_left_outEmm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13save_left_outEmm'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group13wait_writableEmNSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14broadcast_fromERKSt8functionIFNS_6resultImEESt4spanISt4byteLm18446744073709551615EEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='98894bbe' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk5group14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14report_problemESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' mangled-name='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group14watch_progressESt8functionIFNS_20application_progressEvEE'>
@@ -807,6 +849,10 @@
    <parameter type-id='a204f4df' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' mangled-name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
@@ -831,6 +877,10 @@
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service4timeEv' mangled-name='symbol_ZN7hauberk7service4timeEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4timeEv'>
+   <parameter type-id='7b4db978' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk7service4waitEv' mangled-name='symbol_ZN7hauberk7service4waitEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4waitEv'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
@@ -845,6 +895,18 @@
   </function-decl>
   <function-decl name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='479e4afb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service7back_upERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service7back_upERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service7back_upERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='d977137f' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service8positionEv' mangled-name='symbol_ZN7hauberk7service8positionEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service8positionEv'>
+   <parameter type-id='0838a534' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service9read_withENS_9read_modeERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service9read_withENS_9read_modeERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service9read_withENS_9read_modeERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk7serviceC1EOS0_' mangled-name='symbol_ZN7hauberk7serviceC1EOS0_' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7serviceC1EOS0_'>
@@ -1137,6 +1199,7 @@
    <class-decl name='function&lt;void(hauberk::result&lt;hauberk::stream&gt;)&gt;' visibility='default' is-declaration-only='yes' id='656b26c2' />
    <class-decl name='function&lt;void(hauberk::result&lt;long unsigned int&gt;)&gt;' visibility='default' is-declaration-only='yes' id='0a5175e6' />
    <class-decl name='function&lt;void(hauberk::result&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='926ecabf' />
+   <class-decl name='function&lt;void(hauberk::result&lt;void&gt;)&gt;' visibility='default' is-declaration-only='yes' id='31e76c3a' />
    <class-decl name='function&lt;void(std::basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='26df205f' />
    <class-decl name='function&lt;void(std::function&lt;hauberk::result&lt;void&gt;()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='f1e33e9c' />
    <class-decl name='function&lt;void(std::function&lt;void()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='dae125b7' />
@@ -1161,6 +1224,7 @@
    <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
    <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
    <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
+   <class-decl name='variant&lt;hauberk::recovered_position, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='137d51ea' />
    <class-decl name='variant&lt;hauberk::service, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bd95e7fe' />
    <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
    <class-decl name='variant&lt;long unsigned int, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='f3901209' />
@@ -1175,8 +1239,10 @@
    <namespace-decl name='chrono'>
     <typedef-decl name='milliseconds' type-id='5f3c4d5a' id='4b67e424' />
     <typedef-decl name='nanoseconds' type-id='7efc69aa' id='c682eaa9' />
+    <typedef-decl name='sys_time' type-id='8092b0df' id='26813a11' />
     <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000000000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='7efc69aa' />
     <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='5f3c4d5a' />
+    <class-decl name='time_point&lt;std::chrono::_V2::system_clock, std::chrono::duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='8092b0df' />
    </namespace-decl>
    <namespace-decl name='__cmp_cat'>
     <enum-decl name='_Ncmp' id='aac12c75'>
@@ -1258,6 +1324,35 @@
      <var-decl name='values_' type-id='8069eca5' visibility='default' />
     </data-member>
    </class-decl>
+   <class-decl name='disk_state_machine' size-in-bits='64' visibility='default' id='deecce6a'>
+    <base-class access='public' layout-offset-in-bits='0' type-id='67c88986' />
+    <member-function access='public' vtable-offset='10'>
+     <function-decl name='state_on_disk' mangled-name='_ZN7hauberk18disk_state_machine13state_on_diskEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='fcb0c348' is-artificial='yes' />
+      <return type-id='fcb0c348' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='11'>
+     <function-decl name='commit' mangled-name='_ZN7hauberk18disk_state_machine6commitESt17basic_string_viewIcSt11char_traitsIcEEb' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='fcb0c348' is-artificial='yes' />
+      <parameter type-id='edda6ac0' />
+      <parameter type-id='c894953d' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='12'>
+     <function-decl name='sync' mangled-name='_ZN7hauberk18disk_state_machine4syncEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='fcb0c348' is-artificial='yes' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='13'>
+     <function-decl name='records' mangled-name='_ZN7hauberk18disk_state_machine7recordsB5cxx11Ev' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='fcb0c348' is-artificial='yes' />
+      <return type-id='d2fbbdeb' />
+     </function-decl>
+    </member-function>
+   </class-decl>
    <class-decl name='group' size-in-bits='64' visibility='default' id='1b367ad6'>
     <member-type access='private'>
      <class-decl name='impl' visibility='default' is-declaration-only='yes' id='e9778ae8' />
@@ -1279,6 +1374,11 @@
    <class-decl name='result&lt;hauberk::group&gt;' size-in-bits='448' visibility='default' id='e325c15d'>
     <data-member access='private' layout-offset-in-bits='0'>
      <var-decl name='state_' type-id='d58e945a' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='result&lt;hauberk::recovered_position&gt;' size-in-bits='448' visibility='default' id='9e9c19b3'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='state_' type-id='137d51ea' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='result&lt;hauberk::service&gt;' size-in-bits='448' visibility='default' id='e77f78f1'>
@@ -1356,6 +1456,38 @@
      <function-decl name='freeze' mangled-name='_ZN7hauberk13state_machine6freezeEv' visibility='default' binding='global' size-in-bits='64'>
       <parameter type-id='7316bd8c' is-artificial='yes' />
       <return type-id='b363f8a3' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' const='yes' vtable-offset='6'>
+     <function-decl name='group_time_step' mangled-name='_ZNK7hauberk13state_machine15group_time_stepEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='aed6af1b' is-artificial='yes' />
+      <return type-id='4b67e424' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' const='yes' vtable-offset='7'>
+     <function-decl name='hash_of_state' mangled-name='_ZNK7hauberk13state_machine13hash_of_stateEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='aed6af1b' is-artificial='yes' />
+      <return type-id='b314a688' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='8'>
+     <function-decl name='view_changed' mangled-name='_ZN7hauberk13state_machine12view_changedERKNS_4viewE' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <parameter type-id='0e40c459' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='9'>
+     <function-decl name='leadership_changed' mangled-name='_ZN7hauberk13state_machine18leadership_changedEb' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <parameter type-id='c894953d' />
+      <return type-id='48b5725f' />
+     </function-decl>
+    </member-function>
+    <member-function access='public' vtable-offset='10'>
+     <function-decl name='state_on_disk' mangled-name='_ZN7hauberk13state_machine13state_on_diskEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='7316bd8c' is-artificial='yes' />
+      <return type-id='fcb0c348' />
      </function-decl>
     </member-function>
    </class-decl>
@@ -1945,6 +2077,14 @@
      <var-decl name='words' type-id='4a30a7f0' visibility='default' />
     </data-member>
    </class-decl>
+   <class-decl name='read_mode' size-in-bits='16' is-struct='yes' visibility='default' id='f8dff587'>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='is_shared' type-id='c894953d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='8'>
+     <var-decl name='is_local' type-id='c894953d' visibility='default' />
+    </data-member>
+   </class-decl>
    <class-decl name='recovered_position' size-in-bits='192' is-struct='yes' visibility='default' id='4caf7f1e'>
     <data-member access='public' layout-offset-in-bits='0'>
      <var-decl name='history' type-id='1ddec4d4' visibility='default' />
@@ -2097,6 +2237,10 @@
   <function-type size-in-bits='64' id='ffe75410'>
    <return type-id='e325c15d' />
   </function-type>
+  <function-type size-in-bits='64' id='f6a8a5d3'>
+   <parameter type-id='95e97e5e' />
+   <return type-id='9e9c19b3' />
+  </function-type>
   <function-type size-in-bits='64' id='4914c1cc'>
    <return type-id='e77f78f1' />
   </function-type>
@@ -2122,6 +2266,9 @@
   <function-type size-in-bits='64' id='6efc7bd4'>
    <parameter type-id='95e97e5e' />
    <return type-id='78905d30' />
+  </function-type>
+  <function-type size-in-bits='64' id='f8ae30ce'>
+   <return type-id='8092b0df' />
   </function-type>
   <function-type size-in-bits='64' id='e1bb24a8'>
    <return type-id='8f69b515' />
@@ -2171,6 +2318,9 @@
   <function-type size-in-bits='64' id='8d51b663'>
    <parameter type-id='95e97e5e' />
    <return type-id='d2a6e513' />
+  </function-type>
+  <function-type size-in-bits='64' id='ae2eaa42'>
+   <return type-id='f0981eeb' />
   </function-type>
   <function-type size-in-bits='64' id='ce8664fb'>
    <parameter type-id='95e97e5e' />
