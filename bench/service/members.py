@@ -1,4 +1,4 @@
-"""Three processes of a service that answers each line of its input with one line, as the examples do."""
+# Three processes of a service that answers each line of its input with one line, as the examples do.
 import contextlib
 import pathlib
 import socket

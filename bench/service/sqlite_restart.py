@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""How long a member of examples/replicated_sqlite.cpp is away for a restart, and in how much memory."""
+# How long a member of examples/replicated_sqlite.cpp is away for a restart, and in how much memory.
 import argparse
 import pathlib
 import time
@@ -16,7 +16,7 @@ def peak_megabytes(members: Members, name: str) -> float:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser()
     parser.add_argument("bin", help="the folder of hauberk and replicated_sqlite")
     parser.add_argument("--megabytes", type=int, default=1000)
     given = parser.parse_args()

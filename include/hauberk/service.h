@@ -49,8 +49,8 @@ typedef struct hauberk_state_machine {
   void (*view_changed)(void* context, const hauberk_view* now);
   /** This member has gained (1) or lost (0) the lead. */
   void (*leadership_changed)(void* context, int leads);
-  /** With the next two, for a state on disk: see `disk_state_machine`. Adds `record` to a list, which it empties
-     first with `replaces_all`, and commits that with all changes since the last call. */
+  /** With the next two, for a state on disk: see `disk_state_machine`. Adds `record` to a list, which it
+     empties first with `replaces_all`, and commits that with all changes since the last call. */
   int (*commit)(void* context, const void* record, size_t size, int replaces_all);
   /** Returns once all commits are on the disk. */
   int (*sync)(void* context);

@@ -88,7 +88,8 @@ for compiler in g++ clang++; do
       */asio.hpp) hidden=$work/installed/include ;;  # the one header that is there to need Boost
       *.h) language=c; standard=-std=c99 ;;
     esac
-    echo "#include <hauberk/$(basename "$header")>" | "$compiler" -x "$language" "$standard" -Wall -Wextra \
+    printf '#include <hauberk/%s>\nextern int not_empty;\n' "$(basename "$header")" |
+      "$compiler" -x "$language" "$standard" -Wall -Wextra \
       -Wpedantic -Werror -fsyntax-only -I "$hidden" -I "$work/installed/include" - 2>"$work/header.log" ||
       fail "$compiler: $(basename "$header") does not stand alone: $(head -n 5 "$work/header.log")"
   done

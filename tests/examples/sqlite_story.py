@@ -76,8 +76,8 @@ with three_members(TOOL) as members:
     for name in NAMES:
         members.start(name, PROGRAM)
     members.await_all_well()
-    for line in ("INSERT INTO t VALUES (random())", "DELETE FROM hauberk", "COMMIT", "CREATE TABLE temp.u (i)",
-                 "INSERT INTO t VALUES (0); nonsense", "SELECT 1; DELETE FROM t",
+    for line in ("INSERT INTO t VALUES (random())", "DELETE FROM hauberk", "COMMIT",
+                 "CREATE TABLE temp.u (i)", "INSERT INTO t VALUES (0); nonsense", "SELECT 1; DELETE FROM t",
                  f"INSERT INTO t (rowid, i) VALUES ({2 ** 63 - 1}, 0)"):
         expect(members.ask("b", line), "error: ")
     assert members.ask("c", ALL_ROWS) == "ok -1"

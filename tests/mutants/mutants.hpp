@@ -335,6 +335,8 @@
   M(start_position_unknown, "a server does not look for the position of its tables")                        \
   M(start_ignores_term, "a server that waits ignores TERM")                                                 \
   M(start_overlooks_lost_parts, "goes on after an older grastate.dat has cost it fragments")                \
+  M(start_commits_unloaded, "commits a streamed transaction whose fragments it could not load")             \
+  M(start_view_is_no_change, "claims a position before a view that has dropped fragments")                  \
   /* services */                                                                                            \
   M(service_trusts_half_copy, "believes the records of a state that was half restored")                     \
   M(service_forgets_commands, "leaves the sessions' changes out of a record")                               \

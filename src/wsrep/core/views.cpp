@@ -22,7 +22,7 @@ void views::start(const origin& from) {
 }
 
 effect::show_last views::end(position_t last_message) {
-  if (last_message != 0) last_message_ = last_message;
+  last_message_ = std::max(last_message_, last_message);
   common_.change(&server_life::end_stay);
   return {stay_.last, last_message_, cluster_.members.size() == 1};
 }
@@ -207,6 +207,9 @@ void views::begin_view(const view& now, bool is_own, const surroundings& around)
   common_.add(effect::pass{stay_.before_view + 1, now.start - 1});
   if (is_told(now) || configuration_ == 0) configuration_ = now.number;
   history_ = now.history;
+  // It drops fragments, and so changes the tables. Their server may be forced, and commit them without this
+  // view.
+  if (may_have_parts() && !(now.lost.empty() && now.evicted.empty())) last_message_ = now.start;
   votes_.begin(now, is_own);
   const auto names = around.rules.is_durable ? servers_of(now) : std::vector<std::string>();
   if (std::exchange(stay_.named, names) != names)

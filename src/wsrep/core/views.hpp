@@ -126,7 +126,7 @@ class views {
   std::uint64_t configuration_ =
       0;  // `wsrep_cluster_conf_id`: the number of the last view with other members
   cluster cluster_;
-  position_t last_message_ = 0;  // before this stay
+  position_t last_message_ = 0;  // before this stay; or a later view that counts as one
   bool has_had_parts_ = false;   // since this process began
 };
 

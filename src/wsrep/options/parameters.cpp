@@ -54,7 +54,7 @@ const std::map<std::string, int>& all_parameters() {
   static const auto all = [] {
     std::map<std::string, int> flags_by_key;
     for (const option_info& option : config::known_options())
-      if (!option.key.starts_with("service.")) flags_by_key.emplace(option.key, flags_of(option));
+      flags_by_key.emplace(option.key, flags_of(option));
     const auto add = [&](names keys, int flags) {
       for (const char* key : keys) flags_by_key.emplace(key, flags);
     };

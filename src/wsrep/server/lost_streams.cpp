@@ -26,7 +26,7 @@ lost_streams::lost_streams(const server_exports& names) {
       names.transaction_position == nullptr)
     return;
   if (names_for_hook() == nullptr) names_for_hook() = new server_exports(names);
-  watch_errors(names);
+  watch_errors(names, note_error);
 }
 
 void lost_streams::note_error(unsigned code) {

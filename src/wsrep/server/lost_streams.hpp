@@ -27,10 +27,9 @@ class lost_streams {
   /// id.
   [[nodiscard]] bool has(std::uint64_t transaction, position_t open_since) const;
 
-  /// For each error of the server, once its session has it.
+ private:
   static void note_error(unsigned code);
 
- private:
   mutable os::mutex mutex_;
   std::map<std::uint64_t, position_t> begun_at_;
 };

@@ -2,8 +2,6 @@
 
 #include <atomic>
 
-#include "wsrep/server/lost_streams.hpp"
-
 namespace hauberk::wsrep {
 namespace {
 
@@ -22,6 +20,11 @@ reported_errors*& reported_on_this_thread() {
 std::atomic<server_exports::error_hook>& servers_hook() {
   static std::atomic<server_exports::error_hook> hook;
   return hook;
+}
+
+std::atomic<void (*)(unsigned)>& after_error() {
+  static std::atomic<void (*)(unsigned)> call;
+  return call;
 }
 
 }  // namespace
@@ -44,7 +47,8 @@ ignored_errors ignored_errors::of(const server_exports& names) {
 }
 
 // The hook stays: this library is never unloaded.
-void watch_errors(const server_exports& names) {
+void watch_errors(const server_exports& names, void (*then)(unsigned code)) {
+  if (then != nullptr) after_error() = then;
   if (names.on_error == nullptr || *names.on_error == reported_errors::before_error) return;
   servers_hook() = *names.on_error;
   std::atomic_ref(*names.on_error).store(reported_errors::before_error);
@@ -80,7 +84,7 @@ void reported_errors::stop_ignoring() {
 void reported_errors::before_error(unsigned code, const char* text, unsigned long flags) {
   if (reported_errors* const reported = reported_on_this_thread()) reported->stop_ignoring();
   servers_hook().load()(code, text, flags);
-  lost_streams::note_error(code);
+  if (const auto then = after_error().load()) then(code);
 }
 
 bool can_compare_ddl(const server_exports& names) {

@@ -29,8 +29,8 @@ struct ignored_errors {
   [[nodiscard]] bool has_all_ddl() const noexcept { return (bits & all_ddl) != 0; }
 };
 
-/// From now on `reported_errors` and `lost_streams` see each error of the server.
-void watch_errors(const server_exports& names);
+/// From now on `reported_errors` sees each error of the server, and so does `then` once the session has it.
+void watch_errors(const server_exports& names, void (*then)(unsigned code) = nullptr);
 
 /// An applier leaves no trace of an error that it has ignored. So while this lives, the server ignores no
 /// error of DDL, and the provider decides (`core/apply_error.hpp`). One lives at a time, as DDL runs alone.
@@ -45,7 +45,7 @@ class reported_errors {
   [[nodiscard]] ignored_errors setting() const noexcept { return setting_; }
 
  private:
-  friend void watch_errors(const server_exports& names);
+  friend void watch_errors(const server_exports& names, void (*then)(unsigned code));
   void stop_ignoring();
   static void before_error(unsigned code, const char* text, unsigned long flags);
 

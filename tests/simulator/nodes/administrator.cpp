@@ -76,6 +76,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(20)) boot_old_machine(/*loses_tables=*/true);
   if (group_.is_mariadb && chance_.percent(15)) give_restore_up();
   if (group_.is_mariadb && chance_.percent(30)) restart_under_open_streams();
+  if (group_.is_mariadb && chance_.percent(30)) force_under_open_streams();
 }
 
 void administrator::level() {

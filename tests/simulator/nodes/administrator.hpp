@@ -148,6 +148,7 @@ class administrator {
   void start_overruled_node_first();
   void leave_wrong_force_behind();
   void take_needed_force_back();
+  void force_under_open_streams();
   void bootstrap_unasked_before_change();
   void leave_force_option_in();
   void leave_empty_address_in();

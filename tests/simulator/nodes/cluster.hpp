@@ -68,6 +68,7 @@ struct cluster {
   const char* file_of_state = nullptr;    ///< of a service that keeps its state on disk itself
   bool spares_schema = false;             ///< clients send no DDL for now
   bool streams_all = false;               ///< clients send each transaction in fragments for now
+  bool holds_commits = false;             ///< clients keep their transactions open for now
   scheduling threads;
 
   [[nodiscard]] const char* state_of_service() const {

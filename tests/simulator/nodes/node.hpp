@@ -82,6 +82,8 @@ class node : public machine {
   [[nodiscard]] virtual bool has_client() = 0;
   /// A program may serve while it still applies what it has missed. Then a client waits for that.
   virtual void await_backlog() {}
+  /// At a MariaDB server that runs.
+  virtual void set_option(const std::string& /*text*/) {}
   /// MariaDB applies nothing for so long.
   virtual void stall(duration /*span*/) {}
 

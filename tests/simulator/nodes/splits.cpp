@@ -239,6 +239,33 @@ void administrator::leave_wrong_force_behind() {
   judge(false, false);
 }
 
+// The others have dropped the fragments of a server that was cut off, and have written nothing since.
+void administrator::force_under_open_streams() {
+  std::vector<node*> others = shuffled();
+  node& forced = *others.back();
+  others.pop_back();
+  if (others.size() < 2 || forced.is_arbitrator) return;
+  group_.time.say("", "-- the operator begins to force a server with open streams --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  group_.streams_all = group_.holds_commits = true;
+  forced.run_client();
+  group_.run_for(3s);
+  for (node* one : others) {
+    group_.wires.block(forced, *one);
+    group_.wires.block(*one, forced);
+  }
+  group_.run_for(20s);
+  for (node* one : others) stop_in_order(*one);
+  if (forced.is_up()) forced.set_option("pc.bootstrap=yes");
+  group_.run_until([&] { return forced.serves(); }, stop_max);
+  group_.streams_all = group_.holds_commits = false;
+  group_.wires.heal();
+  bring_up();
+  judge(false, false);
+}
+
 // After a power cut its automation forces a stale node, with pc.overrule=no. The others may have the newest
 // commits only in their history files, and in memory they need the forced node to re-form their group.
 void administrator::take_needed_force_back() {

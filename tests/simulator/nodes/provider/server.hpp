@@ -56,6 +56,7 @@ class server final : public node {
   [[nodiscard]] tables& data() override { return innodb.now; }
   void replace_data(const tables& by) override;
   void run_client() override;
+  void set_option(const std::string& text) override { database()->set_option(text); }
   void stall(duration span) override { database()->store().stalled_until = time.now() + span; }
   [[nodiscard]] bool has_client() override { return database() != nullptr && !database()->is_idle(); }
 

@@ -388,7 +388,7 @@ class trial {
     if (which == 0) at.reconnect();
     if (which == 1) at.desync_for(chance_.below(duration(3s)));
     if (which == 2) at.hold_still_for(chance_.below(duration(3s)));
-    if (which == 3) at.set_weight(static_cast<unsigned>(chance_.between(1, 2)));
+    if (which == 3) at.set_option("pc.weight=" + std::to_string(chance_.between(1, 2)));
   }
 
   void cut(std::size_t whom, bool is_both_ways, bool is_deaf) {

@@ -302,9 +302,8 @@ void mariadb::resume() {
   store_.notify();
 }
 
-void mariadb::set_weight(unsigned weight) {
-  serve_client(
-      [this, weight] { provider_.options_set(&provider_, ("pc.weight=" + std::to_string(weight)).c_str()); });
+void mariadb::set_option(const std::string& text) {
+  serve_client([this, text] { provider_.options_set(&provider_, text.c_str()); });
 }
 
 position_t mariadb::applied() const {

@@ -31,7 +31,7 @@ class mariadb {
   void desync_for(duration span);
   /// `FLUSH TABLES WITH READ LOCK`.
   void hold_still_for(duration span);
-  void set_weight(unsigned weight);
+  void set_option(const std::string& text);
   /// `SHOW STATUS`, for `synced_at`.
   void ask_status();
 

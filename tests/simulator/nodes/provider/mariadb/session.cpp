@@ -95,6 +95,7 @@ session::answer session::change_rows() {
     at_.wait([this] { return me_->must_abort || is_cut_off(); }, at_.threads.now() + chance_.below(thinks));
     row += 1 + chance_.below(3);
   }
+  while (around_.holds_commits && !me_->must_abort && !is_cut_off()) at_.threads.sleep(100ms);
   return is_cut_off() || chance_.percent(is_streamed ? 15 : 2) ? roll_back(answer::refused) : commit();
 }
 
