@@ -63,16 +63,19 @@ result<recovered_position> backups::await(snapshots::order wanted,
   auto written = wanted.told->get_future();
   std::unique_lock hold(mutex_);
   if (is_closed_) return error(errc::closed, "the service has ended");
-  waiting_.push_back(wanted);
+  // Only the order has the promise, so this call also returns if the service's thread fails with it.
+  const std::weak_ptr told = wanted.told;
+  const bool is_backup = !wanted.backup.empty();
+  waiting_.push_back(std::move(wanted));
   hold.unlock();
   if (written.wait_until(deadline) == std::future_status::ready) {
     const snapshots::written_file file = written.get();
     if (!file) return file.error();
-    return wanted.backup.empty() ? recovered_position() : (*file)->read_head().at;
+    return is_backup ? (*file)->read_head().at : recovered_position();
   }
   hold.lock();
-  const auto is_it = [&](const snapshots::order& one) { return one.told == wanted.told; };
-  if (!wanted.new_keys && std::erase_if(waiting_, is_it) != 0)
+  const auto is_it = [&](const snapshots::order& one) { return one.told == told.lock(); };
+  if (is_backup && std::erase_if(waiting_, is_it) != 0)
     return error(errc::timed_out, "the snapshot was not begun in time: the service is busy, or joins again");
   return error(errc::timed_out, "the snapshot is not complete yet. Its file appears when it is");
 }

@@ -9,16 +9,16 @@ namespace hauberk::machine {
 
 class moment {
  public:
-  explicit moment(const bookkeeping& of) : outer_(std::exchange(current_, &of)) {}
+  explicit moment(const bookkeeping& of) : outer_(std::exchange(innermost, &of)) {}
   moment(const moment&) = delete;
   moment& operator=(const moment&) = delete;
-  ~moment() { current_ = outer_; }
+  ~moment() { innermost = outer_; }
 
   /// Null elsewhere.
-  [[nodiscard]] static const bookkeeping* current() { return current_; }
+  [[nodiscard]] static const bookkeeping* current() { return innermost; }
 
  private:
-  static inline thread_local const bookkeeping* current_ = nullptr;
+  static inline thread_local const bookkeeping* innermost = nullptr;
   const bookkeeping* const outer_;
 };
 

@@ -8,6 +8,7 @@ import shutil
 import sqlite3
 import subprocess
 import sys
+import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "bench" / "service"))
 from members import NAMES, three_members  # noqa: E402
@@ -48,6 +49,23 @@ def kill_under_load(members, first):
     members.await_all_well()
     a, b, c = (members.ask(name, ALL_ROWS).split() for name in NAMES)
     assert a == b == c and len(set(a)) == len(a) and set(a) > set(acknowledged) and len(acknowledged) > last
+
+
+def differ_and_repair(members):
+    members.stop("c")
+    edited = sqlite3.connect(members.folder / "c" / "data.sqlite")
+    edited.executescript("DELETE FROM t WHERE i = -1")
+    edited.close()
+    members.start("c", PROGRAM)
+    assert members.ask("a", "DELETE FROM t WHERE i = -1 RETURNING i") == "ok -1"
+    deadline = time.monotonic() + 60
+    while "c differs from a in its results" not in (said := members.run_tool("a", "status")).stdout:
+        assert time.monotonic() < deadline, said
+        time.sleep(0.1)
+    assert said.returncode == 8
+    remove_data(members, "c")
+    members.start("c", PROGRAM)
+    members.await_all_well()
 
 
 def back_up(members, file, key):
@@ -100,3 +118,4 @@ with three_members(TOOL) as members:
     members.await_all_well()
     assert not list(members.folder.glob("?/hauberk.snapshot*"))
     assert not any("differs from" in members.log(name) for name in NAMES)
+    differ_and_repair(members)

@@ -184,7 +184,7 @@ class examination {
             "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
     }
     if (member.numbers() != nullptr && !member.numbers()->problem.empty())
-      add(severity::critical, "member_problem", name, name + " is a member, but cannot work",
+      add(severity::critical, "member_problem", name, name + " is a member, but reports a problem",
           link::printable(member.numbers()->problem, base::limits::reason_bytes_max) + ".",
           fmt::format("Its {} says more.", log_name()));
     if (member.is_desynced())

@@ -259,7 +259,8 @@ void administrator::force_under_open_streams() {
   group_.run_for(20s);
   for (node* one : others) stop_in_order(*one);
   if (forced.is_up()) forced.set_option("pc.bootstrap=yes");
-  group_.run_until([&] { return forced.serves(); }, stop_max);
+  if (!group_.run_until([&] { return forced.serves(); }, stop_max))
+    fail("advice_works", "force fails:" + group_.describe());
   group_.streams_all = group_.holds_commits = false;
   group_.wires.heal();
   bring_up();

@@ -211,11 +211,14 @@ void mariadb::log(abi::log_level level, const std::string& text) {
 
 // ---- clients and operators ----
 
-void mariadb::serve_client(std::function<void()> work) {
-  if (!store_.is_ready || home_.is_paused() || clients_ == clients_max) return;
+void mariadb::serve_client(std::function<void()> work, bool is_force) {
+  const auto is_taken = [this, is_force] {
+    return store_.is_ready || (is_force && has_started_ && !is_shutting_down_ && link_ != link::disconnected);
+  };
+  if (!is_taken() || home_.is_paused() || clients_ == clients_max) return;
   ++clients_;
-  process_.start_thread([this, work = std::move(work)] {
-    if (store_.is_ready) work();
+  process_.start_thread([this, is_taken, work = std::move(work)] {
+    if (is_taken()) work();
     --clients_;
     store_.notify();
   });
@@ -303,7 +306,8 @@ void mariadb::resume() {
 }
 
 void mariadb::set_option(const std::string& text) {
-  serve_client([this, text] { provider_.options_set(&provider_, text.c_str()); });
+  serve_client([this, text] { provider_.options_set(&provider_, text.c_str()); },
+               text.starts_with("pc.bootstrap"));
 }
 
 position_t mariadb::applied() const {

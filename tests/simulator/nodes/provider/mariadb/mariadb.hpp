@@ -64,8 +64,8 @@ class mariadb {
   void open_tables();
   void read_gtid();
   void choose_gtid();
-  /// A thread that a shutdown waits for; none unless the server takes clients.
-  void serve_client(std::function<void()> work);
+  /// A thread that a shutdown waits for; none unless the server takes clients. Force needs no quorum.
+  void serve_client(std::function<void()> work, bool is_force = false);
   /// Until the time is over, or the connection is closed.
   void idle_for(duration span);
   [[nodiscard]] bool pause();
