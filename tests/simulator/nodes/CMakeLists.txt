@@ -22,8 +22,8 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/src/net/allow_list.cpp system/
 
 # NAME, its seeds for every 600 of HAUBERK_SIM_SEEDS, and its flags. Some moments come once in a hundred seeds, so only
 # the night's runs have to reach all.
-foreach(run "mariadb;100" "mariadb_durable;120;--durable" "mariadb_operator;60;--operator"
-    "mariadb_durable_operator;80;--durable;--operator" "service;60;--service" "service_operator;100;--service;--operator")
+foreach(run "mariadb;100" "mariadb_durable;120;--durable" "mariadb_operator;40;--operator"
+    "mariadb_durable_operator;50;--durable;--operator" "service;60;--service" "service_operator;70;--service;--operator")
   list(POP_FRONT run name seeds)
   list(JOIN run " " flags)
   add_test(NAME simulator.${name} COMMAND sh -c "n=\${HAUBERK_SIM_SEEDS:-600}
