@@ -130,6 +130,10 @@ void node::arbitrate(const std::string& option) {
   auto seat = hauberk::group::join(config::parse(options_of_program({.option = option}) + more).value(),
                                    std::nullopt, hooks);
   if (!seat) log(log_level::error, seat.error().text);
+  const auto is_refusal = [](const std::string& line) {
+    return line.find("To keep the data, stop") != line.npos;
+  };
+  if (seat) std::erase_if(complaints, is_refusal);  // that of its last process is out of date now
   while (seat && !seat->closed() && !hooks.stop.stop_requested()) seat->receive(100ms);
   if (seat) static_cast<void>(seat->leave(10s));
   exit(!seat && seat.error().code == errc::bad_file);
