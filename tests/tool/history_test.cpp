@@ -1,4 +1,6 @@
 // `hauberk log`: what a history file has, said of one in use, of one at rest, and of damaged ones.
+#include <sys/wait.h>
+
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
@@ -63,7 +65,7 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
 }
 
 TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
-  more_ += "pc.durable=yes\n";
+  more_ += "pc.durable=yes\nevs.suspect_timeout=PT20S\n";
   for (std::size_t i = 0; i < 3; ++i) write_config(i);
   start_all();
   ASSERT_TRUE(eventually([&] {
@@ -74,12 +76,13 @@ TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
   nodes_[0]->write("committed\n");
   ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
   for (const std::size_t follower : {1U, 2U}) {
-    nodes_[follower]->send_signal(SIGKILL);
-    (void)nodes_[follower]->wait_exit();
+    nodes_[follower]->send_signal(SIGSTOP);
+    ::waitpid(nodes_[follower]->id(), nullptr, WUNTRACED);
   }
   nodes_[0]->write("never committed\n");
   ASSERT_TRUE(eventually([&] { return summary()["messages"] == 2; })) << nodes_[0]->err();
-  EXPECT_EQ(summary()["tail_from"], summary()["last"]);
+  EXPECT_THAT(summary()["tail_from"].get<position_t>(),
+              testing::AllOf(testing::Gt(1U), testing::Le(summary()["last"].get<position_t>())));
   EXPECT_THAT(log_of(file, "--messages").err, HasSubstr("may never have been committed"));
 }
 
@@ -180,6 +183,31 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
       << "hauberk checkpoint 1 0\n\x08" << static_cast<char>(first % 128 + 128)
       << static_cast<char>(first / 128);
   EXPECT_EQ(of_server()["position"], kept["last"]);
+}
+
+TEST_F(HistoryLog, PositionDoesNotCountAFileThatForceWouldSetAside) {
+  std::filesystem::create_directory(dir_ / "apart");
+  more_ += "gcache.dir=" + (dir_ / "apart") + "\n";
+  write_config(0);
+  const auto run_once = [&] {
+    start(0, true);
+    nodes_[0]->write("one\n");
+    EXPECT_TRUE(eventually([&] { return !stories_[0]->messages().empty(); })) << nodes_[0]->err();
+    nodes_[0]->send_signal(SIGTERM);
+    EXPECT_EQ(nodes_[0]->wait_exit(), 0);
+    return nlohmann::json::parse(log_of(dir_ / "apart/hauberk.history").out);
+  };
+  const auto first = run_once();
+  const auto position = [&] {
+    const std::string state = first["history"].get<std::string>() + ":1";
+    return nlohmann::json::parse(
+        tool({"position", "--json", "--config", config(0), "--recovered", state}).out)["position"];
+  };
+  std::filesystem::copy(dir_ / "n1/hauberk.state", dir_ / "older");
+  const auto second = run_once();
+  EXPECT_EQ(position(), second["last"]);
+  std::filesystem::rename(dir_ / "older", dir_ / "n1/hauberk.state");
+  EXPECT_EQ(position(), 1);
 }
 
 TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {

@@ -12,6 +12,7 @@
 #include "history/keeper.hpp"
 #include "history/ring.hpp"
 #include "machine/snapshot_file.hpp"
+#include "startup/rules.hpp"
 #include "tool/admin/history.hpp"
 #include "tool/admin/server_folder.hpp"
 #include "tool/exit_codes.hpp"
@@ -72,29 +73,47 @@ recovered_position end_from(const recovered_position& state, const history::ring
 }
 
 /// Of the state file; empty if there is none. Errors: bad_file.
-result<replica::record> known_record(const config& options) {
+result<startup::past> read_past(const config& options) {
   const std::filesystem::path folder = *options.get("node.state_dir");
   const auto saved =
       engine::state_file::look(folder / *options.get("node.state_file"), *options.get("node.name"));
   if (!saved) return saved.error();
-  return saved->value_or(engine::saved_state()).known;
+  const engine::saved_state found = saved->value_or(engine::saved_state());
+  return startup::past{found.known, found.is_safe, found.left_at, found.last_message};
 }
 
-result<reach> read_reach(const std::string& path, const std::string& key_file,
-                         const recovered_position& state, const replica::view_ptr& decided,
-                         bool trusts_file_alone, const std::optional<server_replay>& server) {
-  const auto disk = open_unlocked(path, key_file);
+/// As `end_from`, for a start by force. That first judges the history file by the state file (START 2).
+recovered_position end_of_force(startup::file_facts facts, const std::string& name, const history::ring& all,
+                                const replica::file_state& kept, const std::optional<server_replay>& server) {
+  const recovered_position left_at = facts.before.left_at, state = facts.state;
+  const bool ends_where_it_left = !left_at.history.is_nil() && kept.id.is_nil();
+  facts.end = all.last();
+  facts.last_delivered = std::min(all.delivered(), all.last_message());
+  facts.is_from_later_run = ends_where_it_left && (all.first() > left_at.position + 1 ||
+                                                   all.has_voter_after(left_at.position, name));
+  if (startup::judge_history_file(facts) != startup::file_verdict::keep) return state;
+  if (facts.is_from_later_run) facts.before = {};
+  const replica::view_ptr line = !server && startup::trusts_file_alone(facts) ? all.line_after(state.position)
+                                                                              : facts.before.known.decided;
+  recovered_position end = end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), server);
+  if (ends_where_it_left && !facts.is_from_later_run)
+    end.position = std::min(end.position, std::max(state.position, left_at.position));
+  return end;
+}
+
+result<reach> read_reach(const std::string& path, const config& options, const startup::file_facts& facts,
+                         const std::optional<server_replay>& server) {
+  const auto disk = open_unlocked(path, *options.get("gcache.encryption_key_file"));
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
     return error(errc::bad_file, path + " is in use: stop its node first, or ask that with hauberk status");
   history::ring all(**disk);
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
-  const replica::view_ptr line = !decided && trusts_file_alone ? all.line_after(state.position) : decided;
-  const recovered_position at = end_from(state, all, kept.can_claim() ? &kept.newest() : line.get(), server);
+  const recovered_position at = end_of_force(facts, *options.get("node.name"), all, kept, server);
   const bool is_short_of_file = at.position < all.last();
   // The file's era says nothing about such a state: it would rank newer data below those of other nodes.
-  const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(state.history);
+  const bool is_unrelated = kept.can_claim() && !kept.newest().goes_on_from(facts.state.history);
   return reach{at,
                is_short_of_file || is_unrelated ? 0 : kept.era(),
                kept.lost.second,
@@ -110,9 +129,10 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
     std::cout << "damage    the history file had positions up to " << found.lost_upto
               << ", and has lost some\n";
   if (found.is_short_of_file && !found.is_unrelated)
-    std::cout << "note      the history file has later entries that this node cannot apply: it is damaged, "
-                 "or begins too late, or another file is missing, or the server has crashed during DDL or "
-                 "still needs an SST\n";
+    std::cout
+        << "note      the history file has later entries that this node cannot apply: it is damaged, "
+           "or begins too late, or another file is missing or older, or the server has crashed during DDL or "
+           "still needs an SST\n";
   if (found.is_unrelated)
     std::cout << "note      the history file does not know the history of these data, so they have no era. "
                  "Either the file is older, or they are of another group, or Galera has run on them\n";
@@ -164,13 +184,14 @@ int run_position(const position_request& what) {
                       "that mariadbd --wsrep-recover prints");
   if (is_server && !what.recovered.empty() && state->history.is_nil())
     return words.said(bad_material, "the tables have no position, so this server has no data of the cluster");
-  const auto known = known_record(*options);
-  if (!known) return words.said(bad_material, known.error().text);
+  const auto before = read_past(*options);
+  if (!before) return words.said(bad_material, before.error().text);
   std::error_code unknown;
   const bool is_in_state_dir = std::filesystem::equivalent(folder, *options->get("node.state_dir"), unknown);
-  const auto found =
-      read_reach(folder / *options->get("gcache.name"), *options->get("gcache.encryption_key_file"), *state,
-                 known->decided, is_in_state_dir && !is_server, server);
+  const auto found = read_reach(
+      folder / *options->get("gcache.name"), *options,
+      {.wants = startup::intent::force, .is_apart = !is_in_state_dir, .before = *before, .state = *state},
+      server);
   if (!found) return words.said(bad_material, found.error().text);
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
                          (!found->is_damaged && *options->get("pc.durable") != "yes");
@@ -189,7 +210,7 @@ int run_position(const position_request& what) {
                  "If you have taken that back, this node has era 0 and position "
               << state->position << "\n";
   // A bootstrap without a state file knows no earlier view, so its numbers begin again.
-  const std::vector<replica::launch>& launches = known->line.launches;
+  const std::vector<replica::launch>& launches = before->known.line.launches;
   if (!what.json && found->era != 0 && !launches.empty() && launches.front().behind != 0)
     std::cout << "note      this group was begun from data at position " << launches.front().behind
               << ", and its era counts from there. A node that has not been in the group since is older, "

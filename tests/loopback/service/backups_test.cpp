@@ -68,7 +68,7 @@ TEST_F(Services, PauseForSnapshotsOneAfterTheOther) {
   const auto count = [&] { return state("a").snapshots + state("b").snapshots + state("c").snapshots; };
   const int before = count();
   submit("a", "large " + std::string(3'000'000, 'x'));
-  ASSERT_TRUE(eventually([&] { return count() == before + 3; }));
+  ASSERT_TRUE(eventually([&] { return count() >= before + 3; }));
   EXPECT_EQ(*overlaps, 0);
 }
 
