@@ -67,14 +67,15 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
 TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
   more_ += "pc.durable=yes\nevs.suspect_timeout=PT20S\n";
   for (std::size_t i = 0; i < 3; ++i) write_config(i);
-  start_all();
+  start(0, true);  // alone, or it would ask the others for two timeouts
+  nodes_[0]->write("committed\n");
+  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
+  for (const std::size_t follower : {1U, 2U}) start(follower, false);
   ASSERT_TRUE(eventually([&] {
     return tool({"status", "--config", config(0), "--members", "3"}).code == 0;
   }));
   const std::string file = dir_ / "n1/hauberk.history";
   const auto summary = [&] { return nlohmann::json::parse(log_of(file).out); };
-  nodes_[0]->write("committed\n");
-  ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
   for (const std::size_t follower : {1U, 2U}) {
     nodes_[follower]->send_signal(SIGSTOP);
     ::waitpid(nodes_[follower]->id(), nullptr, WUNTRACED);
