@@ -35,6 +35,11 @@ foreach(kind static shared)
 endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/hauberk DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 
+if(HAUBERK_TOOL)
+  install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/change-over.sh DESTINATION ${CMAKE_INSTALL_BINDIR}
+    RENAME hauberk-change-over COMPONENT tool)
+endif()
+
 configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/hauberkConfig.cmake.in
   ${PROJECT_BINARY_DIR}/package/hauberkConfig.cmake INSTALL_DESTINATION ${package_folder})
 # Who asks for an older 0.x compiles with this one: only what is already linked needs its own.

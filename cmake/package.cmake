@@ -39,7 +39,8 @@ endif()
 
 if(HAUBERK_TOOL)
   hauberk_package(tool hauberk database "tool that sets up and inspects a Hauberk cluster"
-    "The command hauberk makes certificates and configuration files, and shows\nand changes a running cluster. This package also has the manual.")
+    "The command hauberk makes certificates and configuration files, and shows\nand changes a running cluster. hauberk-change-over moves clients from a\nGalera cluster while they write. This package also has the manual.")
+  set(CPACK_DEBIAN_TOOL_PACKAGE_SUGGESTS mariadb-client)  # for hauberk-change-over
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
   # The other pages that the manual links to.
   file(GLOB_RECURSE pages RELATIVE ${PROJECT_SOURCE_DIR} src/*.md tests/*.md bench/*.md examples/*.md proto/*)

@@ -4,6 +4,8 @@
 %global _rpmfilename %%{NAME}-%%{VERSION}.%%{ARCH}.rpm
 # A server loads the provider by its path.
 %global __provides_exclude_from ^/usr/lib/hauberk/
+# The script needs only Bash, which is also /bin/sh on these systems.
+%global __requires_exclude_from ^/usr/bin/hauberk-change-over$
 
 Name: hauberk
 Version: %{hauberk_version}
@@ -42,6 +44,7 @@ fi
 %defattr(-,root,root,-)
 %dir /etc/hauberk
 /usr/bin/hauberk
+/usr/bin/hauberk-change-over
 /usr/lib/hauberk
 /usr/lib/systemd/system/*
 /usr/lib/sysusers.d/*

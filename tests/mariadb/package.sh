@@ -26,7 +26,9 @@ settings=$(grep -v '^\(#\|\[\|$\)' "$work"/all/etc/mysql/mariadb.conf.d/*.cnf) |
 [ -z "$settings" ] || fail "the provider's package changes a server's settings: $settings"
 zgrep -q 'keep.*key' "$work/all/usr/share/man/man1/hauberk.1.gz" || fail "the manual page lacks a flag"
 bash -n "$work/all/usr/share/bash-completion/completions/hauberk" || fail "the completion is no script"
-ok "they have $path, a manual page and a completion, and change no setting"
+dpkg-deb --extract "$work"/hauberk_*.deb "$work/tool"
+[[ $("$work/tool/usr/bin/hauberk-change-over" --help) = *"move --to"* ]] || fail "the package hauberk has no working hauberk-change-over"
+ok "they have $path, a manual page, a completion and the change-over's script, and change no setting"
 
 depends=$(dpkg-deb --field "$work"/hauberk-wsrep_*.deb Depends)
 [[ $depends = *libssl* ]] || fail "the provider does not depend on OpenSSL: '$depends'"

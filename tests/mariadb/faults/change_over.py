@@ -1,9 +1,11 @@
 # The code blocks of docs/changing-over.md, with the addresses, paths and password of a test, under load.
+# They call scripts/change-over.sh. change_over_refusals.py has the cases in which it must not go on.
 import concurrent.futures
 import contextlib
 import os
 import pathlib
 import re
+import shutil
 import signal
 import socket
 import subprocess
@@ -12,10 +14,14 @@ import time
 from client import Client, Lost, SqlError
 from cluster import Cluster, contents_of, free_ports
 from faults import bound, fault
+from faults import change_over_refusals as refusals
 from steps import Failed, demand, step, tell, wait
 from writer import TABLE, Writer
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs/changing-over.md"
+SCRIPT = PAGE.parents[1] / "scripts/change-over.sh"
+SECRET = "a-password"
+PASSWORD = f"it's \\ \"$*#{SECRET}"
 GALERA = "/usr/lib/galera/libgalera_smm.so"
 STOCK = "innodb_flush_log_at_trx_commit=1\nwsrep_slave_threads=1"
 LONGEST_PAUSE, LAG = 5, 1.5  # seconds
@@ -123,14 +129,19 @@ class Change:
         self.certificates = new.folder / "certificates"
         self.names = {f"{prefix}{one.number}": one
                       for prefix, cluster in (("old", old), ("db", new)) for one in cluster.servers}
-        text = PAGE.read_text().replace("PASSWORD", "a-password")
-        text = text.replace("/etc/mysql/", f"{self.certificates}/")
-        for name, one in self.names.items():
-            text = text.replace(f"{name}:3306", f"127.0.0.1:{one.ports.client}")
+        text = PAGE.read_text().replace("/etc/mysql/", f"{self.certificates}/")
         blocks = re.findall(r"```\w*\n(.*?)```", text, re.S)
-        demand("the page has ten blocks, and no other address", len(blocks) == 10 and ":3306" not in text)
-        self.tls, self.binlog, self.ids, self.account, self.functions, *commands = blocks
-        self.copy, self.forth, self.back, self.end, self.copy_again = commands
+        demand("the page has ten blocks", len(blocks) == 10)
+        self.tls, self.binlog, self.ids, account, settings, *commands = blocks
+        self.check, self.copy, self.forth, self.back, self.end = commands
+        self.account = account.replace("PASSWORD", PASSWORD.replace("\\", "\\\\").replace("'", "''"))
+        settings = re.sub(r"\b(old|db)\d\b", lambda name: address_of(self.names[name[0]]), settings)
+        health = " ".join(f"127.0.0.1:{one.ports.transfer}" for one in new.servers)
+        self.settings = (settings.replace("PASSWORD", PASSWORD)
+                         + f"ca={self.certificates}/ca.pem\nhealth={health}\n")
+        self.config = new.folder / "change-over.conf"
+        self.config.write_text(self.settings)
+        self.install()
         self.balancer = ends.enter_context(contextlib.closing(Balancer(old)))
         self.clients = [self.write("HAProxy", self.balancer.port, user, 0.1) for user in ("app", "boss") * 2]
         self.strays = []
@@ -143,15 +154,51 @@ class Change:
         self.strays += [self.write(name, one.ports.client, "boss", 0.25)
                         for name, one in self.names.items() if one in cluster.servers]
 
-    def run(self, block, succeeds=True):
-        script = SUDO.format(pid=self.balancer.process.pid) + self.functions + block
+    def install(self):
+        """The script under its name, and clients that record their command lines."""
+        folder, self.command_lines = self.new.folder / "bin", self.new.folder / "command-lines"
+        folder.mkdir()
+        self.command_lines.touch()
+        (folder / "hauberk-change-over").symlink_to(SCRIPT)
+        for name in ("mariadb", "mariadb-dump"):
+            (folder / name).write_text(
+                f'#!/bin/sh\necho "$*" >>{self.command_lines}\nexec {shutil.which(name)} "$@"\n')
+            (folder / name).chmod(0o755)
+        self.environment = self.new.environment | {"PATH": f"{folder}:{self.new.environment['PATH']}"}
+
+    def start(self, block):
+        script = SUDO.format(pid=self.balancer.process.pid) + block
+        return subprocess.Popen(["bash", "-c", script], env=self.environment, cwd=self.new.folder, text=True,
+                                stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                start_new_session=True)
+
+    def result(self, process, *phrases, code=0):
+        """Demands the exit code and the phrases, and returns the output."""
+        block = process.args[-1].strip().splitlines()[-1]
         try:
-            done = subprocess.run(["bash", "-c", script], env=self.new.environment, cwd=self.new.folder,
-                                  stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=180)
+            output = process.communicate(timeout=180)[0]
         except subprocess.TimeoutExpired:
-            raise Failed(f"{block.strip()} does not end: {self.errors()}") from None
-        demand(f"{block.strip()} {'works' if succeeds else 'fails'}: {done.stdout[-300:]}{done.stderr}",
-               (done.returncode == 0) == succeeds)
+            raise Failed(f"{block} does not end: {self.errors()}") from None
+        demand(f"{block} ends with {code}, not {process.returncode}: {output}", process.returncode == code)
+        for phrase in phrases:
+            demand(f"{block} says '{phrase}': {output}", phrase in output)
+        demand("the password is in no message and no command line",
+               SECRET not in output + self.command_lines.read_text())
+        return output
+
+    def run(self, block, *phrases, code=0):
+        return self.result(self.start(block), *phrases, code=code)
+
+    @contextlib.contextmanager
+    def setting(self, line):
+        self.config.write_text(f"{self.settings}{line}\n")
+        yield
+        self.config.write_text(self.settings)
+
+    def is_locked(self, cluster):
+        locked = {is_locked(one, "boss") for one in cluster.running()}
+        demand("all servers of a cluster agree on the lock", len(locked) == 1)
+        return locked.pop()
 
     def errors(self):
         return [field for one in (self.old, self.new) for row in one.servers[0].query("SHOW SLAVE STATUS")
@@ -173,7 +220,8 @@ class Change:
         self.balancer.choose(target)
         with concurrent.futures.ThreadPoolExecutor() as pool:
             lag = pool.submit(hold_back, source.servers[0], target.servers[0])
-            self.run(block)
+            output = self.run(block)
+            demand(f"the replication is reversed: {output}", "no way back" not in output)
             lag.result()
         self.check_rows(self.clients + self.strays, target, source)
         for one in source.servers:
@@ -195,6 +243,10 @@ class Change:
         return len(wanted)
 
 
+def address_of(server):
+    return f"127.0.0.1:{server.ports.client}"
+
+
 def is_locked(server, user):
     server.query("DO 0", sync=True)
     try:
@@ -207,7 +259,7 @@ def is_locked(server, user):
 
 
 def accounts_of(server):
-    return (server.query("SELECT user, host FROM mysql.global_priv ORDER BY 1, 2"),
+    return (server.query("SELECT user, host FROM mysql.global_priv ORDER BY 1, 2", sync=True),
             [sorted(server.query(f"SHOW GRANTS FOR {one}")) for one in ("app", "boss", "writing")])
 
 
@@ -235,6 +287,8 @@ def prepare(change):
         change.new.make_certificate(name)
         one.config = (change.tls.replace("/server", f"/{name}") + change.binlog * (one.number == 1)
                       + change.ids * (one.cluster is change.new))
+        if one.cluster is change.new:
+            one.options = f"node.health_addr=127.0.0.1:{one.ports.transfer}"
         with change.balancer.without(one):
             restart(one.cluster, one)
     for cluster in (change.old, change.new):
@@ -247,9 +301,7 @@ def disturb(change, source, target):
     old, new = change.old, change.new
     names = {one: f"{name}, the {'source' if one is source else 'replica'},"
              for one, name in ((old, "old1"), (new, "db1"))}
-    copy_again = change.copy_again
-    if source is new:
-        copy_again = re.sub("old|new", lambda found: "new" if found[0] == "old" else "old", copy_again)
+    copy_again = change.copy.replace("--to new", "--to old") if source is new else change.copy
     with change.watched(f"{names[source]} takes an SST; a new copy", OTHER_PAUSE):
         first = source.servers[0]
         first.stop()
@@ -257,6 +309,8 @@ def disturb(change, source, target):
         first.start()
         source.wait_synced(120)
         change.run(copy_again)
+        for one in target.servers:
+            demand(f"{one.name} has the source's accounts", accounts_of(one) == accounts_of(first))
     most = OTHER_PAUSE if source is old else LONGEST_PAUSE
     with change.watched(f"{names[old]} is killed; a new copy", most):
         change.check_rows(change.clients + change.strays, source, target)  # before the copy mends anything
@@ -275,6 +329,7 @@ def go_through(change):
     change.add_strays(old)
     with change.watched("steps 2 and 3: all six restart", OTHER_PAUSE):
         prepare(change)
+    refusals.before_the_copy(change)
     with change.watched("step 5: the copy"):
         change.run(change.copy)
     demand("the new cluster keeps clients out", all(is_locked(one, "boss") for one in new.servers))
@@ -282,18 +337,20 @@ def go_through(change):
     for one in new.servers:
         demand(f"{one.name} has the accounts of old1", accounts_of(one) == accounts_of(old.servers[0]))
     change.add_strays(new)
+    refusals.before_the_move(change)
     disturb(change, old, new)
     third = old.servers[2]
     with change.balancer.without(third):
         with change.watched("old3 stops", OTHER_PAUSE):
             third.stop()
         with change.watched("step 6 fails, and the clients stay"):
-            change.run(change.forth, succeeds=False)
+            change.run(change.forth, f"Cannot use {address_of(third)}", code=1)
         with change.watched("old3 starts", OTHER_PAUSE):
             third.restart()
             old.wait_synced()
     with change.watched("step 6: the clients move"):
         change.move(change.forth, old, new)
+    refusals.after_the_move(change)
     with change.watched("the schema changes, and a routine runs"):
         with Door("db2", new.servers[1].ports.client, "app", 0).log_in() as client:
             client.query("ALTER TABLE hauberk.items ADD w INT")
@@ -302,6 +359,7 @@ def go_through(change):
     disturb(change, new, old)
     with change.watched("step 7: they go back"):
         change.move(change.back, new, old)
+    refusals.failed_reversal(change)
     with change.watched("step 6 again"):
         change.move(change.forth, old, new)
     with step("all six have each acknowledged row once, and are equal") as now:
