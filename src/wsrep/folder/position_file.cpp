@@ -139,7 +139,11 @@ std::optional<saved_position> position_file::load() const {
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
   // A power cut may leave a longer text with the former size. The copy was written before it.
   const bool may_be_torn = found && found->is_own && found->is_in_doubt && found->members.empty();
-  std::optional<saved_position> own = is_by_hand || may_be_torn ? load(doubt_path_) : std::nullopt;
+  // An older file of this server, or that of another one, knows nothing of a doubt.
+  const bool may_be_replaced = found && found->is_own && !found->is_in_doubt && !found->history.is_nil();
+  const bool has_lost_doubt = may_be_replaced && is_copy_in_doubt();
+  std::optional<saved_position> own =
+      is_by_hand || may_be_torn || has_lost_doubt ? load(doubt_path_) : std::nullopt;
   if (!own || !(own->is_in_doubt || own->has_stopped)) return found;
   if (may_be_torn && (!own->is_in_doubt || own->members.empty() || own->history != found->history))
     return found;
@@ -231,9 +235,14 @@ bool position_file::save(const saved_position& now) const {
   const bool lacks_copy = now.is_in_doubt && !os::write_file(doubt_path_, text);
   if (!os::write_file(path_, text) || lacks_mark || lacks_copy) return false;
   if (now.is_in_doubt) return true;
-  // A full disk does not spoil a regular stop. And a doubt that a power cut brings back costs a copy at most,
-  // so its removal is not synced.
-  return (now.has_stopped && os::write_file(doubt_path_, text)) || os::remove_file(doubt_path_);
+  // A full disk does not spoil a regular stop. A doubt counts as long as its copy does, so that is emptied
+  // with a sync first.
+  if (now.has_stopped && os::write_file(doubt_path_, text)) return true;
+  return (!is_copy_in_doubt() || os::write_file(doubt_path_, "")) && os::remove_file(doubt_path_);
+}
+
+bool position_file::is_copy_in_doubt() const {
+  return os::read_file(doubt_path_).value_or("").find(doubt_mark) != std::string::npos;
 }
 
 }  // namespace hauberk::wsrep

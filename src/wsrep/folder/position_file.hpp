@@ -33,6 +33,7 @@ class position_file {
   [[nodiscard]] const std::string& doubt_path() const noexcept { return doubt_path_; }
 
  private:
+  [[nodiscard]] bool is_copy_in_doubt() const;
   [[nodiscard]] std::optional<saved_position> load(const std::string& path) const;
 
   std::optional<recovered_position> tables_;

@@ -233,12 +233,15 @@ void administrator::force_with_half_copy() {
 }
 
 // A server crashes during DDL. As with Galera, it writes what --wsrep-recover prints into a new grastate.dat.
+// Or it puts back an older one, perhaps of another server.
 void administrator::rewrite_position_after_crash() {
   group_.time.say("", "-- the operator begins to write grastate.dat after a crash --");
   node& first = *group_.nodes.front();
   done_.clear();
   group_.spares_schema = false;
   level();
+  const std::optional<std::string> older =
+      chance_.percent(50) ? shuffled().front()->disk.read("grastate.dat") : std::nullopt;
   bool has_crashed = false;
   group_.aim = [&](moment what, std::size_t where) {
     if (what == moment::change_half_done && where == first.index && !std::exchange(has_crashed, true))
@@ -247,9 +250,9 @@ void administrator::rewrite_position_after_crash() {
   for (int tries = 0; tries < 20 && !has_crashed; ++tries) write_for(100ms);
   group_.aim = nullptr;
   group_.run_for(100ms);
-  if (has_crashed) first.disk.write("grastate.dat", written_by_hand(first.data().at));
+  if (has_crashed) first.disk.write("grastate.dat", older.value_or(written_by_hand(first.data().at)));
   const bool tidies_up =
-      has_crashed && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);
+      has_crashed && !older && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);
   for (const auto& [name, content] : tidies_up ? first.disk.back_up() : volume::image())
     if (name.ends_with("gvwstate.dat")) first.disk.remove(name);
   bring_up(force::needless);

@@ -168,6 +168,17 @@ TEST_F(FolderState, in_a_durable_group_a_crash_leaves_the_change_and_who_may_hav
   EXPECT_FALSE(start(10).cut_in()) << "a name is missing";
 }
 
+TEST_F(FolderState, an_older_file_does_not_end_a_doubt) {
+  folder_state state = run();
+  const std::string older = text();
+  ASSERT_TRUE(state.begin_change(10));
+  ASSERT_TRUE(os::write_file(file.path(), older));
+  EXPECT_TRUE(start(9).is_apart());
+  ASSERT_TRUE(state.end_change());
+  ASSERT_TRUE(os::write_file(file.path(), older));
+  EXPECT_FALSE(start(10).is_apart());
+}
+
 TEST_F(FolderState, an_aftermath_names_the_streams_that_the_change_has_aborted) {
   const aborted_stream victim{line, 77};
   folder_state state = run();
