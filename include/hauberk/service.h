@@ -20,14 +20,15 @@ HAUBERK_C_API int hauberk_write(hauberk_writer* to, const void* data, size_t siz
    is an error: BAD_FILE. */
 HAUBERK_C_API int hauberk_read(hauberk_reader* from, void* into, size_t size, size_t* count);
 
-/** The state of a service. Begin with a struct of zeros. The state is the same at all members when they
-   first start, usually empty. The service calls these functions from one thread of its own. Each returns 0,
+/** The state of a service. Begin with a struct of zeros. All members begin from the state of the one
+   that founds the group. The service calls these functions from one thread of its own. Each returns 0,
    or another value if it has failed. */
 typedef struct hauberk_state_machine {
   size_t struct_size; /**< sizeof(hauberk_state_machine) */
   void* context;      /**< passed to each function */
-  /** Carries out a command, and writes its result. Both may depend on nothing but the state and the command.
-     Answer a bad command with a result: a failure ends the service, at all members and at each restart. */
+  /** Carries out a command, and writes its result. Both may depend only on the state, the command, and its
+     position and time. Answer a bad command with a result: a failure ends the service, at all members and at
+     each restart. */
   int (*apply)(void* context, const void* command, size_t size, hauberk_writer* result);
   /** Writes the whole state. No command is applied meanwhile. After a failure it is called again later. */
   int (*snapshot)(void* context, hauberk_writer* to);

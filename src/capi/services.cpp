@@ -69,7 +69,7 @@ class watched_writer {
 };
 
 void expect_success(int code) {
-  if (code != 0) throw std::runtime_error("it has returned " + std::to_string(code));
+  if (code != 0) throw std::runtime_error("the program's function has returned " + std::to_string(code));
 }
 
 /// Calls a function of the state, and throws if that has failed.

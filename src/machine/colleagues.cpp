@@ -65,6 +65,9 @@ void colleagues::publish() {
   if (!compares_) return;
   differing_ = agreement_.differing();
   is_outvoted_ = agreement_.is_outvoted();
+  is_disputed_ = !agreement_.objection_to_copy({}).empty();
+  // Before its own view it applies old reports, whose differences may have been repaired since.
+  if (view_at_ == 0 && !is_outvoted_) return;
   const std::string now = agreement_.problem();
   if (std::exchange(problem_, now) != now && !now.empty()) around_.log(log_level::error, now);
 }

@@ -54,6 +54,8 @@ class colleagues {
   [[nodiscard]] bool ask_for_time();
   [[nodiscard]] std::size_t differing() const { return differing_; }
   [[nodiscard]] bool is_outvoted() const { return is_outvoted_; }
+  /// It is outvoted, or differs from another member and no majority decides.
+  [[nodiscard]] bool is_disputed() const { return is_disputed_; }
   /// Why this member answers no calls.
   [[nodiscard]] std::optional<error> refusal() const;
 
@@ -81,7 +83,7 @@ class colleagues {
   clock::duration state_hash_took_{};
   std::string problem_;
   std::atomic<std::size_t> differing_{0};
-  std::atomic<bool> is_outvoted_{false}, is_time_wanted_{false};
+  std::atomic<bool> is_outvoted_{false}, is_disputed_{false}, is_time_wanted_{false};
   std::atomic<clock::time_point> entered_at_{};
 };
 

@@ -71,6 +71,10 @@ result<recovered_position> runner::back_up(const std::string& path, clock::time_
   if (const auto newest = await_newest(deadline); !newest) return newest.error();
   if (others_.is_outvoted())
     return error(errc::refused, "this member differs from most others: back up another");
+  if (others_.is_disputed())
+    return error(errc::refused,
+                 "this member differs from another, and no majority says which is right. To keep "
+                 "its state, stop it, and copy its files");
   return backups_.await({.backup = whole}, deadline);
 }
 

@@ -195,7 +195,7 @@ TEST_F(CService, AnswersMistakesWithCodes) {
   EXPECT_EQ(hauberk_service_submit(service_, nullptr, nullptr, 1, 0, nullptr, &why_), HAUBERK_MISUSE);
   EXPECT_EQ(submit(nullptr, "x"), "1");
   EXPECT_EQ(hauberk_write(last_writer_, "late", 4), HAUBERK_MISUSE);
-  EXPECT_THAT(submit(nullptr, ""), testing::HasSubstr("it has returned 5"));
+  EXPECT_THAT(submit(nullptr, ""), testing::HasSubstr("function has returned 5"));
   EXPECT_EQ(hauberk_service_stop(service_, 0, &why_), HAUBERK_INTERNAL);
   EXPECT_EQ(hauberk_service_close(service_), HAUBERK_OK);
   EXPECT_EQ(hauberk_service_wait(service_, &why_), HAUBERK_CLOSED);

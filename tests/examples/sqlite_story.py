@@ -63,6 +63,9 @@ def differ_and_repair(members):
         assert time.monotonic() < deadline, said
         time.sleep(0.1)
     assert said.returncode == 8
+    history = members.folder / "a" / "hauberk.history"
+    commands = subprocess.run([TOOL, "log", "--commands", history], capture_output=True, text=True).stdout
+    assert commands.endswith(" DELETE FROM t WHERE i = -1 RETURNING i\n") and "hsm" not in commands, commands[-500:]
     remove_data(members, "c")
     members.start("c", PROGRAM)
     members.await_all_well()

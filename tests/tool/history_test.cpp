@@ -57,7 +57,7 @@ TEST_F(HistoryLog, SaysWhatAFileHas) {
   }
   const auto torn = log_of(file, "");
   EXPECT_EQ(torn.code, 3) << torn.out;
-  EXPECT_THAT(torn.out, HasSubstr("damage    behind position "));
+  EXPECT_THAT(torn.out, HasSubstr("damage    after position "));
 
   const auto other = log_of(config(0));
   EXPECT_EQ(other.code, 3) << other.out;

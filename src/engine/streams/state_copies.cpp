@@ -76,7 +76,10 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
     }
     std::string answers;
     for (const auto& [name, refusal] : refusals) answers += "; " + refusal;
-    if (answers.empty()) answers = "; there is no link with any that may be asked";
+    if (answers.empty())
+      answers = answer_of(strand_, [this] { return strand_.mesh->names().size(); }) == 0
+                    ? "; there is no link with any that may be asked"
+                    : "; none of the nodes that it has links with may be asked yet";
     if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");
     if (own_standing() == standing::filled)
       return error(errc::superseded,

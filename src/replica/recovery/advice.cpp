@@ -39,8 +39,10 @@ std::string words_for(advice step, reader of) {
     case advice::force_waiting:
       return either("stop this node, and ", "stop this server, ") + words_for(advice::force_here, of);
     case advice::force_running:
-      return either("force this node (kill -USR2 or group::force_primary)",
-                    "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");
+      return either(
+          "force this node (a service: start it once with pc.bootstrap=force; another program: "
+          "group::force_primary; only hauberk node: kill -USR2)",
+          "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");
     case advice::forget_here:
       return either("stop it, empty its node.state_dir and start it again",
                     "check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "

@@ -15,6 +15,7 @@
 #include "base/format.hpp"
 #include "engine/history_file/own_history.hpp"
 #include "history/ring.hpp"
+#include "machine/envelope.hpp"
 #include "tls/files/key_file.hpp"
 #include "tool/admin/binlog_writer.hpp"
 #include "tool/admin/endings.hpp"
@@ -160,7 +161,7 @@ void print(const std::string& path, const contents& what) {
               << ", since position " << what.members_at << "\n";
   if (what.tail_from != 0) std::cout << "tail      " << tail_text(what) << "\n";
   if (!what.damage.empty())
-    std::cout << "damage    behind position " << what.read_upto << ": " << what.damage
+    std::cout << "damage    after position " << what.read_upto << ": " << what.damage
               << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");
 }
 
@@ -172,6 +173,15 @@ void print_message(position_t at, std::span<const std::byte> payload, ending how
                                                     : std::string(1, static_cast<char>(one));
   }
   std::cout << line << "\n";
+}
+
+/// Leaves out what the members tell each other, and what opens a session.
+void print_command(position_t at, std::span<const std::byte> payload, ending how) {
+  std::string_view command(reinterpret_cast<const char*>(payload.data()), payload.size());
+  const std::string format = std::string(machine::envelope::mark) + machine::envelope::format;
+  const auto head = command.starts_with(format) ? machine::envelope::take(command) : std::nullopt;
+  if (head && head->session != 0 && head->number != 0)
+    print_message(at, std::as_bytes(std::span(command)), how);
 }
 
 void print_json(const std::string& path, const contents& what) {
@@ -213,10 +223,11 @@ result<std::unique_ptr<engine::history_disk>> open_unlocked(const std::string& f
 int run_history(const history_request& what) {
   std::optional<binlog_writer> binlog;
   const message_taker take = [&](position_t at, std::span<const std::byte> payload, ending how) {
+    if (what.commands) return print_command(at, payload, how);
     if (!what.binlog) return print_message(at, payload, how);
     (binlog ? *binlog : binlog.emplace(std::cout)).add(at, payload, how != ending::unknown);
   };
-  const bool is_summary = !what.messages && !what.binlog;
+  const bool is_summary = !what.messages && !what.commands && !what.binlog;
   const auto found = read(what, is_summary ? message_taker() : take);
   if (binlog) binlog->finish();
   if (!found) return logger("info").said(bad_material, found.error().text);
@@ -229,8 +240,7 @@ int run_history(const history_request& what) {
                     found->transactions.unknown, what.binlog ? ", and end with ROLLBACK" : " with '?'"));
   if (!is_summary && found->tail_from != 0) logger("info")(log_level::warning, tail_text(*found));
   if (!is_summary && !found->damage.empty())
-    logger("info")(log_level::warning,
-                   fmt::format("behind position {}: {}", found->read_upto, found->damage));
+    logger("info")(log_level::warning, fmt::format("after position {}: {}", found->read_upto, found->damage));
   return found->damage.empty() || found->is_in_use ? done : bad_material;
 }
 

@@ -11,7 +11,7 @@ namespace hauberk::tool {
 struct history_request {
   std::string file, key_file;
   bool json = false;
-  bool messages = false, binlog = false;  ///< instead of the summary
+  bool messages = false, commands = false, binlog = false;  ///< instead of the summary
 };
 
 /// To read it. Errors: bad_file, refused.

@@ -28,9 +28,11 @@ void describe(CLI::App& command, history_request& log) {
       ->type_name("FILE");
   auto* json = command.add_flag("--json", log.json, "one JSON object");
   auto* messages =
-      command.add_flag("--messages", log.messages, "print each message in a line, behind its position");
+      command.add_flag("--messages", log.messages, "print each message in a line, after its position");
+  auto* commands = command.add_flag("--commands", log.commands, "the same for the commands of a service")
+                       ->excludes(json, messages);
   command.add_flag("--binlog", log.binlog, "write MariaDB's transactions as a binary log")
-      ->excludes(json, messages->excludes(json));
+      ->excludes(json, messages->excludes(json), commands);
 }
 
 void describe(CLI::App& command, position_request& position) {

@@ -31,6 +31,36 @@ TEST_F(Services, StopAMemberThatDiffersUntilItHasTakenACopy) {
   EXPECT_TRUE(has_metric("a", "members_differing 0"));
 }
 
+TEST_F(Services, GiveNoBackupInATieAndDoNotReportARepairedDifferenceAgain) {
+  begin_three();
+  begin("c", {},
+        [](word_list& made) { made.before_apply = [&made](auto) { made.words.emplace_back("more"); }; });
+  std::filesystem::copy_file(snapshot_of("b"), folder_ / "first");
+  ASSERT_TRUE(at("a").stop());
+  submit("b", "one");
+  const auto differs_from = [&](const char* name, const std::string& count) {
+    const std::string line = "\nhauberk_service_members_differing " + count;
+    return eventually([&] { return metrics_of(name).find(line) != std::string::npos; });
+  };
+  ASSERT_TRUE(differs_from("b", "1") && differs_from("c", "1")) << words_.said();
+  for (const char* name : {"b", "c"})
+    EXPECT_EQ(at(name).back_up(folder_ / "backup").error().code, errc::refused);
+
+  begin("a");
+  ASSERT_TRUE(at("c").stop());
+  std::filesystem::remove(snapshot_of("c"));
+  begin("c");
+  submit("c", "two");
+  for (const char* name : {"a", "b"}) ASSERT_TRUE(differs_from(name, "0"));
+  const std::size_t last_report = words_.said().rfind(" differs from ");
+  ASSERT_TRUE(at("b").stop());
+  std::filesystem::rename(folder_ / "first",
+                          snapshot_of("b"));  // as after a crash, it applies the reports again
+  begin("b");
+  EXPECT_EQ(read("b"), (std::vector<std::string>{"one", "two"}));
+  EXPECT_EQ(words_.said().rfind(" differs from "), last_report) << words_.said();
+}
+
 TEST_F(Services, GiveEachCommandOnePositionAndOneTime) {
   const auto notes_moments = [](word_list& made) {
     made.time_step = 20ms;
