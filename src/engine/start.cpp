@@ -329,7 +329,7 @@ position_t core::deliver_own_file(position_t after, position_t upto) {
     after = record.last();
   });
   if (!done)
-    settings_.log(base::level::warning, fmt::format("the history file cannot be read behind position {}: {}",
+    settings_.log(base::level::warning, fmt::format("the history file cannot be read after position {}: {}",
                                                     after, done.error().text));
   return after;
 }

@@ -354,6 +354,7 @@ status core::current() const {
   s.is_throttled = is_throttled();
   s.delays = lag_.own();
   s.steps_back = lag_.steps_back();
+  s.is_failover_slow = lag_.is_failover_slow();
   s.backlog_bytes = my_.progress.backlog_bytes();
   s.is_batching = batching_.next_deadline() != base::never;
   s.has_lease = my_.now < read_lease_.until();

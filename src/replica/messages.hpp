@@ -91,6 +91,7 @@ struct member_delays {
   std::uint32_t stall_ms = 0;  ///< none of its broadcasts was committed for so long; 0 below two seconds
   bool is_lagging = false;     ///< by its gcs.max_lag
   bool takes_no_clients = false;
+  std::uint32_t catch_up_ms = 0;  ///< how long its application would need for its backlog; 0 = not known
 
   bool operator==(const member_delays&) const = default;
 };

@@ -68,10 +68,9 @@ struct settings {
   base::duration suspect_longest{};
   base::duration inactive_timeout = std::chrono::seconds(5);
   base::duration keeper_absence = std::chrono::seconds(60);  ///< then it is dropped, while three remain
-  base::duration peer_timeout =
-      std::chrono::seconds(3);                   ///< a joiner without a full mesh is named after this
-  std::uint64_t window_bytes = 128U << 20U;      ///< history kept for laggards and joiners
-  std::uint64_t send_window_bytes = 16U << 20U;  ///< own uncommitted bytes
+  base::duration peer_timeout = std::chrono::seconds(3);     ///< then a joiner without a full mesh is named
+  std::uint64_t window_bytes = 128U << 20U;                  ///< history kept for laggards and joiners
+  std::uint64_t send_window_bytes = 16U << 20U;              ///< own uncommitted bytes
   std::uint64_t payload_bytes_max = 2147483647;
   std::uint32_t chunk_bytes = 1U << 20U;   ///< larger payloads travel in pieces of this size
   std::uint32_t run_bytes = 256U << 10U;   ///< small payloads share a frame up to this size
@@ -79,9 +78,10 @@ struct settings {
   base::duration batch_delay{};  ///< how long messages that nobody waits for may gather; 0 = not at all
   flow_policy policy = flow_policy::throttle;
   lease_policy read_lease = lease_policy::off;
-  std::uint64_t backlog_bytes_max = 64U << 20U;      ///< committed and not yet taken by the application
-  std::uint64_t backlog_entries_max = 0;             ///< the same in entries; 0 = any
-  base::duration lag_max = std::chrono::seconds(3);  ///< of the application, before it lags; 0 = any
+  std::uint64_t backlog_bytes_max = 64U << 20U;           ///< committed and not yet taken by the application
+  std::uint64_t backlog_entries_max = 0;                  ///< the same in entries; 0 = any
+  base::duration lag_max = std::chrono::seconds(3);       ///< of the application, before it lags; 0 = any
+  base::duration failover_max = std::chrono::seconds(5);  ///< see `status::is_failover_slow`; 0 = any
   bool recovers = true;  ///< takes part in re-forming a group that died (pc.recovery)
   base::duration policy_timeout = std::chrono::seconds(10);  ///< for all to prove one that is prepared
   std::uint8_t segment = 0;                                  ///< payloads cross to each other segment once
@@ -113,8 +113,7 @@ struct identity {
   group_policy policy;      ///< number and text of what is in force here as it starts: what a founder brings
   std::string card;         ///< see `member`
   bool catches_up = false;  ///< its owner carries out `bring_history`
-  /// The end of the owner's history file, if that continues what its application recovered; nil = it has no
-  /// more.
+  /// The end of the owner's history file, if that continues what its application recovered; else nil.
   recovered_position on_file;
   bool has_unread_file = false;  ///< the owner cannot open that file, which may have more
   /// With nothing recovered the log is no use to it, wherever that begins. Its application is a database, so
@@ -314,6 +313,7 @@ struct status {
   std::uint64_t backlog_bytes = 0;  ///< committed and not yet taken by the own application
   member_delays delays{};
   bool steps_back = false;        ///< it lags, and another member that takes clients does not
+  bool is_failover_slow = false;  ///< each of two or more members that could take its clients is far behind
   bool is_batching = false;       ///< messages gather for a follower, or for the own application
   bool has_lease = false;         ///< a read lease, with which it answers fences by itself
   std::size_t lease_holders = 0;  ///< at the leader: for whom the commits wait

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -82,6 +83,9 @@ struct node_report {
   std::vector<keeper_report> keepers;  ///< while they change, the old and the new ones
   std::vector<setting> settings{};     ///< see engine/status/security_facts.hpp
   std::string problem{};               ///< see `group::report_problem`
+  /// By its application, unless that leaves them to a member that does not lag. Older versions do not tell.
+  std::optional<bool> takes_clients{};
+  bool is_mariadb = false;  ///< it has the options of such a server
 
   bool operator==(const node_report&) const = default;
 };

@@ -57,6 +57,8 @@ void put(Frame& frame, const node_report& report) {
     put_text(added.mutable_reason(), change.reason);
   }
   if (!report.problem.empty()) put_text(into.mutable_problem(), report.problem);
+  if (report.takes_clients) into.set_takes_clients(*report.takes_clients);
+  into.set_is_mariadb(report.is_mariadb);
   into.set_is_durable(report.is_durable);
   for (const keeper_report& keeper : report.keepers) {
     KeeperReport& added = *into.add_keepers();
@@ -98,7 +100,9 @@ node_report take(taker& with, const NodeReport& from) {
                     [&](const Setting& one) {
                       return setting{with.name(one.key()), with.reason(one.value())};
                     }),
-          with.reason(from.problem())};
+          with.reason(from.problem()),
+          from.has_takes_clients() ? std::optional(from.takes_clients()) : std::nullopt,
+          from.is_mariadb()};
 }
 
 }  // namespace hauberk::wire

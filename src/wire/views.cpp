@@ -146,10 +146,11 @@ void put(Delays* into, const replica::member_delays& what) {
   into->set_stall_ms(what.stall_ms);
   into->set_is_lagging(what.is_lagging);
   into->set_takes_no_clients(what.takes_no_clients);
+  into->set_catch_up_ms(what.catch_up_ms);
 }
 
 replica::member_delays take(taker& /*with*/, const Delays& from) {
-  return {from.lag_ms(), from.stall_ms(), from.is_lagging(), from.takes_no_clients()};
+  return {from.lag_ms(), from.stall_ms(), from.is_lagging(), from.takes_no_clients(), from.catch_up_ms()};
 }
 
 void put(Lineage* into, const replica::lineage& what) {

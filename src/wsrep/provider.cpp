@@ -1,6 +1,7 @@
 #include "wsrep/provider.hpp"
 
 #include <algorithm>
+#include <cerrno>
 #include <stdexcept>
 #include <utility>
 
@@ -84,9 +85,12 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
         remark);
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
   void* const page = page_.open(path, judged_page::bytes);
-  if (page == nullptr)
-    node_.host.log(log_level::warning, path + " cannot be written: " + os::last_cause() +
-                                           ". After a crash of all servers some may need a full copy");
+  if (page == nullptr) {
+    const bool is_btrfs = errno == ENOTSUP;  // nothing that an operator could mend
+    const std::string cause = is_btrfs ? " is not used on Btrfs" : " cannot be written: " + os::last_cause();
+    node_.host.log(is_btrfs ? log_level::info : log_level::warning,
+                   path + cause + ". After a crash of all servers some may need a full copy");
+  }
   node_.out.refusals.keep_in(page);
   judged_page earlier;
   earlier.use(page);

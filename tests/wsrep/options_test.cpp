@@ -34,7 +34,8 @@ TEST_F(ProviderOptions, a_line_with_one_mistake_changes_nothing) {
   start(2);
   const std::string before = in_force(),
                     good = "pc.weight=2;repl.causal_read_timeout=PT5S;gcs.fc_factor=0.5;";
-  for (const char* wrong : {"evs.suspect_timeout=junk", "gcs.fc_mimit=5", "repl.causal_read_timeout=junk"}) {
+  for (const char* wrong :
+       {"evs.suspect_timeout=junk", "gcs.fc_mimit=5", "gcs.read_lease", "repl.causal_read_timeout=junk"}) {
     EXPECT_EQ(set(good + wrong), abi::node_failed) << wrong;
     EXPECT_EQ(in_force(), before) << wrong;
   }

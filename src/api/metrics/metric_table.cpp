@@ -181,6 +181,11 @@ constexpr auto flow_metrics = std::to_array<metric_row>({
      .help = "1 while this node lags (gcs.max_lag) and another member that takes clients does not.",
      .manual =
          "1 while this node [lags](../membership.md#lag) and another member that takes clients does not."},
+    {.name = "hauberk_failover_slow",
+     .type = metric_type::gauge,
+     .source = [](const snapshot& from) -> std::uint64_t { return from.group.is_failover_slow; },
+     .help = "1 while two or more other members take clients, and each would need more than "
+             "gcs.max_failover for its backlog."},
     {.name = "hauberk_throttled",
      .type = metric_type::gauge,
      .source = [](const snapshot& from) -> std::uint64_t { return from.group.is_throttled; },

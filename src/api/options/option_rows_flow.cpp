@@ -226,6 +226,16 @@ section flow_options() {
        .meaning = "how long this node's application may be behind before it is said to lag; 0: never",
        .manual = "How long this node's application may be behind before it [lags](../membership.md#lag). A "
                  "MariaDB server then says Joined. 0 turns that off."},
+      {.key = "gcs.max_failover",
+       .type = option_type::duration,
+       .fallback = "PT5S",
+       .allowed = "a duration of 0 to 24 hours, such as 5s",
+       .change = change_kind::node,
+       .apply = duration_at(0ms, 24h, [](draft& v) { return &v.replication.failover_max; }),
+       .meaning = "a MariaDB server slows its writers if all others need longer for their backlog; 0: never",
+       .manual = "A MariaDB server [slows its writers](../mariadb.md#slow-servers) while all other servers "
+                 "would need longer than this for their backlog. 0 turns that off. In other programs it "
+                 "only sets `hauberk_failover_slow`."},
       {.key = "gcs.batch_delay",
        .type = option_type::duration,
        .fallback = "PT0S",

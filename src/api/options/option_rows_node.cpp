@@ -293,7 +293,7 @@ section membership_options() {
        .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.is_restored; }),
        .meaning =
-           "with pc.bootstrap: the state is a backup, and what the history file has behind it is set aside",
+           "with pc.bootstrap: the state is a backup, and what the history file has after it is set aside",
        .manual = "At a node that bootstraps: its state is a [restored "
                  "backup](../durability.md#restore-a-backup), so "
                  "the newer messages of its history file are not delivered again."},

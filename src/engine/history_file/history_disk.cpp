@@ -292,10 +292,12 @@ std::uint64_t history_disk::easy_size() const {
   return free ? *free : 0;
 }
 
+// The system drops only whole pages of its own, which have up to 64 KiB on Arm.
 void history_disk::forget_cached(std::uint64_t at, std::uint64_t bytes) {
-  const std::uint64_t begin = at - at % first_page_bytes;
-  (void)::posix_fadvise(file_, static_cast<off_t>(first_page_bytes + begin),
-                        static_cast<off_t>(history::round_up(at + bytes, first_page_bytes) - begin),
+  const auto page_bytes = static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  const std::uint64_t in_file = first_page_bytes + at, begin = in_file - in_file % page_bytes;
+  (void)::posix_fadvise(file_, static_cast<off_t>(begin),
+                        static_cast<off_t>(history::round_up(in_file + bytes, page_bytes) - begin),
                         POSIX_FADV_DONTNEED);
 }
 

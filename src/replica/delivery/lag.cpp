@@ -17,10 +17,12 @@ std::uint32_t in_ms(duration span) {
 
 }  // namespace
 
+position_t lag::applied() const { return application_ ? application_->applied : my_.progress.delivered(); }
+
 // Marks lie further apart the older the first one is, so there are some hundreds at most.
 duration lag::age_of_backlog() {
   const position_t committed = my_.progress.commit_known();
-  const position_t applied = application_ ? application_->applied : my_.progress.delivered();
+  const position_t applied = this->applied();
   if (!marks_.empty() && marks_.back().upto > committed) marks_.clear();  // of another history
   while (!marks_.empty() && marks_.front().upto <= applied) marks_.pop_front();
   if (committed <= applied || my_.identity.arbitrator) return {};
@@ -30,6 +32,19 @@ duration lag::age_of_backlog() {
   else if (marks_.empty() || marks_.back().upto < committed)
     marks_.push_back({committed, my_.now});
   return age;
+}
+
+// An application that keeps up shows the speed of the writers, and not its own.
+std::uint32_t lag::measure_catch_up_ms() {
+  constexpr duration keeps_up_within = milliseconds(250);
+  if (behind_ < keeps_up_within) {
+    speed_.reset();
+    return 0;
+  }
+  if (!speed_) speed_.emplace(my_.now, applied());
+  speed_->note(my_.now, applied());
+  const double seconds = speed_->time_for(my_.progress.commit_known() - applied(), my_.now).count();
+  return static_cast<std::uint32_t>(std::min<double>(1000 * seconds, UINT32_MAX));
 }
 
 // A member lags from above the limit until it has been below a quarter of it for as long as the limit. One
@@ -52,18 +67,44 @@ void lag::measure(bool is_waiting, sequence_t first_open) {
   own_ = {.lag_ms = in_ms(behind_),
           .stall_ms = waited < stall_min ? 0 : in_ms(waited),
           .is_lagging = is_over || my_.now < lags_until_,
-          .takes_no_clients = !serves};
+          .takes_no_clients = !serves,
+          .catch_up_ms = measure_catch_up_ms()};
+  is_failover_slow_ = is_failover_slow_ && are_all_standbys_slow();
+}
+
+void lag::handle(const peer& from, const beat& m) {
+  others_[from] = m.delays;
+  if (m.delays.catch_up_ms != 0) is_failover_slow_ = are_all_standbys_slow();
+}
+
+const peer* lag::standby(const member& m) const {
+  const auto at = my_.peers.find(m.seat.process);
+  if (m.arbitrator || m.seat == my_.self || at == my_.peers.end() || my_.is_suspected(m.seat)) return nullptr;
+  return of(at->second).takes_no_clients ? nullptr : &at->second;
+}
+
+// It takes two, so that one slow member never delays the others.
+bool lag::are_all_standbys_slow() const {
+  const duration limit = my_.settings.failover_max;
+  if (limit == duration() || !my_.views.committed) return false;
+  std::size_t slow = 0;
+  for (const member& m : my_.views.committed->members) {
+    const peer* const other = standby(m);
+    if (other == nullptr) continue;
+    if (milliseconds(of(*other).catch_up_ms) <= limit) return false;
+    ++slow;
+  }
+  return slow >= 2;
 }
 
 // By half of the limit: members that fall behind together, as in a long change of a schema, do not each count
 // on the other.
 bool lag::is_near(const member& m) const {
-  const auto at = my_.peers.find(m.seat.process);
-  if (m.arbitrator || m.seat == my_.self || at == my_.peers.end() || my_.is_suspected(m.seat)) return false;
-  const member_delays& its = of(at->second);
-  const duration since = its.lag_ms == 0 ? duration() : my_.now - at->second.last_beat_at;
-  return !its.is_lagging && !its.takes_no_clients &&
-         milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
+  const peer* const other = standby(m);
+  if (other == nullptr) return false;
+  const member_delays& its = of(*other);
+  const duration since = its.lag_ms == 0 ? duration() : my_.now - other->last_beat_at;
+  return !its.is_lagging && milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
 }
 
 bool lag::is_another_near() const {

@@ -91,7 +91,7 @@ std::string cause::no_way_words() const {
   if (at_ == nullptr) return "its issuer is not known";
   if (has_name_of_its_ca(at_)) return std::string(words_name_of_its_ca);
   if (has_wrong_issuer())
-    return "the CA certificate " + issuer_ + " behind it in " + its_file() +
+    return "the CA certificate " + issuer_ + " after it in " + its_file() +
            " has the right name and another key: put the one there that has signed it";
   const x509_stack named(X509_STORE_CTX_get1_certs(about_, X509_get_issuer_name(at_)));
   bool is_name_known = false;
@@ -105,7 +105,7 @@ std::string cause::no_way_words() const {
   if (issuer_ == subject_) return self_signed_words();
   if (is_anchor_)
     return subject_ + " in " + our_anchors() + " is an intermediate CA, and its root " + issuer_ +
-           " is not there: put the root into socket.ssl_ca, and the intermediate behind each node's own "
+           " is not there: put the root into socket.ssl_ca, and the intermediate after each node's own "
            "certificate in socket.ssl_cert";
   return unknown_issuer_words();
 }

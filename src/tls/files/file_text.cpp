@@ -19,9 +19,10 @@ error wrong(const std::string& what) { return {errc::bad_file, what}; }
 
 error failed(const std::string& what, int reason) {
   return wrong("cannot " + what + " the file: " + std::generic_category().message(reason) +
-               (reason == ENOENT   ? ": check the path"
-                : reason == EACCES ? ": give this user the right to read it"
-                                   : ""));
+               (reason == ENOENT ? ": check the path"
+                : reason == EACCES
+                    ? ": use sudo for a command of the tool; a node's own user needs the right to read it"
+                    : ""));
 }
 
 std::optional<error> read_from(int file, file_text& into) {

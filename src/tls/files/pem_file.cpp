@@ -119,7 +119,7 @@ result<void> create_file(const std::string& path, std::string_view text, mode_t 
   errno = reason;
   if (reason != EEXIST) return file_failed(path, "create the file");
   return error(errc::bad_file,
-               path + ": exists already and is not overwritten: remove it or choose another name");
+               path + ": exists already and is not overwritten: choose another name or folder");
 }
 
 result<void> replace_file(const std::string& path, std::string_view text, mode_t mode) {

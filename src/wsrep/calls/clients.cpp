@@ -159,6 +159,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
     one->has_parts = true;
   }
   seal(*one, of_.host, of_.counted);
+  pace_.wait(one->is_aborted);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.

@@ -10,6 +10,7 @@
 #include <span>
 #include <unordered_map>
 
+#include "wsrep/commit/pacing.hpp"
 #include "wsrep/node/node.hpp"
 #include "wsrep/os/threads.hpp"
 
@@ -56,6 +57,7 @@ class clients {
   [[nodiscard]] bool await_closing(bool may_fail = true);
 
   node& of_;
+  pacing pace_{of_.host, of_.out, of_.counted.waited};
   // Transactions of a source that have ended with an unknown fate, and how many of them are applied or void
   // by now.
   std::atomic<std::uint64_t> lost_of_source_{0}, settled_of_source_{0};

@@ -74,7 +74,13 @@ class wait_count {
   void begin(const metrics& from) {
     const std::lock_guard hold(mutex_);
     before_ = {from.throttled_times, from.awaited_times, from.throttled_ns, 0};
+    paced_ = {};
     since_ = os::now();
+  }
+  /// Of waits that the group does not know: see pacing.hpp.
+  void add_pacing(std::chrono::nanoseconds span) {
+    const std::lock_guard hold(mutex_);
+    paced_ += span;
   }
   [[nodiscard]] waits by(const metrics& now) const {
     const std::lock_guard hold(mutex_);
@@ -82,7 +88,7 @@ class wait_count {
       return value - std::min(value, before);
     };
     waits made{since(now.throttled_times, before_.times), since(now.awaited_times, before_.for_this_server),
-               since(now.throttled_ns, before_.ns), 0};
+               since(now.throttled_ns, before_.ns) + static_cast<std::uint64_t>(paced_.count()), 0};
     const std::chrono::duration<double, std::nano> passed = os::now() - since_;
     made.share = std::min(1.0, static_cast<double>(made.ns) / std::max(passed.count(), 1.0));
     return made;
@@ -91,6 +97,7 @@ class wait_count {
  private:
   mutable os::mutex mutex_;
   waits before_;
+  std::chrono::nanoseconds paced_{};
   os::instant since_ = os::now();
 };
 

@@ -24,9 +24,15 @@ std::vector<std::string_view> parts_of(std::string_view text, char separator) {
   return parts;
 }
 
-/// A server whose name is not unique has its address or a suffix behind that: see member_name.hpp.
+/// A server whose name is not unique has its address or a suffix behind that: see member_name.hpp. MariaDB
+/// refuses the signs in such a name in `wsrep_sst_donor`, so `_` stands for each of them.
 bool has_server_name(const std::string& member, const std::string& name) {
-  return member == name || member.starts_with(name + "@") || member.starts_with(name + "~");
+  const auto is_meant = [](char in_member, char in_name) {
+    return in_member == in_name ||
+           (in_name == '_' && std::string_view("~@:[]").find(in_member) != std::string_view::npos);
+  };
+  return std::ranges::equal(member, name, is_meant) || member.starts_with(name + "@") ||
+         member.starts_with(name + "~");
 }
 
 }  // namespace

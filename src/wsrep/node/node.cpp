@@ -7,6 +7,7 @@
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 
@@ -171,7 +172,8 @@ std::uint64_t node::waiting(const metrics& now) const {
 }
 
 application_progress node::progress() const noexcept {
-  return {applied.passed(), life().state() == local_state::synced, true};
+  const bool is_port_open = !is_starting(host) && !is_shutting_down(host);
+  return {applied.passed(), life().state() == local_state::synced && is_port_open, true};
 }
 
 bool node::is_shared(position_t at, const abi::buffer* words) {

@@ -75,6 +75,18 @@ std::string assignment(const std::string& key, const std::string& value) {
   return value.empty() ? key + "=\"\"\n" : option_line(key, value);
 }
 
+/// `split_options` passes over such a word, and its SET would seem to have worked.
+result<void> check_all_have_values(std::string_view text) {
+  while (!text.empty()) {
+    const std::string_view one = text.substr(0, end_of_option(text));
+    text.remove_prefix(std::min(one.size() + 1, text.size()));
+    if (one.find('=') == one.npos && one.find_first_not_of(" \t\r\n") != one.npos)
+      return error(errc::bad_option,
+                   "'" + std::string(without_blanks(one)) + "' has no value: expected KEY=VALUE");
+  }
+  return {};
+}
+
 /// Of an option that is not the group's: one of Galera's, or a mistake.
 result<void> check_own(const std::string& key, const std::string& value) {
   if (key == read_timeout_key && !duration_of(value))
@@ -188,6 +200,7 @@ result<void> live_options::evict(const std::string& whom, group& in) {
 }
 
 result<void> live_options::set(std::string_view assignments, group& in) {
+  if (auto complete = check_all_have_values(assignments); !complete) return complete;
   std::string of_group;
   std::map<std::string, std::string> own;
   std::vector<std::string> evicted;

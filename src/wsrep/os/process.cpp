@@ -20,6 +20,9 @@
 #include <string_view>
 #include <system_error>
 #include <thread>
+#include <tuple>
+
+#include "wsrep/os/confinement.hpp"
 
 namespace hauberk::wsrep::os {
 namespace {
@@ -49,6 +52,7 @@ pid_t start_own_program(std::vector<std::string> arguments, int output) {
   for (std::string& one : arguments) words.push_back(one.data());
   words.push_back(nullptr);
   const std::vector<char*> environment = environment_of_child();
+  const std::string refusal = std::string("[ERROR] the server may not run its own program") + apparmor_advice;
   // The server has changed to its data folder, and its arguments may have relative paths.
   const char* const started_in = std::getenv("PWD");
   const pid_t parent = ::getpid(), child = ::fork();
@@ -58,6 +62,7 @@ pid_t start_own_program(std::vector<std::string> arguments, int output) {
       ::getppid() == parent && ::dup2(output, STDOUT_FILENO) >= 0 && ::dup2(output, STDERR_FILENO) >= 0;
   [[maybe_unused]] const bool is_back = started_in != nullptr && ::chdir(started_in) == 0;
   if (is_ready) ::execve("/proc/self/exe", words.data(), environment.data());
+  if (is_ready) std::ignore = ::write(STDOUT_FILENO, refusal.data(), refusal.size());
   std::_Exit(EXIT_FAILURE);
 }
 
@@ -100,6 +105,7 @@ std::optional<std::string> run_own_program(const std::vector<std::string>& more_
   constexpr std::size_t output_bytes_max = 1U << 20U;
   constexpr int looks_for_signal_ms = 100;
   std::vector<std::string> arguments = own_arguments();
+  if (arguments.empty()) return std::string("[ERROR] /proc/self/cmdline cannot be read") + apparmor_advice;
   arguments.insert(arguments.end(), more_arguments.begin(), more_arguments.end());
   std::array<int, 2> ends{};
   if (::pipe2(ends.data(), O_CLOEXEC) != 0) return "[ERROR] " + std::generic_category().message(errno);

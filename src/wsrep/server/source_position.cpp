@@ -197,7 +197,7 @@ void source_position::release(const uuid& history) {
     host_.log(
         log_level::error,
         "this server has crashed during DDL from a source, and the cluster has formed anew since. The "
-        "statement may have taken effect or not. It is at or right behind gtid_slave_pos in the source's "
+        "statement may have taken effect or not. It is at or right after gtid_slave_pos in the source's "
         "binary log. Check its tables, and set gtid_slave_pos to its GTID if it has and to the one before if "
         "not. Then start replication");
   const bool is_first = is_held_.exchange(false);
@@ -288,7 +288,7 @@ void source_position::start_replication() {
         "replication stays stopped: it goes by file positions, and after a crash these may lie before "
         "transactions that the cluster has. With a MariaDB source, run CHANGE MASTER TO "
         "master_use_gtid=slave_pos; START ALL SLAVES. With another source, find its last transaction in the "
-        "tables, and name the position behind that");
+        "tables, and name the position after that");
   if (is_replica && is_in_doubt_)
     return host_.log(log_level::error,
                      "replication stays stopped until its last DDL is checked: run START ALL SLAVES then");

@@ -9,6 +9,7 @@
 #include "base/format.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
+#include "wsrep/os/confinement.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/sst/tunnel.hpp"
@@ -205,12 +206,17 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   const auto sent = way.tell(*request);
   const auto end = sent ? watch(taken_, way, what, true) : sent.error();
   if (!end && is_of_mariabackup(*request)) way.dismiss_script(is_stopping() ? 0s : 2s);
-  if (!end) return end.error();
+  const std::string full_volume =
+      of_.folder.is_full() ? ". The volume of this server's data directory is full" : "";
+  if (!end) return error(end.error().code, end.error().text + full_volume);
   way.seal();  // a donor tries a dump up to three times
   if (end->code != 0 || !end->upto) {
     if (way.tell(failure_word)) way.drain(1s);
-    return error(errc::refused, "the script that takes a copy of the state has failed, code " +
-                                    std::to_string(end->code) + ": the reason is above");
+    const std::optional<error> of_donor = way.ended();
+    return error(errc::refused,
+                 fmt::format("the script that takes a copy of the state has failed, code {}: the reason is "
+                             "above, or in the error log of {}{}{}",
+                             end->code, from.peer(), of_donor ? ". " + of_donor->text : "", full_volume));
   }
   way.drain(10s);
   if (const auto why = obstacle_to_copy(method, of_.folder.link_to_table()))
@@ -270,10 +276,17 @@ void copies::serve(stream& to, position_t at) {
   };
   of_.decide(&donation::end, is_sent, way.ended().has_value(), begun, os::now());
   hear_blame();
-  if (!is_sent)
-    return of_.host.log(log_level::warning,
-                        "State transfer to " + to.peer() + " failed: " +
-                            (end ? "the server's script has failed: the reason is above" : end.error().text));
+  if (!is_sent) {
+    const bool has_never_connected = end && way.bytes() == 0;
+    of_.host.log(log_level::warning,
+                 "State transfer to " + to.peer() + " failed: " +
+                     (end ? "the server's script has failed: the reason is above" : end.error().text) +
+                     (has_never_connected ? os::selinux_advice : ""));
+    return to.close(end ? fmt::format("the donor's script has failed, code {}: the donor's error log has its "
+                                      "output",
+                                      end->code)
+                        : end.error().text);
+  }
   // What the script has sent may still be on its way: the joiner ends the stream.
   while (!way.ended() && !is_stopping()) os::sleep(20ms);
   hear_blame();

@@ -8,72 +8,24 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <charconv>
 #include <chrono>
 #include <cstring>
-#include <fstream>
-#include <sstream>
 #include <thread>
 #include <vector>
+
+#include "wsrep/os/confinement.hpp"
 
 namespace hauberk::wsrep {
 namespace {
 
-using ip4_and_port = std::pair<std::uint32_t, std::uint16_t>;
-
 /// Several times before a caller tries again.
 constexpr int look_period_ms = 250;
 
-template <typename Number>
-bool read_hex(std::string_view text, Number& into) {
-  const auto got = std::from_chars(text.data(), text.data() + text.size(), into, 16);
-  return got.ec == std::errc() && got.ptr == text.data() + text.size();
-}
-
-/// `0100007F:115C`, or the same as an address of IPv6 that stands for one of IPv4.
-std::optional<ip4_and_port> address_in_table(std::string_view text) {
-  constexpr std::size_t word = 8, tail = word + 5;
-  if (text.size() == 3 * word + tail) {
-    std::uint32_t mark = 0;
-    if (text.find_first_not_of('0') < 2 * word || !read_hex(text.substr(2 * word, word), mark) ||
-        mark != htonl(0xffffU))
-      return std::nullopt;
-    text.remove_prefix(3 * word);
-  }
-  ip4_and_port made;
-  if (text.size() != tail || !read_hex(text.substr(0, word), made.first) ||
-      !read_hex(text.substr(word + 1), made.second))
-    return std::nullopt;
-  return made;
-}
-
-struct open_caller {
-  ip4_and_port from;
-  uid_t owner = 0;
-  bool is_waiting = false;
-};
-
-/// The sockets that lead to this port on loopback, and that a process still has: a closed one has no inode,
-/// and is listed as root's.
-std::vector<open_caller> callers_of(std::uint16_t port) {
-  std::vector<open_caller> all;
-  for (const char* name : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-    std::ifstream table(name);
-    std::string line, here, there, state, other;
-    while (std::getline(table, line)) {
-      std::istringstream words(line);
-      if (!(words >> other >> here >> there) ||
-          address_in_table(there) != ip4_and_port{htonl(INADDR_LOOPBACK), port})
-        continue;
-      const auto from = address_in_table(here);
-      uid_t owner = 0;
-      std::uint64_t inode = 0;
-      int phase = 0;
-      if (words >> state >> other >> other >> other >> owner >> other >> inode && inode != 0 && from &&
-          read_hex(state, phase))
-        all.push_back({*from, owner, phase == TCP_SYN_SENT});
-    }
-  }
+/// The sockets that lead to this port on loopback, and that a process still has.
+std::vector<tcp_socket> callers_of(std::uint16_t port) {
+  const tcp_endpoint listening = tcp_endpoint::of_ip4(htonl(INADDR_LOOPBACK), port);
+  std::vector<tcp_socket> all = tcp_sockets().value_or(std::vector<tcp_socket>());
+  std::erase_if(all, [&](const tcp_socket& one) { return one.remote != listening || !one.is_open; });
   return all;
 }
 
@@ -99,11 +51,11 @@ result<std::uint16_t> own_port::listen() {
   if (socket_ < 0 || ::bind(socket_, reinterpret_cast<const sockaddr*>(&here), sizeof here) != 0 ||
       ::listen(socket_, 64) != 0 || ::getsockname(socket_, reinterpret_cast<sockaddr*>(&here), &size) != 0)
     return error(errc::internal, std::string("no port on loopback for the script: ") + std::strerror(errno));
-  if (!std::ifstream("/proc/net/tcp"))
+  if (!tcp_sockets())
     return error(errc::refused,
-                 std::string("who connects to the port for the script cannot be checked, since "
-                             "/proc/net/tcp cannot be read: ") +
-                     std::strerror(errno));
+                 "who connects to the port for the script cannot be checked: this server may neither read "
+                 "/proc/net/tcp nor open a netlink socket" +
+                     std::string(os::apparmor_advice));
   return port_ = ntohs(here.sin_port);
 }
 
@@ -122,12 +74,12 @@ void own_port::refuse(std::optional<uid_t> owner) {
     tell(owner ? "user id " + std::to_string(*owner) : "an account that is not known");
 }
 
-bool own_port::admits(const address& caller) {
+bool own_port::admits(const tcp_endpoint& caller) {
   const bool has_waited = waiting_.erase(caller) + waited_.erase(caller) != 0;
   // A table that changes while it is read may pass over a line.
   for (int tries = has_waited ? 1 : 3; tries > 0; --tries)
-    for (const open_caller& one : callers_of(port_)) {
-      if (one.from != caller) continue;
+    for (const tcp_socket& one : callers_of(port_)) {
+      if (one.local != caller) continue;
       if (one.owner != account_) refuse(one.owner);
       return one.owner == account_;
     }
@@ -138,8 +90,8 @@ bool own_port::admits(const address& caller) {
 // Who has come in since the last look is no longer seen to wait, and is accepted before the next.
 void own_port::look_who_waits() {
   waited_ = std::exchange(waiting_, {});
-  for (const open_caller& one : callers_of(port_)) {
-    if (one.is_waiting && one.owner == account_) waiting_.insert(one.from);
+  for (const tcp_socket& one : callers_of(port_)) {
+    if (one.state == TCP_SYN_SENT && one.owner == account_) waiting_.insert(one.local);
     if (one.owner != account_) refuse(one.owner);
   }
 }
@@ -151,7 +103,7 @@ std::optional<int> own_port::accept() {
     const int socket = ::accept4(socket_, reinterpret_cast<sockaddr*>(&from), &size, SOCK_CLOEXEC);
     if (socket >= 0) {
       hold_back(socket, false);  // it has the port's options
-      if (admits({from.sin_addr.s_addr, ntohs(from.sin_port)})) {
+      if (admits(tcp_endpoint::of_ip4(from.sin_addr.s_addr, ntohs(from.sin_port)))) {
         hold_back(socket_, !is_dialogue_ && waiting_.empty());
         return socket;
       }

@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "hauberk/result.hpp"
+#include "wsrep/sst/tcp_sockets.hpp"
 
 namespace hauberk::wsrep {
 
@@ -40,9 +41,7 @@ class own_port {
   void stop();
 
  private:
-  using address = std::pair<std::uint32_t, std::uint16_t>;  // of IPv4 as in memory, and a port
-
-  [[nodiscard]] bool admits(const address& caller);
+  [[nodiscard]] bool admits(const tcp_endpoint& caller);
   void look_who_waits();
   void refuse(std::optional<uid_t> owner);
 
@@ -50,7 +49,7 @@ class own_port {
   std::function<void(const std::string&)> refused_;
   int socket_ = -1;
   std::uint16_t port_ = 0;
-  std::set<address> waiting_, waited_;  // the account's, at the last look and at the one before
+  std::set<tcp_endpoint> waiting_, waited_;  // the account's, at the last look and at the one before
   std::atomic<bool> is_dialogue_{false}, is_stopping_{false};
 };
 

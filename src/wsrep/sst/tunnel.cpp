@@ -1,6 +1,7 @@
 #include "wsrep/sst/tunnel.hpp"
 
 #include <netdb.h>
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -10,7 +11,6 @@
 #include <charconv>
 #include <cstdlib>
 #include <cstring>
-#include <fstream>
 #include <utility>
 #include <vector>
 
@@ -107,18 +107,12 @@ bool is_of_this_machine(const std::string& host) {
          }) == 0;
 }
 
-/// By the kernel's tables, which have the listening sockets first: `0: 00000000:115C 00000000:0000 0A …`.
 bool is_listened_on_all_addresses(std::uint16_t port) {
-  for (const char* name : {"/proc/net/tcp", "/proc/net/tcp6"}) {
-    std::ifstream table(name);
-    std::string number, here, there, state, rest;
-    while (std::getline(table, rest) && table >> number >> here >> there >> state && state == "0A") {
-      const std::size_t colon = here.find_first_not_of('0');
-      if (colon != here.npos && here[colon] == ':' && std::strtoul(&here[colon + 1], nullptr, 16) == port)
-        return true;
-    }
-  }
-  return false;
+  const auto is_it = [&](const tcp_socket& one) {
+    const bool is_any = one.local == tcp_endpoint{{}, port} || one.local == tcp_endpoint::of_ip4(0, port);
+    return one.state == TCP_LISTEN && is_any;
+  };
+  return std::ranges::any_of(tcp_sockets().value_or(std::vector<tcp_socket>()), is_it);
 }
 
 /// Whether the programs of this request's method wait for an answer. rsync connects once for each database.

@@ -76,6 +76,57 @@ TEST_F(Lag, NobodyStepsBackForAMemberThatTakesNoClients) {
   EXPECT_TRUE(steps_back(b) && steps_back(c));
 }
 
+class Failover : public Lag {
+ protected:
+  /// `a` writes ten messages a second, of which the applications of `slow` apply two.
+  void overload_for(base::duration span, const std::vector<std::size_t>& slow) {
+    for (const auto end = now_ + span; now_ < end;) {
+      write_for(500ms, slow);
+      for (const std::size_t one : slow) ++applications_[one].applied;
+    }
+  }
+  [[nodiscard]] bool is_slow() const { return members_[a].current().is_failover_slow; }
+};
+
+TEST_F(Failover, IsSlowWhileAllOthersNeedLongForTheirBacklog) {
+  overload_for(1s, {b, c});
+  EXPECT_FALSE(is_slow());
+  overload_for(2s, {b, c});
+  EXPECT_TRUE(is_slow());
+  EXPECT_LE(seen_by_a(b).catch_up_ms, 12'000U) << "24 messages, at two a second";
+  overload_for(10s, {b, c});
+  EXPECT_NEAR(seen_by_a(b).catch_up_ms, 52'000, 5000) << "104 of them";
+  EXPECT_FALSE(members_[b].current().is_failover_slow) << "a could take over from it";
+  overload_for(500ms, {b});
+  EXPECT_FALSE(is_slow());
+}
+
+TEST_F(Failover, OneSlowMemberIsNotEnoughAlsoIfTheOtherTakesNoClients) {
+  applications_[c].takes_clients = false;
+  overload_for(5s, {b, c});
+  EXPECT_GT(seen_by_a(b).catch_up_ms, 5000U);
+  EXPECT_FALSE(is_slow());
+}
+
+TEST_F(Failover, OneLongStepDoesNotCountWhileItRunsOrAfterwards) {
+  for (int second = 0; second < 20; ++second) {
+    write_for(1s, {b, c});
+    EXPECT_FALSE(is_slow());
+  }
+  for (int step = 0; step < 5; ++step) {
+    for (const std::size_t one : {b, c}) applications_[one].applied += step == 0 ? 1 : 30;
+    write_for(100ms, {b, c});
+    EXPECT_FALSE(is_slow());
+  }
+}
+
+TEST_F(Failover, EndsDuringAStepThatIsFarLongerThanTheOthers) {
+  overload_for(3s, {b, c});
+  ASSERT_TRUE(is_slow());
+  write_for(3s, {b, c});
+  EXPECT_FALSE(is_slow());
+}
+
 TEST_F(Lag, BroadcastsThatAreNotCommittedAreAStall) {
   write_for(3s, {});
   EXPECT_EQ(seen_by_a(a).stall_ms, 0U);

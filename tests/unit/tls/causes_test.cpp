@@ -230,10 +230,10 @@ TEST_F(causes, two_cas_of_one_name) {
   check({"an intermediate of that name",
          a_,
          shop::node("b-fake", "root", "b"),
-         {"the CA certificate CN=Int behind it in socket.ssl_cert at that node has the right name and "
+         {"the CA certificate CN=Int after it in socket.ssl_cert at that node has the right name and "
           "another key"},
          {},
-         {"behind it in socket.ssl_cert has the right name and another key: put the one there that has "
+         {"after it in socket.ssl_cert has the right name and another key: put the one there that has "
           "signed it"}});
 }
 

@@ -369,7 +369,9 @@ class message_maker {
                  [&] {
                    return setting{name(), text(999)};
                  }),
-            text(999)};
+            text(999),
+            flag() ? std::optional(flag()) : std::nullopt,
+            flag()};
   }
   /// Without the characters that only names may have.
   std::string word() {

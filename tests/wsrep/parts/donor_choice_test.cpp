@@ -37,6 +37,8 @@ TEST(DonorChoice, named_servers_come_in_their_order_whatever_their_segment) {
   const donor_states servers{{"a", near_donor}, {"b", far_donor}, {"c@10.0.0.3:4568", far_donor}};
   EXPECT_EQ(chosen_donor("gone, b ,a", servers), "b");
   EXPECT_EQ(chosen_donor("d", {{"d~0a1b2c3d", far_donor}}), "d~0a1b2c3d");
+  EXPECT_EQ(chosen_donor("d_0a1b2c3d", {{"d", near_donor}, {"d~0a1b2c3d", far_donor}}), "d~0a1b2c3d");
+  EXPECT_EQ(chosen_donor("c_10.0.0.3_4568", servers), "c@10.0.0.3:4568");
   EXPECT_EQ(chosen_donor("c,b,", servers), "c@10.0.0.3:4568");
 }
 

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <future>
 #include <vector>
@@ -62,12 +63,31 @@ class OwnPort : public testing::Test {
   const std::vector<std::string> this_account{"user id " + std::to_string(::geteuid())};
   std::vector<std::string> refused;
   std::optional<own_port> port;
+  [[nodiscard]] std::uint16_t number() const { return number_; }
 
  private:
   std::uint16_t number_ = 0;
   std::vector<int> sockets_;
   std::future<std::optional<int>> accepted_;
 };
+
+TEST_F(OwnPort, both_ways_to_ask_the_kernel_know_its_callers) {
+  listen_for(::geteuid());
+  port->expect_dialogues();
+  const std::size_t callers = (kept(call()) >= 0 ? 1U : 0U) + (kept(call(AF_INET6)) >= 0 ? 1U : 0U);
+  const auto callers_in = [&](std::vector<tcp_socket> all) {
+    const tcp_endpoint listening = tcp_endpoint::of_ip4(htonl(INADDR_LOOPBACK), number());
+    std::erase_if(all, [&](const tcp_socket& one) { return one.remote != listening || !one.is_open; });
+    std::ranges::sort(all, {}, &tcp_socket::local);
+    return all;
+  };
+  const auto by_netlink = tcp_sockets_by_netlink();
+  if (!by_netlink) GTEST_SKIP() << "this kernel has no tcp_diag";
+  const std::vector<tcp_socket> known = callers_in(*by_netlink);
+  ASSERT_EQ(known.size(), callers);
+  EXPECT_EQ(known.at(0).owner, ::geteuid());
+  EXPECT_EQ(known, callers_in(tcp_sockets_by_proc().value_or(std::vector<tcp_socket>())));
+}
 
 TEST_F(OwnPort, TakesADialogueOfItsAccountAtOnce) {
   listen_for(::geteuid());
