@@ -36,7 +36,7 @@ endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/hauberk DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} COMPONENT development)
 
 if(HAUBERK_TOOL)
-  install(PROGRAMS ${PROJECT_SOURCE_DIR}/scripts/change-over.sh DESTINATION ${CMAKE_INSTALL_BINDIR}
+  install(PROGRAMS ${PROJECT_SOURCE_DIR}/src/tool/change-over.sh DESTINATION ${CMAKE_INSTALL_BINDIR}
     RENAME hauberk-change-over COMPONENT tool)
 endif()
 

@@ -9,6 +9,8 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 file(GLOB command_line CONFIGURE_DEPENDS main.cpp usage/*.cpp)  # CLI11 is slow to compile
 list(REMOVE_ITEM sources ${command_line})
 list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
+file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` use it, too
+list(APPEND sources ${model})
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one
 target_include_directories(hauberk_tool_parts PUBLIC ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms CLI11::CLI11 nlohmann_json::nlohmann_json

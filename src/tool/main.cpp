@@ -19,6 +19,7 @@
 #include "tool/log.hpp"
 #include "tool/monitor/monitor.hpp"
 #include "tool/node/node.hpp"
+#include "tool/server_file.hpp"
 #include "tool/setup/setup.hpp"
 #include "tool/usage/certs_usage.hpp"
 #include "tool/usage/documents.hpp"
@@ -148,7 +149,9 @@ void describe(CLI::App& command, doctor_request& doctor) {
       "Checks files and their modes, key, chain, usage, name, strength, dates, serial, revocation lists,\n"
       "versions, ciphers, groups and the clock. Then it connects to the running nodes of gmcast.peers, or\n"
       "to those of --peer, as a member would, and stops just before the link is up: the group notices\n"
-      "nothing. With a MariaDB server's my.cnf it also checks that server's own settings.\n"
+      "nothing. At a MariaDB server it needs no arguments, and also checks that server's settings and "
+      "tables.\n"
+      "What is wrong comes first.\n"
       "Ends with 0 if nothing is bad, with 3 if something here is bad, and with 5 if only a peer objects.\n"
       "Example: hauberk doctor --config db1.cnf --peer db2:4567\n");
   command.add_option("--options", doctor.options, "the node's options, as 'key=value; key=value'")
@@ -216,14 +219,14 @@ void describe(CLI::App& command, links_request& links) {
 
 void describe(CLI::App& command, status_request& status) {
   command.footer(
-      "Shows whether a running group is primary, and of each member: the position up to which it has the\n"
-      "stream, how far that is behind the newest one, its weight, when its certificate ends, and its\n"
-      "state. Without --peer the command asks the node that the options belong to.\n"
-      "Ends with 0 if all is well, and with 5 if the asked member does not answer. Ends with 8 if the\n"
-      "group is not primary or has fewer than --members, or if a member does not answer the others, is\n"
-      "catching up, is further behind than gcs.max_lag or gcs.fc_limit, has had no commit of its own come\n"
-      "through for two seconds, or has an expired certificate.\n"
-      "Example: hauberk status --config db1.cnf --members 3\n");
+      "Asks all members of a running group, and shows each with its position and its own state. Then come\n"
+      "the problems, each with what to do. At a MariaDB server or an arbitrator it needs no arguments.\n"
+      "Without --peer the command begins at the node that the options belong to.\n"
+      "Ends with 0 if clients and members are well, and with 5 if that first member does not answer. Ends\n"
+      "with 8 if no server takes clients, if the group is not primary or has fewer than --members, or if a\n"
+      "member is silent, catches up, lags, reports a problem, or has an expired certificate.\n"
+      "Examples: sudo hauberk status\n"
+      "          hauberk status --config db1.cnf --members 3\n");
   command.add_option("--options", status.options, "the node's options, as 'key=value; key=value'")
       ->type_name("TEXT")
       ->expected(1)
@@ -326,6 +329,19 @@ void describe(CLI::App& command, bench_request& bench) {
   command.add_flag("--json", bench.json, "one JSON object");
 }
 
+/// Without any options, a command is about the server or the arbitrator of this machine.
+template <typename Request>
+void default_to_local_node(const CLI::App& command, Request& request) {
+  if (!command.parsed() || !request.options.empty() || !request.config_file.empty()) return;
+  const auto of_server = file_of_local_server();
+  const auto file = of_server ? *of_server : file_of_service();
+  if (!file)
+    throw CLI::RequiredError(
+        "this machine has no MariaDB server with Hauberk's provider, and no arbitrator, so --options or "
+        "--config");
+  request.config_file = *file;
+}
+
 int run(int argc, char** argv) {
   CLI::App app(
       "Runs a member of a Hauberk group, makes certificates, checks a node before it joins, and shows and\n"
@@ -371,11 +387,6 @@ int run(int argc, char** argv) {
   auto* links_command =
       app.add_subcommand("links", "show the links between the members, and how they are encrypted");
   describe(*links_command, links);
-  const auto need_options = [](const CLI::App* command, const auto& of) {
-    if (command->parsed() && of.options.empty() && of.config_file.empty())
-      throw CLI::RequiredError("--options or --config");
-  };
-
   member_request member;
   auto* member_command =
       app.add_subcommand("member", "evict a member, lift a ban, change a weight, or choose the leader");
@@ -408,14 +419,15 @@ int run(int argc, char** argv) {
       throw CLI::RequiredError(
           "a command (node, status, monitor, certs, setup, to-galera, arbitrator, doctor, rotate, links, "
           "member, log, position, backup, bench or options)");
-    need_options(node_command, node);
-    need_options(doctor_command, doctor);
-    need_options(rotate_command, rotate);
-    need_options(links_command, links);
-    need_options(status_command, status);
-    need_options(monitor_command, monitor);
-    need_options(member_command, member);
-    need_options(position_command, position);
+    if (node_command->parsed() && node.options.empty() && node.config_file.empty())
+      throw CLI::RequiredError("--options or --config");
+    default_to_local_node(*doctor_command, doctor);
+    default_to_local_node(*rotate_command, rotate);
+    default_to_local_node(*links_command, links);
+    default_to_local_node(*status_command, status);
+    default_to_local_node(*monitor_command, monitor);
+    default_to_local_node(*member_command, member);
+    default_to_local_node(*position_command, position);
   } catch (const CLI::Success& wanted) {  // help or version
     return app.exit(wanted);
   } catch (const CLI::ParseError& problem) {

@@ -1,7 +1,10 @@
 #include "tool/my_cnf.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -75,6 +78,12 @@ bool is_loose(std::string_view name) {
   return start == "loose-" || start == "loose_";
 }
 
+/// The server trusts a file on a read-only mount, or an immutable one, whatever its mode says.
+bool is_writable_by_all(const std::string& path, const fs::file_status& about) {
+  if ((about.permissions() & fs::perms::others_write) == fs::perms::none) return false;
+  return ::access(path.c_str(), W_OK) == 0 || (errno != EROFS && errno != EPERM);
+}
+
 class cnf_reader {
  public:
   explicit cnf_reader(const group_filter& is_read) : is_read_(is_read) {}
@@ -97,7 +106,7 @@ class cnf_reader {
     bytes_ += fs::file_size(path, unknown);
     is_too_much_ = is_too_much_ || bytes_ > bytes_max || ++files_ > files_max;
     if (is_too_much_) return false;
-    if ((about.permissions() & fs::perms::others_write) != fs::perms::none)
+    if (is_writable_by_all(path, about))
       made_.flaws.push_back({path + ", which all can write", "the server ignores it: run chmod o-w on it"});
     else
       take(path, std::string(std::istreambuf_iterator<char>(file), {}), depth);
@@ -114,7 +123,7 @@ class cnf_reader {
       const std::string_view text = without_blanks(whole.substr(0, whole.find('\0')));
       if (text.empty() || text.front() == '#' || text.front() == ';') continue;
       const my_cnf::line one{path, number, std::string(text)};
-      if (text.front() == '!') {
+      if (text.front() == '!' || text.starts_with("?includedir")) {
         if (!include(one, depth)) return;
       } else if (text.front() == '[') {
         if (text.find(']') == text.npos) return stop(shown(one), "end the name of the group with ]", depth);
@@ -143,6 +152,8 @@ class cnf_reader {
     std::vector<std::string> files;
     for (fs::directory_iterator at(*folder, failure), end; !failure && at != end; at.increment(failure))
       if (at->path().filename().string().ends_with(".cnf")) files.push_back(at->path());
+    if (failure && one.text.front() == '?')
+      return true;  // since 11.4.10 and 11.8.6: a folder that may be missing
     if (failure) stop(shown(one), "name an existing folder by its full path", depth);
     std::ranges::sort(files);
     for (const std::string& file : files) read(file, depth + 1);

@@ -1,11 +1,15 @@
 #include "tool/options.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <utility>
 
 #include "api/options/config_reader.hpp"
 #include "api/options/server_profile.hpp"
+#include "api/options/values.hpp"
 #include "base/options.hpp"
 #include "tool/garb_file.hpp"
 
@@ -52,6 +56,14 @@ result<config> read_options(const std::string& config_file, const std::vector<st
   auto read = options::read(all);
   if (!read) return with_cause(read.error(), all, config_file);
   return read;
+}
+
+exit_code exit_code_of_service(const error& why, const config& options) {
+  const char* const main_process = std::getenv("SYSTEMD_EXEC_PID");
+  const bool is_service = main_process != nullptr && main_process == std::to_string(::getpid());
+  const tls::settings& files = options.inside().security;
+  const bool has_pin = files.key_file.starts_with("pkcs11:") && !files.password_file.empty();
+  return is_service && has_pin && why.code == errc::bad_file ? bad_usage : exit_code_of(why.code);
 }
 
 }  // namespace hauberk::tool

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "hauberk/config.hpp"
+#include "tool/exit_codes.hpp"
 #include "tool/server_file.hpp"
 
 namespace hauberk::tool {
@@ -13,5 +14,9 @@ namespace hauberk::tool {
 [[nodiscard]] result<config> read_options(const std::string& config_file,
                                           const std::vector<std::string>& options,
                                           const std::string& last = {}, purpose use = purpose::look);
+
+/// For a command that systemd starts again and again, unless it ends as for a wrong option. So it ends like
+/// that if it may have given a token a wrong PIN, or the token would soon lock itself.
+[[nodiscard]] exit_code exit_code_of_service(const error& why, const config& options);
 
 }  // namespace hauberk::tool

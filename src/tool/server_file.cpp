@@ -116,6 +116,15 @@ std::vector<file_line> all_server_lines(const std::string& path) {
   return std::move(*lines);
 }
 
+// Debian's comes first, and then Red Hat's. A file with a mistake counts, so that `doctor` names that.
+std::optional<std::string> file_of_local_server() {
+  for (const char* path : {"/etc/mysql/my.cnf", "/etc/my.cnf"})
+    if (const auto file = read_my_cnf(path, server_groups(false));
+        file && loads_our_provider(variables_of(*file)))
+      return path;
+  return std::nullopt;
+}
+
 bool loads_galera(const std::vector<file_line>& lines) {
   const fs::path named = last_value(lines, "wsrep_provider");
   std::error_code missing;

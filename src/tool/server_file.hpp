@@ -1,6 +1,7 @@
 // A MariaDB server's my.cnf, read as its provider sees it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,9 @@ inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
 
 /// All lines of this file that this machine's server reads. Empty for a pipe, and for a file with an error.
 [[nodiscard]] std::vector<base::options::assignment> all_server_lines(const std::string& path);
+
+/// The option file of this machine's server, if that loads our provider.
+[[nodiscard]] std::optional<std::string> file_of_local_server();
 
 /// Its `wsrep_provider` is Galera's library.
 [[nodiscard]] bool loads_galera(const std::vector<base::options::assignment>& lines);

@@ -20,6 +20,7 @@ import faults.history_log
 import faults.positions
 import faults.schema_changes
 import faults.settings
+import faults.verdicts
 import faults.sources
 from booted import command as booted
 from chaos import command as chaos, cuts, durable

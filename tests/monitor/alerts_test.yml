@@ -80,6 +80,24 @@ tests:
         exp_samples:
           - {labels: '{alertname="HauberkNoMemberAnswers"}', value: 1}
 
+  - name: a quorum, but no server for clients
+    interval: 30s
+    input_series:
+      - {series: 'up{job="hauberk"}', values: 1x300}
+      - {series: 'hauberk_group_finding{kind="no_clients"}', values: 1x10}
+      - {series: 'hauberk_group_finding{kind="member_problem", subject="a"}', values: 1x10}
+      - {series: 'hauberk_group_finding{kind="member_desynced", subject="b"}', values: 1x300}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="HauberkNoServerForClients"}', value: 1}
+          - {labels: '{alertname="HauberkMemberProblem"}', value: 1}
+      - expr: *firing
+        eval_time: 125m
+        exp_samples:
+          - {labels: '{alertname="HauberkServerNotSynced"}', value: 1}
+
   - name: no quorum, and later two primaries
     interval: 30s
     input_series:

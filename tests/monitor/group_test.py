@@ -53,9 +53,9 @@ class Reports(GroupTest):
         eventually(lambda: monitor.wait_well()["durable"] and self.ask_keepers() == [True] * 3)
         self.assertEqual(monitor.metrics()['hauberk_group_durable{group="ledger"}'], 1)
         self.nodes[2].kill()
-        monitor.wait(lambda now: ("keeper_away", "db3") in {(each["kind"], each["subject"])
-                                                            for each in now["findings"]})
-        self.assertIn("db3: is a keeper, and is away", self.tool("status", "--config=0.cnf", code=8))
+        status = monitor.wait(lambda now: kinds(now) == {("member_missing", "db3")})
+        self.assertIn("one of the keepers", status["findings"][0]["detail"])
+        self.assertIn("\ndb3 is missing\n", self.tool("status", "--config=0.cnf", code=8))
 
     def ask_keepers(self):
         done = subprocess.run([TOOL, "status", "--config=0.cnf", "--json"], cwd=self.folder,

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "tool/running_group.hpp"
+#include "unit/tls/shell.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -37,6 +38,19 @@ class Arbitrator : public RunningGroup {
 
   int socket_ = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 };
+
+TEST_F(Arbitrator, IsNotRestartedWithAPinThatHasFailed) {
+  std::ofstream(dir_ / "pin") << "1234\n";
+  write_config(0);
+  const std::string options = " --config " + config(0) +
+                              " --options 'socket.ssl=yes; socket.ssl_key=pkcs11:object=none; "
+                              "socket.ssl_password_file=" +
+                              (dir_ / "pin") + "'";
+  for (const char* command : {HAUBERK_BINARY " arbitrator", HAUBERK_BINARY " monitor"}) {
+    EXPECT_EQ(run(command + options).status, 3) << command;
+    EXPECT_EQ(run(std::string("SYSTEMD_EXEC_PID=$$ exec ") + command + options).status, 2) << command;
+  }
+}
 
 TEST_F(Arbitrator, KeepsOneOfTwoGoingAndTellsSystemdHowItIs) {
   start_arbitrator();

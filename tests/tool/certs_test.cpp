@@ -86,6 +86,12 @@ TEST_F(Certs, RenewedAndRevokedOneByOne) {
   expect_tidy();
 }
 
+TEST_F(Certs, ASecondAuthorityIsNoReasonToRemoveTheFirst) {
+  certs({"--ca", "--node", "db1"});
+  EXPECT_THAT(certs({"--ca", "--node", "db2"}, 3),
+              AllOf(HasSubstr("leave out --ca"), Not(HasSubstr("remove"))));
+}
+
 TEST_F(Certs, ANameIsAllThatTheNodeHas) {
   certs({"--ca", "--node", "db1"});
   fs::copy_file(path("db1.pem"), path("former"));

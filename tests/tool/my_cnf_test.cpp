@@ -114,6 +114,13 @@ TEST_F(MyCnf, AFileThatStopsTheServerStillServesACommand) {
   EXPECT_THAT(said.flaws.front().what, HasSubstr("'gmcast.segment' in " + (folder_ / "my.cnf") + ", line 6"));
 }
 
+TEST_F(MyCnf, AnOptionalFolderIsReadAndMayBeMissing) {
+  write("more/a.cnf", "[mysqld]\nwsrep_cluster_name=included\n");
+  EXPECT_EQ(option("?includedir " + (folder_ / "more")), "included");
+  EXPECT_EQ(option("?includedir " + (folder_ / "none") + "\nwsrep_cluster_name=later"), "later");
+  EXPECT_TRUE(read(folder_ / "my.cnf").flaws.empty());
+}
+
 TEST_F(MyCnf, FilesThatIncludeEachOtherEndSoon) {
   std::string lines;
   for (int i = 0; i < 10; ++i) lines += "!include " + (folder_ / "my.cnf") + "\n";

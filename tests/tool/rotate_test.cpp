@@ -150,6 +150,15 @@ TEST_F(Rotate, AllMembersTakeUpNewLeavesWhenEachOfThemCan) {
   EXPECT_EQ(events(*nodes_[0], "view").size(), views) << "no view has changed";
 }
 
+TEST_F(Rotate, TakesALineOfOptionsAsBenchPrintsIt) {
+  start_all();
+  const said answer = rotate(0, {"socket.ssl_compression=lz4; gcs.fc_policy=demote"});
+  EXPECT_EQ(answer.code, 0) << answer.out << answer.err;
+  EXPECT_TRUE(eventually([&] { return !events(*nodes_[0], "policy").empty(); }));
+  EXPECT_THAT(events(*nodes_[0], "policy").at(0)["text"].get<std::string>(),
+              AllOf(HasSubstr("lz4"), HasSubstr("demote")));
+}
+
 TEST_F(Rotate, TheLinkMatrixShowsTheCutOver) {
   start_all();
   const auto links = [&](std::size_t i, std::vector<std::string> more) {

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "tool/admin/link_table.hpp"
-#include "tool/admin/status_table.hpp"
+#include "tool/answers.hpp"
 #include "tool/doctor/distances.hpp"
 
 namespace hauberk::tool {
@@ -16,6 +16,7 @@ using testing::Not;
 answer group_in(const std::vector<std::optional<std::uint8_t>>& segments,
                 std::uint32_t round_trip_us = 80'000) {
   answer said;
+  said.name = "db1";
   said.last.group = {true, {}, 7};
   for (const auto& segment : segments) {
     mesh::member_report& member = said.members.emplace_back();
@@ -45,14 +46,14 @@ std::string distance_warnings(const answer& said, const engine::group_timing& ti
 
 TEST(Segments, AreNotMentionedIfThereIsOnlyOne) {
   const answer said = group_in({3, 3, std::nullopt});
-  EXPECT_THAT(status_of(said, "g", 0, 0, false).text + table_of(said.members, false).text,
+  EXPECT_THAT(status_for({said}).text + table_of(said.members, false).text,
               Not(testing::ContainsRegex("segment|round trip")));
   EXPECT_TRUE(examine_distances(said.members, {}).empty());
 }
 
 TEST(Segments, HaveTheSumOfTheirLinks) {
   const answer said = group_in({2, 1, 1, std::nullopt});
-  const std::string status = status_of(said, "g", 0, 0, false).text;
+  const std::string status = status_for({said}).text;
   EXPECT_THAT(status, HasSubstr("db4     not known      1000"));
   EXPECT_THAT(status,
               HasSubstr("\n\nsegment 1 - segment 2: round trip 80.0 ms, 5.0 MiB there, 2.0 MiB back\n\n"));
@@ -63,9 +64,9 @@ TEST(Segments, HaveTheSumOfTheirLinks) {
 TEST(Segments, StatusWarnsOfAnArbitratorWithoutItsVote) {
   answer said = group_in({1, 2, 3});
   said.members[2].state = {.weight = 0, .weight_wanted = 1, .is_arbitrator = true};
-  const status_table table = status_of(said, "g", 0, 0, false);
+  const status_table table = status_for({said});
   EXPECT_FALSE(table.is_well);
-  EXPECT_THAT(table.text, HasSubstr("db3: has no vote"));
+  EXPECT_THAT(table.text, HasSubstr("the arbitrator db3 has no vote"));
 }
 
 TEST(Segments, DoctorNamesThoseThatTheQuorumNeeds) {

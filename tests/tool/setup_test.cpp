@@ -305,6 +305,21 @@ TEST_F(ClusterSetup, NamesThePackageWithTheScriptsForClusters) {
   EXPECT_EQ(install_in_root("db1").status, 0);
 }
 
+TEST_F(ClusterSetup, InstallerAddsTheRulesForAppArmorOnceAndWarnsOfSelinux) {
+  set_up({"db1"});
+  add_to_root("/users", "mysql\n");
+  add_to_root("/etc/mysql/mariadb.conf.d/50-server.cnf");
+  add_to_root("/usr/lib/hauberk/libhauberk_wsrep.so", "pc.durable");
+  add_to_root("/usr/lib/hauberk/apparmor-rules");
+  add_to_root("/etc/apparmor.d/local/mariadbd", "/srv/** r,");
+  EXPECT_THAT(install_in_root("db1").text, testing::Not(HasSubstr("SELinux")));
+  add_program("getenforce", "echo Enforcing");
+  add_program("getsebool", "echo mysql_connect_any '-->' off");
+  EXPECT_THAT(install_in_root("db1").text, HasSubstr("setsebool -P mysql_connect_any on"));
+  EXPECT_EQ(content_of(in_root("/etc/apparmor.d/local/mariadbd")),
+            "/srv/** r,\ninclude if exists \"" + in_root("/usr/lib/hauberk/apparmor-rules") + "\"\n");
+}
+
 TEST_F(ClusterSetup, KeepsTheSstScriptsOfANewClusterFromUsingTls) {
   const std::string for_clients = "ssl-cert=/server.pem\nssl-key=/server-key.pem\n";
   set_up({"db1"});

@@ -42,7 +42,7 @@ TEST_F(Status, ShowsTheProblemOfAProgramUntilThatTakesItBack) {
   auto program = group::join(*options);
   ASSERT_TRUE(program) << program.error().text;
   ASSERT_TRUE(program->report_problem("its disk\x1b is full"));
-  const auto is_shown = [&] { return status(0).out.find("n1: its disk? is full") != std::string::npos; };
+  const auto is_shown = [&] { return status(0).out.find("  its disk? is full") != std::string::npos; };
   EXPECT_TRUE(eventually(is_shown));
   ASSERT_TRUE(program->report_problem(""));
   EXPECT_TRUE(eventually([&] { return !is_shown(); }));
@@ -87,15 +87,16 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
   start_all();
   const said more = status(0, {"--members", "4"});
   EXPECT_EQ(more.code, 8);
-  EXPECT_THAT(more.out, HasSubstr("\n3 of 4 members\n"));
+  EXPECT_THAT(more.out, HasSubstr("\nthe group has 3 of 4 members\n"));
   kill(2);
   EXPECT_THAT(status_once(0, 8, {"--members", "3"}).out, HasSubstr("n1"));
   // Two of three are a group.
-  const std::string lacks =
-      "\nthe members are well, but the group lacks the configured peer " + address(2) + "\n";
+  const std::string lacks = "\nthe members are well, but n3 is missing\n";
   EXPECT_THAT(status_once(0, 0).out, HasSubstr(lacks));
   EXPECT_THAT(status_once(0, 0, {"--peer", address(1)}).out, HasSubstr(lacks));
   EXPECT_THAT(status_once(0, 0, {"--json"}).out, HasSubstr(R"("absent_peers":[")" + address(2) + "\"]"));
+  EXPECT_THAT(status_once(0, 8, {"--members", "3"}).out,
+              AllOf(testing::ContainsRegex("\nn3 .* missing\n"), testing::EndsWith("\nn3 is missing\n")));
   EXPECT_THAT(status_once(0, 0, {"--members", "2"}).out, HasSubstr("\nall well\n"));
   const said dead = status(2);
   EXPECT_EQ(dead.code, 5);
@@ -107,7 +108,8 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
     return alone.out.starts_with("g: not primary");
   })) << alone.out;
   EXPECT_EQ(alone.code, 8);
-  EXPECT_THAT(alone.out, AllOf(HasSubstr("the group has no quorum here"), HasSubstr("n2: does not answer")));
+  EXPECT_THAT(alone.out, AllOf(HasSubstr("\nno member that answers has a quorum\n"),
+                               testing::ContainsRegex("\nn2 .*does not answer")));
 }
 
 TEST_F(Status, ARestartedKeeperNamesThoseThatItNeeds) {

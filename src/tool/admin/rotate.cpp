@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "base/options.hpp"
 #include "link/greeting.hpp"
 #include "tool/admin/leaves.hpp"
 #include "tool/client/request.hpp"
@@ -30,6 +31,12 @@ bool is_about_certificates(const error& why) {
 result<std::string> text_of(const rotate_request& what) {
   std::string text = what.anchors ? "socket.ssl_anchors=file\n" : "";
   for (const std::string& one : what.changes) {
+    if (one.find(';') != std::string::npos) {  // a line of options, as `hauberk bench` prints it
+      const auto line = base::options::parse(one);
+      if (!line) return line.error();
+      for (const base::options::assignment& each : *line) text += assignment(each.key, each.value);
+      continue;
+    }
     const auto equals = one.find('=');
     if (equals == 0 || equals == std::string::npos)
       return error(errc::bad_option, "'" + one + "': expected KEY=VALUE, such as socket.ssl_profile=strict");

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <span>
 #include <vector>
 
 #include "base/format.hpp"
-#include "base/limits.hpp"
+#include "base/options.hpp"
+#include "base/utf8.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
@@ -34,15 +36,25 @@ std::size_t width_of(const std::string& text) {
 
 void add(std::string& list, const std::string& word) { list += (list.empty() ? "" : ", ") + word; }
 
+/// For one that the asked member does not list, or that has no quorum.
+const char* words_of(monitor::standing is) {
+  return std::array{"in the primary view", "no quorum", "waiting", "missing", "does not answer"}.at(
+      static_cast<std::size_t>(is));
+}
+
 class group_report {
  public:
-  group_report(answer said, std::string group, std::int64_t now, std::size_t members_least,
-               absent_peers absent)
-      : said_(std::move(said)), group_(std::move(group)), now_(now), absent_(std::move(absent)) {
+  group_report(answer said, const monitor::snapshot& all, absent_peers absent)
+      : said_(std::move(said)),
+        all_(all),
+        group_(all.expected.group),
+        now_(all.time_ms / 1000),
+        absent_(std::move(absent)) {
     std::ranges::sort(said_.members, {}, &mesh::member_report::name);
     for (const mesh::member_report& one : said_.members)
       if (one.state) newest_ = std::max(newest_, one.state->position);
-    judge(members_least);
+    std::ranges::copy_if(all.findings, std::back_inserter(problems_),
+                         [](const monitor::finding& one) { return one.level != monitor::severity::notice; });
   }
 
   [[nodiscard]] std::string text() const {
@@ -53,8 +65,10 @@ class group_report {
     if (is_durable())
       made += "commits are durable; the keepers are " +
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
-    if (!said_.members.empty()) made += '\n' + aligned() + '\n';
+    made += '\n' + aligned() + '\n';
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
+    for (const monitor::finding& one : problems_)
+      made += fmt::format("{}: {}\n  {}\n  {}\n\n", name_of(one.level), one.title, one.detail, one.advice);
     return made + words() + '\n';
   }
   [[nodiscard]] std::string objects() const {
@@ -63,6 +77,8 @@ class group_report {
       made += one.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
     };
     for (const mesh::member_report& one : said_.members) put(object_of(one));
+    for (const monitor::member_status& one : all_.members)
+      if (one.is == monitor::standing::missing) put({{"event", "missing"}, {"name", one.name}});
     const auto& group = said_.last.group;
     put({{"event", "summary"},
          {"group", group_},
@@ -79,11 +95,15 @@ class group_report {
          {"keepers", keeper_objects()},
          {"between_segments", line_objects()},
          {"absent_peers", absent_.addresses},
+         {"findings", finding_objects()},
          {"well", is_well()},
          {"words", words()}});
     return made;
   }
-  [[nodiscard]] bool is_well() const { return problems_.empty(); }
+  [[nodiscard]] bool is_well() const {
+    const bool has_quorum_here = !is_in_no_view() && (!said_.last.group || said_.last.group->is_primary);
+    return has_quorum_here && std::ranges::none_of(problems_, &monitor::finding::is_outage);
+  }
 
  private:
   [[nodiscard]] bool is_in_no_view() const { return reason_of(said_.last) != errc::ok; }
@@ -114,26 +134,25 @@ class group_report {
     return said_.last.group->is_primary ? "primary" : "not primary";
   }
 
-  void judge(std::size_t members_least) {
-    if (is_in_no_view()) {
-      problems_.push_back(link::printable(said_.last.text, base::limits::reason_bytes_max));
-      return;
-    }
-    if (!said_.last.group)
-      problems_.push_back(fit(said_.name) + " runs an older version, which does not tell all of this");
-    else if (!said_.last.group->is_primary)
-      problems_.emplace_back("the group has no quorum here");
-    if (said_.report && !said_.report->problem.empty())
-      problems_.push_back(fit(said_.name) + ": " +
-                          link::printable(said_.report->problem, base::limits::reason_bytes_max));
-    if (const std::size_t count = said_.members.size(); count < members_least)
-      problems_.push_back(std::to_string(count) + " of " + std::to_string(members_least) + " members");
-    for (const mesh::member_report& one : said_.members)
-      if (const std::string against = trouble_of(one); !against.empty())
-        problems_.push_back(fit(one.name) + ": " + against);
-    for (const wire::keeper_report& keeper : keepers())
-      if (!keeper.is_present)
-        problems_.push_back(fit(keeper.name) + ": is a keeper, and is away or its history file has failed");
+  [[nodiscard]] json finding_objects() const {
+    json made = json::array();
+    for (const monitor::finding& one : all_.findings)
+      made.push_back({{"severity", name_of(one.level)},
+                      {"kind", one.kind},
+                      {"subject", one.subject.empty() ? json() : json(one.subject)},
+                      {"title", one.title},
+                      {"detail", one.detail},
+                      {"advice", one.advice}});
+    return made;
+  }
+
+  /// The model has each name without control characters.
+  [[nodiscard]] const monitor::member_status* own_word_of(const mesh::member_report& one) const {
+    return all_.find(base::as_utf8(link::printable(one.name)));
+  }
+  [[nodiscard]] std::string server_state_of(const mesh::member_report& one) const {
+    const monitor::member_status* own = all_.is_mariadb() ? own_word_of(one) : nullptr;
+    return own == nullptr ? "" : own->server_state();
   }
 
   /// What there is to say against this member; mostly nothing.
@@ -147,7 +166,12 @@ class group_report {
     const std::string segment = one.links.segment ? std::to_string(*one.links.segment) : not_known;
     if (!one.state) return {fit(one.name), segment, not_known, not_known, not_known, ends, not_known};
     const mesh::member_state& is = *one.state;
-    std::string state;
+    std::string state = server_state_of(one);
+    if (const monitor::member_status* own = own_word_of(one); own != nullptr && !is.is_silent) {
+      const bool is_server = all_.is_mariadb() && !is.is_arbitrator;
+      if (own->is != monitor::standing::member) state = words_of(own->is);
+      if (state.empty() && is_server) state = not_known;
+    }
     if (is.is_leader) add(state, "leads");
     if (is.is_arbitrator) add(state, "arbitrator");
     if (is.weight_wanted == 0) add(state, "observer");
@@ -166,6 +190,13 @@ class group_report {
   [[nodiscard]] std::string aligned() const {
     std::vector<row> rows{{"member", "segment", "position", "behind", "weight", "certificate ends", "state"}};
     for (const mesh::member_report& one : said_.members) rows.push_back(row_of(one));
+    for (const monitor::member_status& other : all_.members) {
+      const auto is_it = [&](const mesh::member_report& one) { return own_word_of(one) == &other; };
+      if (std::ranges::any_of(said_.members, is_it)) continue;
+      const std::string state = all_.is_mariadb() ? other.server_state() : "";
+      rows.push_back({other.name, "-", "-", "-", "-", "-", state.empty() ? words_of(other.is) : state});
+    }
+    std::sort(std::next(rows.begin()), rows.end());
     std::array<std::size_t, columns> widths{};
     for (const row& each : rows)
       for (std::size_t i = 0; i < columns; ++i) widths[i] = std::max(widths[i], width_of(each[i]));
@@ -201,34 +232,37 @@ class group_report {
     put("backlog_bytes", [](const state& is) { return is.backlog_bytes; });
     put("lag_seconds", [](const state& is) { return is.lag_ms / 1e3; });
     put("lagging", [](const state& is) { return is.is_lagging; });
+    const std::string server_state = server_state_of(one);
+    made["server_state"] = server_state.empty() ? json() : json(server_state);
     made["segment"] = one.links.segment ? json(*one.links.segment) : json();
     made["not_after"] = one.fingerprint.empty() ? json() : json(one.not_after);
     return made;
   }
 
   [[nodiscard]] std::string words() const {
-    if (absent_.count == 0) return problems_.empty() ? "all well" : base::join(problems_, "; ");
-    const std::string peers = base::join(absent_.addresses, ", ");
-    return (problems_.empty() ? "the members are well, but " : base::join(problems_, "; ") + "; ") +
-           (absent_.count < absent_.addresses.size()
-                ? fmt::format("the group lacks {} of the configured peers {}", absent_.count, peers)
-                : fmt::format("the group lacks the configured peer{} {}", absent_.count > 1 ? "s" : "",
-                              peers));
+    if (problems_.empty()) return is_well() ? "all well" : "the group has no quorum here";
+    const std::string titles = base::join(problems_, "; ", [](const monitor::finding& one) {
+      const bool begins_with_name = !one.subject.empty() && one.title.starts_with(one.subject);
+      return begins_with_name ? one.title
+                              : base::options::lower(one.title.substr(0, 1)) + one.title.substr(1);
+    });
+    return is_well() ? "the members are well, but " + titles : titles;
   }
 
   answer said_;
+  const monitor::snapshot& all_;
   const std::string group_;
   const std::int64_t now_;
   const absent_peers absent_;
   position_t newest_ = 0;
-  std::vector<std::string> problems_;
+  std::vector<monitor::finding> problems_;  ///< the findings that are no mere notices
 };
 
 }  // namespace
 
-status_table status_of(answer said, const std::string& group, std::int64_t now, std::size_t members_least,
-                       bool as_json, const absent_peers& absent) {
-  const group_report made(std::move(said), group, now, members_least, absent);
+status_table status_of(answer said, const monitor::snapshot& group, bool as_json,
+                       const absent_peers& absent) {
+  const group_report made(std::move(said), group, absent);
   return {as_json ? made.objects() : made.text(), made.is_well()};
 }
 

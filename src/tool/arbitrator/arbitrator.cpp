@@ -101,7 +101,10 @@ int run_arbitrator(const arbitrator_request& what) {
     waiting.handle_log(line);
   };
   auto seat = group::join(*options, std::nullopt, std::move(hooks));
-  if (!seat) return failed(seat.error());
+  if (!seat) {
+    failed(seat.error());
+    return exit_code_of_service(seat.error(), *options);
+  }
   asked.is_member = true;
   reloader files(read, log);
   return arbitrate(*seat, *options->get("node.name"), files, asked, waiting, log);

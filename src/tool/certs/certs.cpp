@@ -33,6 +33,10 @@ result<void> make_authority(const certs_request& what, const ca_folder& folder, 
   if (what.days > 0) request.days = what.days;
   request.key = kind_of(what.key);
   const tls::pair_files ca = folder.authority("ca").pair;
+  if (exists(ca.cert) && exists(ca.key))
+    return error(
+        errc::bad_file,
+        ca.key + " exists already: leave out --ca to use that authority, or name another folder with --dir");
   if (const auto made = tls::make_ca(request, ca, now); !made) return made.error();
   std::cout << "made " << ca.cert << " and " << ca.key << " (keep the key off the nodes)\n";
   return {};

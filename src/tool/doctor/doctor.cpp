@@ -1,5 +1,6 @@
 // Gathers findings from the options, the node's material (inspection/examine), this machine's clock, the node
-// if it runs (in_force), and the peers named (visit), prints each as it comes, and sums up.
+// if it runs (in_force), and the peers named (visit), and the group (monitor/model). It prints the worst
+// first, and sums up.
 #include "tool/doctor/doctor.hpp"
 
 #include <sys/timex.h>
@@ -19,7 +20,7 @@
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
 #include "link/greeting.hpp"
-#include "tool/admin/troubles.hpp"
+#include "tool/admin/absent_peers.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
@@ -28,9 +29,11 @@
 #include "tool/doctor/in_force.hpp"
 #include "tool/doctor/own_address.hpp"
 #include "tool/doctor/server_settings.hpp"
+#include "tool/doctor/tables.hpp"
 #include "tool/doctor/visit.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
+#include "tool/monitor/model/one_look.hpp"
 #include "tool/options.hpp"
 #include "tool/own_policy.hpp"
 
@@ -43,7 +46,7 @@ using tls::grade;
 
 constexpr std::array grades = {"good", "warning", "bad"};
 
-/// Prints and counts.
+/// Prints and counts. Text waits for `sum_up`, so that the worst comes first.
 class report {
  public:
   explicit report(bool as_json) : json_(as_json) {}
@@ -71,18 +74,22 @@ class report {
     line += one.got;
     if (!one.change.empty())
       line += (one.how == grade::good ? " (" : "; ") + one.change + (one.how == grade::good ? ")" : "");
-    std::cout << line << '\n';
+    lines_.at(static_cast<std::size_t>(one.how)) += line + '\n';
   }
   void add_policy(const std::string& text, const std::string& digest) {
     if (json_) return print({{"event", "policy"}, {"digest", digest}, {"text", text}});
-    std::cout << "         policy, the same at all members; digest " << digest << '\n';
+    policy_ = "         policy, the same at all members; digest " + digest + '\n';
     std::istringstream lines(text);
-    for (std::string line; std::getline(lines, line);) std::cout << "           " << line << '\n';
+    for (std::string line; std::getline(lines, line);) policy_ += "           " + line + '\n';
   }
   /// For people: it is neither good nor a fault.
-  void add_remark(const std::string& text) const {
-    if (!json_) std::cout << "         " << text << '\n';
+  void add_remark(const std::string& text) { remarks_ += "         " + text + '\n'; }
+  /// What the last line says of the group. The first one counts.
+  void note_trouble_of_group(const std::string& title) {
+    if (trouble_of_group_.empty()) trouble_of_group_ = title;
   }
+  /// The node itself, or a peer of it.
+  void note_answer() { has_answer_ = true; }
   void add_comparison(const comparison_with_node& made) {
     for (const finding& one : made.all) add(running, one);
     is_compared_ = made.is_complete;
@@ -99,13 +106,18 @@ class report {
              {"compared", is_compared_}});
       return;
     }
+    const bool has_been_asked = has_answer_ || !greeted_.empty();
     const std::string verdict = has_obstacle_     ? "as it is, this node cannot join"
                                 : !doubt_.empty() ? doubt_
-                                : counts_[2] == 0 ? "this node can join"
-                                                  : "this node can join, but correct what is bad first";
-    std::cout << counts_[0] << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ")
-              << counts_[2] << " bad: " << verdict
-              << (has_differences_ ? "; the running node does not go by all of these settings" : "") << '\n';
+                                : counts_[2] != 0 ? "this node can join, but correct what is bad first"
+                                : has_been_asked  ? "this node can join"
+                                                  : "this node can join as far as its own files show, and no "
+                                                    "peer could be asked";
+    std::cout << lines_[2] << lines_[1] << remarks_ << lines_[0] << policy_ << counts_[0] << " good, "
+              << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ") << counts_[2]
+              << " bad: " << verdict
+              << (has_differences_ ? "; the running node does not go by all of these settings" : "")
+              << (trouble_of_group_.empty() ? "" : "; the group is not well: " + trouble_of_group_) << '\n';
   }
   /// The peers that accept this node, and therefore have its policy.
   [[nodiscard]] std::vector<std::string> greeted() const { return greeted_; }
@@ -125,7 +137,9 @@ class report {
   std::array<std::size_t, 3> counts_{};
   bool has_obstacle_ = false, is_bad_here_ = false;
   bool is_compared_ = false, has_differences_ = false;  // with the running node
-  std::string doubt_;
+  bool has_answer_ = false;
+  std::array<std::string, 3> lines_;  ///< for each grade
+  std::string remarks_, policy_, doubt_, trouble_of_group_;
   std::vector<std::string> greeted_;
 };
 
@@ -134,8 +148,11 @@ finding examine_clock(std::int64_t now) {
   timex about{};
   const std::string time = tls::date_words(now);
   if (::adjtimex(&about) == TIME_ERROR || (about.status & STA_UNSYNC) != 0)
-    return {grade::warning, "clock", "a clock that a time service keeps", time + ", kept by none",
-            "run one (chrony, systemd-timesyncd); certificates are judged by this clock"};
+    return {grade::warning,
+            "clock",
+            {},
+            "no time service sets this clock, which says " + time,
+            "run chrony or systemd-timesyncd, since certificates are judged by this clock"};
   return {grade::good, "clock", {}, time + ", kept by a time service"};
 }
 
@@ -313,23 +330,52 @@ void ask_configured(const config::values& node, visitor who, report& into) {
                   ", or add the names to DNS or /etc/hosts"});
 }
 
-/// Asks the first peer that is in a view, and whose version reports segments.
-void examine_group(visitor who, const engine::group_timing& timing, report& into) {
+/// They are warnings, since the exit code says whether this node can join.
+void add_findings(const monitor::snapshot& group, const std::string& absent_self, report& into) {
+  for (const monitor::finding& one : group.findings) {
+    if (one.level == monitor::severity::notice || (!absent_self.empty() && one.subject == absent_self))
+      continue;
+    const bool is_lag = one.kind == "member_lagging" || one.kind == "member_slow";
+    into.add(
+        "group",
+        {grade::warning, is_lag ? "lag" : one.kind, {}, one.title + ". " + one.detail + " " + one.advice});
+    if (one.is_outage) into.note_trouble_of_group(one.title);
+  }
+}
+
+/// Begins at the first member that answers, and whose version tells the state of its group.
+void examine_group(const config::values& node, bool is_running, visitor who,
+                   const engine::group_timing& timing, report& into) {
   who.mine.is_visitor = true;
+  who.mine.address.clear();
   mesh::visitor_request wish;
   wish.asks_links = true;
-  const auto has_segment = [](const mesh::member_report& member) { return member.links.segment.has_value(); };
-  for (const std::string& peer : into.greeted()) {
-    const auto said = ask({who, peer}, wish, who.patience);
-    if (!said || std::ranges::none_of(said->members, has_segment)) continue;
-    for (const mesh::member_report& member : said->members)
-      for (const member_trouble& one : troubles_of(member, std::time(nullptr)))
-        if (one.what == member_trouble::kind::lagging || one.what == member_trouble::kind::application_behind)
-          into.add("group", {grade::warning, "lag", "", link::printable(member.name) + ": " + one.words,
-                             "look there for a long statement, a lock or a backup"});
-    for (const finding& found : examine_distances(said->members, timing)) into.add("group", found);
+  wish.options = wire::node_report_wanted;
+  std::vector<std::string> addresses = into.greeted();
+  if (is_running) addresses.push_back(address_of(node));
+  for (const std::string& address : addresses) {
+    const auto said = ask({who, address}, wish, who.patience);
+    if (!said || !said->last.group) continue;
+    const absent_peers absent = find_absent_peers(node, address, *said);
+    const monitor::expectations expected{.group = node.group,
+                                         .is_mariadb = node.is_server,
+                                         .members = absent.count == 0 ? said->members.size() : 0,
+                                         .warn_days = monitor::usual_warn_days,
+                                         .absent_peers = absent.count};
+    add_findings(monitor::look_once({who, address}, *said, {}, expected), is_running ? "" : node.name, into);
+    const auto has_segment = [](const mesh::member_report& member) {
+      return member.links.segment.has_value();
+    };
+    if (std::ranges::any_of(said->members, has_segment))
+      for (const finding& found : examine_distances(said->members, timing)) into.add("group", found);
     return;
   }
+}
+
+void examine_tables_of(const server_findings& server, report& into) {
+  const auto found = examine_tables(server.socket);
+  if (!found) return into.add_remark("tables not checked: " + found.error().text);
+  for (const finding& one : *found) into.add(report::running, one);
 }
 
 }  // namespace
@@ -353,6 +399,9 @@ int run_doctor(const doctor_request& what) {
   const running_node node = ask_running_node(*options, may_be_renamed(*options));
   examine_durable_files(places_of(values, server), values.is_durable || by.common.is_durable, node, all);
   examine_running(*options, node, server, all);
+  const bool is_running = node.is == running_node::state::answered;
+  if (is_running) all.note_answer();
+  if (is_running && !server.all.empty()) examine_tables_of(server, all);
   if (!by.problem) {
     const engine::group_timing timing = by.common.timing;
     visitor who = visitor_of(*options, std::move(by), now);
@@ -362,7 +411,7 @@ int run_doctor(const doctor_request& what) {
     for (const std::string& peer : what.peers)
       for (const finding& one : visit(who, peer)) all.add(peer, one);
     if (what.peers.empty()) ask_configured(values, who, all);
-    examine_group(who, timing, all);
+    examine_group(values, is_running, who, timing, all);
   } else {
     for (const std::string& peer : what.peers)
       all.add(peer,

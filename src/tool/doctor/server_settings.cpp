@@ -308,6 +308,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
   for (const char* name :
        {"innodb_data_home_dir", "innodb_log_group_home_dir", "innodb_undo_directory", "aria_log_dir_path"})
     if (const auto folder = set.as_written(name)) server.data_folders.push_back(tables / *folder);
+  server.socket = set.as_written("socket").value_or("");
   server.has_allow_list = !set.find("wsrep_allowlist").value_or("").empty();
   return server;
 }

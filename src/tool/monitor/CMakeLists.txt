@@ -22,7 +22,7 @@ std::span<const hauberk::tool::monitor::page_file> hauberk::tool::monitor::page_
 ]])
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
+file(GLOB sources CONFIGURE_DEPENDS *.cpp web/*.cpp)
 add_library(hauberk_monitor STATIC ${sources} ${CMAKE_CURRENT_BINARY_DIR}/page_files.cpp)
 target_link_libraries(hauberk_monitor PUBLIC hauberk_tool_parts)
 hauberk_unite(hauberk_monitor)

@@ -43,6 +43,30 @@ groups:
           summary: "{{ $labels.group }} has no quorum."
           description: "Start the missing members, or repair the network."
 
+      - alert: HauberkNoServerForClients
+        expr: hauberk_group_finding{kind="no_clients"} == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "No server of {{ $labels.group }} takes clients."
+          description: "The cluster has its quorum, but no server is Synced. Run hauberk status at one of them."
+
+      - alert: HauberkMemberProblem
+        expr: hauberk_group_finding{kind="member_problem"} == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.group }} reports a problem."
+          description: "hauberk status and the monitor's page have its words."
+
+      - alert: HauberkServerNotSynced
+        expr: hauberk_group_finding{kind=~"server_not_synced|member_desynced"} == 1
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.subject }} in {{ $labels.group }} has taken no clients for two hours."
+          description: "Unless an SST or a backup takes that long, look for wsrep_desync there, and read its log."
+
       - alert: HauberkSplitBrain
         expr: hauberk_group_primaries > 1
         for: 30s

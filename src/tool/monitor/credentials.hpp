@@ -10,8 +10,8 @@
 
 #include "tool/client/request.hpp"
 #include "tool/log.hpp"
+#include "tool/monitor/model/snapshot.hpp"
 #include "tool/monitor/monitor.hpp"
-#include "tool/monitor/snapshot.hpp"
 
 namespace hauberk::tool::monitor {
 

@@ -11,9 +11,9 @@
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/credentials.hpp"
-#include "tool/monitor/findings.hpp"
-#include "tool/monitor/group_model.hpp"
-#include "tool/monitor/poller.hpp"
+#include "tool/monitor/model/findings.hpp"
+#include "tool/monitor/model/group_model.hpp"
+#include "tool/monitor/model/poller.hpp"
 #include "tool/monitor/web/json_text.hpp"
 #include "tool/monitor/web/page_files.hpp"
 #include "tool/monitor/web/prometheus_text.hpp"
@@ -121,7 +121,8 @@ int run_monitor(const monitor_request& request) {
   const auto peers = monitor::with_ports(request.peers.empty() ? options->inside().peers : request.peers);
   if (!peers) return failed(peers.error());
   monitor::credentials certificates(*options, request);
-  if (const auto loaded = certificates.load(); !loaded) return failed(loaded.error());
+  if (const auto loaded = certificates.load(); !loaded)
+    return log.said(exit_code_of_service(loaded.error(), *options), loaded.error().text);
   monitor::server web;
   if (const auto bound = web.listen(request.listen, !request.tls_cert.empty()); !bound)
     return failed(bound.error());

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "tool/monitor/model/snapshot.hpp"
+
 namespace hauberk::tool {
 
 struct monitor_request {
@@ -14,7 +16,7 @@ struct monitor_request {
   std::string listen = "127.0.0.1:9568";
   std::size_t members = 0;  ///< how many the group should have; 0 = all that were seen
   double interval_seconds = 2;
-  int warn_days = 30;  ///< before a certificate expires
+  int warn_days = monitor::usual_warn_days;  ///< before a certificate expires
   std::string tls_cert, tls_key, tls_ca, tls_crl;
 };
 

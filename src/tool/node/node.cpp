@@ -74,7 +74,7 @@ std::string words_of(const feed::balance& what, bool has_unread) {
       " messages of the input are not in the stream");
   add(what.unknown, " message may be in the stream or not: no member knows",
       " messages may be in the stream or not: no member knows");
-  add(what.misplaced, " message stands behind later ones", " messages stand behind later ones");
+  add(what.misplaced, " message stands after later ones", " messages stand after later ones");
   if (has_unread) text += std::string(text.empty() ? "" : "; ") + "there is more input that was not read";
   return text;
 }

@@ -107,7 +107,22 @@ fi
                      fmt::arg("durable_check", is_durable ? durable_check : ""));
 }
 
-/// The same for an arbitrator. The archive has its service, but neither its folder nor its account.
+/// Lines of install.sh for a confined server. The rules go in also before MariaDB's package has a profile,
+/// since an upgrade may bring one. SELinux's switch allows more than we need, so that is left to the
+/// operator.
+constexpr const char* confinement_lines = R"sh(rules=/etc/apparmor.d/local/mariadbd
+if [ -d ${rules%/*} ] && [ -e /usr/lib/hauberk/apparmor-rules ] && ! grep -qs hauberk/apparmor-rules $rules; then
+  printf '\ninclude if exists "/usr/lib/hauberk/apparmor-rules"\n' >>$rules
+  echo "added Hauberk's AppArmor rules to $rules"
+  [ ! -e /etc/apparmor.d/mariadbd ] || ! aa-enabled --quiet 2>/dev/null || apparmor_parser --replace /etc/apparmor.d/mariadbd
+fi
+if [ "$(getenforce 2>/dev/null)" = Enforcing ] && getsebool mysql_connect_any 2>/dev/null | grep -q ' off$'; then
+  echo "warning: SELinux keeps this server from giving an SST. Allow it: setsebool -P mysql_connect_any on" >&2
+fi
+)sh";
+
+/// As `server_checks`, for an arbitrator. The archive has its service, but neither its folder nor its
+/// account.
 std::string arbitrator_checks() {
   return fmt::format(R"sh(config=/etc/hauberk/{}
 [ -d /etc/hauberk ] || [ -e /usr/lib/systemd/system/hauberk-arbitrator.service ] ||
@@ -280,10 +295,11 @@ else
   install -m 644 {config} $config
   echo "installed $config"
 fi
-echo "remove $PWD now: it holds a private key"
+{confinement}echo "remove $PWD now: it holds a private key"
 )sh",
       fmt::arg("name", one.name), fmt::arg("machine_check", machine_check(one, all)),
       fmt::arg("package_checks", one.is_arbitrator ? arbitrator_checks() : server_checks(is_durable)),
+      fmt::arg("confinement", one.is_arbitrator ? "" : confinement_lines),
       fmt::arg("folder", to.certificates), fmt::arg("config", to.config), fmt::arg("owner", to.owner));
 }
 

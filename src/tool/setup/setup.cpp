@@ -170,6 +170,7 @@ void say_what_follows(const std::filesystem::path& folder, const std::vector<ser
               : "   At " + arbitrators + ", install hauberk and hauberk-arbitrator instead.\n")
       << "   On Red Hat's family, the package hauberk has all of Hauberk, and Red Hat's MariaDB always needs "
          "mariadb-server-galera.\n"
+      << "   On any other system, unpack Hauberk's archive instead of its packages.\n"
       << "2. Copy each folder to its server, and run its script there. At " << first << ":\n     sudo sh "
       << first << "/install.sh\n";
   if (!is_new) {

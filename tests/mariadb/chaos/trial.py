@@ -1,6 +1,7 @@
 # One cluster under load, round after round: faults, recovery, judgement.
 import argparse
 import collections
+import contextlib
 import random
 import time
 
@@ -20,6 +21,7 @@ from .service import names
 from .site import Site
 from .stage import Stage
 from .system import Broken
+from .verdicts import Verdicts
 from .work import Work
 
 
@@ -60,15 +62,20 @@ class Trial:
         if self.replication:
             self.replication.run()
         stage.nap(*(0.1, 0.5) if self.given.durable else (0.5, 1))
-        play(stage, self.given.faults)
-        is_back, found = recover(site, patience)
+        verdicts = Verdicts(site)
+        has_verdicts = not site.is_galera and not self.given.older
+        with verdicts if has_verdicts else contextlib.nullcontext():
+            play(stage, self.given.faults)
+            is_back, found = recover(site, patience)
         if is_back:
             site.note("all are synced")
             time.sleep(0.4)  # those that came last get some writes, too
             found += self.judge(logs)
+            if has_verdicts:
+                verdicts.check_healed(patience)
         if self.given.durable and logs.donors() and not stage.may_need_copy:
             found.append(Finding("needless-copy", names(logs.joiners())))
-        found += stage.findings + logs.findings()
+        found += stage.findings + logs.findings() + verdicts.findings
         found += [Finding("damaged-folder", why)
                   for one in site.servers for why in one.damage]
         found = [one for one in found if one not in self.reported]
@@ -77,6 +84,7 @@ class Trial:
         story = stage.story + logs.exit_reasons()
         counts = self.counts() + stage.counts
         counts["copies"] = len(logs.donors())
+        counts["status-in-outage"] = verdicts.without_clients
         return story, found, counts
 
     def counts(self) -> collections.Counter:

@@ -1,5 +1,5 @@
 # The code blocks of docs/changing-over.md, with the addresses, paths and password of a test, under load.
-# They call scripts/change-over.sh. change_over_refusals.py has the cases in which it must not go on.
+# They call src/tool/change-over.sh. change_over_refusals.py has the cases in which it must not go on.
 import concurrent.futures
 import contextlib
 import os
@@ -19,7 +19,7 @@ from steps import Failed, demand, step, tell, wait
 from writer import TABLE, Writer
 
 PAGE = pathlib.Path(__file__).resolve().parents[3] / "docs/changing-over.md"
-SCRIPT = PAGE.parents[1] / "scripts/change-over.sh"
+SCRIPT = PAGE.parents[1] / "src/tool/change-over.sh"
 SECRET = "a-password"
 PASSWORD = f"it's \\ \"$*#{SECRET}"
 GALERA = "/usr/lib/galera/libgalera_smm.so"

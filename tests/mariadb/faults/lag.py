@@ -1,6 +1,8 @@
 # Servers whose appliers fall behind, and what load balancers and operators are told of that.
 import contextlib
 import subprocess
+import threading
+import time
 
 from client import SqlError
 from faults import fault, load
@@ -39,7 +41,7 @@ def lag(cluster, given):
         with step("the tool names the lag"):
             for command in ("status", "doctor"):
                 code, said = tool(cluster, command)
-                demand(f"{command} says that n3 lags:\n{said}", "n3: lags by" in said)
+                demand(f"{command} says that n3 lags:\n{said}", "n3 lags by" in said)
                 demand("status ends with 8", command != "status" or code == 8)
         with step("the group's settings change, although all queues of n3 are full"):
             rows.wait_more(20_000, patience=120)
@@ -51,6 +53,51 @@ def lag(cluster, given):
             client.query("UNLOCK TABLES")
             third.wait_synced()
             demand("it is near", float(third.status()["hauberk_lag_seconds"]) < 1)
+
+
+@contextlib.contextmanager
+def clean_up_job(server):
+    """Each statement costs the other servers a scan of the table for each of its rows."""
+    has_ended = threading.Event()
+
+    def work():
+        with server.connect() as client:
+            while not has_ended.wait(0.02):
+                client.query("UPDATE hauberk.log SET seen = seen + 1 WHERE n > 19980")
+
+    thread = threading.Thread(target=work)
+    thread.start()
+    try:
+        yield
+    finally:
+        has_ended.set()
+        thread.join()
+
+
+@fault("failover", "writers slow down while all other servers are far behind, so that one of these can take"
+       " over soon", options="gcs.max_failover=PT2S")
+def failover(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.log (n INT, seen INT)")
+    first.query("INSERT INTO hauberk.log SELECT seq, 0 FROM hauberk.seq_1_to_20000")
+
+    def paused_seconds():
+        return int(first.status()["flow_control_paused_ns"]) / 1e9
+
+    with step("n1 slows down a job that the others cannot follow") as now:
+        with clean_up_job(first):
+            wait("n1 counts the pauses", lambda: paused_seconds() > 3, 60, 0.2)
+            demand("its log says why", "commits are slowed down" in first.log())
+        began = time.monotonic()
+        second.query("DO 0", sync=True, timeout=300)
+        now.note(f"n2 has caught up after {time.monotonic() - began:.1f} s")
+    with step("one slow server delays nobody"):
+        third.query("DO 0", sync=True, timeout=300)
+        third.query("SET GLOBAL wsrep_desync=ON")
+        before = paused_seconds()
+        with clean_up_job(first):
+            wait("n2 lags", lambda: float(second.status()["hauberk_lag_seconds"]) > 3, 60, 0.2)
+        demand("n1 has not paused", paused_seconds() - before < 0.5)
 
 
 @fault("throttle", "with gcs.fc_policy=throttle and Galera's limit, writers wait for a server that is"

@@ -12,10 +12,11 @@ export function stateOf(member) {
   if (member.role === "arbitrator" && member.weight === 0 && member.weight_wanted > 0) return ["warning", "no vote"];
   if (member.catching_up) return ["warning", "catching up"];
   if (member.application_behind) return ["warning", "slow"];
-  if (member.desynced) return ["warning", "desynced"];
-  if (member.lagging) return ["warning", "lags"];
+  if (member.desynced) return ["warning", member.server_state ?? "desynced"];
+  if (member.lagging) return ["warning", member.server_state ? `${member.server_state}, lags` : "lags"];
+  if (member.server_state === "Joined") return ["warning", "Joined"];
   if (member.backlog_bytes > 0) return ["warning", "behind"];
-  return ["well", "ok"];
+  return ["well", member.server_state ?? "ok"];
 }
 
 export function expiry(certificate, nowMs) {

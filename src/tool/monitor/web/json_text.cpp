@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "tool/admin/troubles.hpp"
-#include "tool/monitor/findings.hpp"
-#include "tool/monitor/timeline.hpp"
+#include "tool/monitor/model/findings.hpp"
+#include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {
 namespace {
@@ -86,6 +86,7 @@ object member_object(const member_status& member, const snapshot& from) {
       .set("lagging", state.is_lagging, is_known)
       .set("lag_ms", state.lag_ms, is_known)
       .set("desynced", member.is_desynced(), member.numbers() != nullptr)
+      .text("server_state", from.is_mariadb() ? member.server_state() : "")
       .set("position", state.position, state.position != 0)
       .set("behind", member.behind)
       .set("backlog_bytes", state.backlog_bytes, is_known)

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tool/monitor/snapshot.hpp"
+#include "tool/monitor/model/snapshot.hpp"
 
 namespace hauberk::tool::monitor {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tool/monitor/snapshot.hpp"
+#include "tool/monitor/model/snapshot.hpp"
 
 namespace hauberk::tool::monitor {
 

@@ -1,4 +1,4 @@
-#include "tool/monitor/poller.hpp"
+#include "tool/monitor/model/poller.hpp"
 
 #include <algorithm>
 #include <map>
@@ -21,14 +21,20 @@ constexpr auto address_lifetime = 1h;  // of a learned one that neither answers 
 
 void clean(std::string& text) { text = base::as_utf8(link::printable(text)); }
 
+void clean_reason(std::string& text) {
+  text = base::as_utf8(link::printable(text, base::limits::reason_bytes_max));
+}
+
 /// From here on, every text of a member is UTF-8 without control characters.
 void clean(answer& said) {
   clean(said.name);
-  clean(said.last.text);
+  clean_reason(said.last.text);
   for (mesh::member_report& member : said.members)
     for (std::string* text : {&member.name, &member.subject, &member.address}) clean(*text);
   if (!said.report) return;
   clean(said.report->waits_for);
+  clean_reason(said.report->problem);
+  for (wire::keeper_report& keeper : said.report->keepers) clean(keeper.name);
   for (wire::membership_change& change : said.report->changes)
     for (std::string* text : {&change.member, &change.reason}) clean(*text);
 }
@@ -47,6 +53,17 @@ poller::target* poller::find_or_add(const std::string& address) {
   if (targets_.size() == targets_max) return nullptr;
   targets_.emplace_back().known.address = address;
   return &targets_.back();
+}
+
+void poller::take_answer(const std::string& address, answer said) {
+  target* const asked = find_or_add(address);
+  if (asked == nullptr) return;
+  clean(said);
+  asked->known.name = said.name;
+  asked->known.last =
+      std::make_shared<const reading>(reading{std::move(said), unix_milliseconds(), clock::now()});
+  asked->is_configured = asked->is_given = true;
+  learn_addresses();
 }
 
 poller::outcome poller::request(visitor identity, const std::string& address) {
@@ -110,7 +127,7 @@ void poller::poll(const visitor& identity, std::chrono::milliseconds patience) {
     is_asked.resize(targets_.size());
     for (std::size_t i = 0; i < targets_.size(); ++i) {
       target& each = targets_[i];
-      if (is_asked[i] || each.pending.valid() || began < each.not_before) continue;
+      if (is_asked[i] || each.is_given || each.pending.valid() || began < each.not_before) continue;
       if (is_second_address(each)) {
         each.known.last = nullptr;
         continue;

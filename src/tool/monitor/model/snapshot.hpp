@@ -1,7 +1,9 @@
-// Everything that the monitor knows about a group at one moment. The page, the JSON and the metrics are all
-// made from it. Times that end in _ms are milliseconds since 1970, and other dates are seconds.
+// Everything that is known about a group at one moment. The monitor's page, its metrics, `status` and
+// `doctor` are all made from it. Times that end in _ms are milliseconds since 1970, and other dates are
+// seconds.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <cstdint>
@@ -73,6 +75,19 @@ struct member_status {
     return own && own->said.report ? &*own->said.report : nullptr;
   }
   [[nodiscard]] bool is_desynced() const { return numbers() != nullptr && numbers()->is_desynced; }
+  [[nodiscard]] bool is_arbitrator() const { return report.state && report.state->is_arbitrator; }
+  /// Nothing if that is not known: it is a member, and does not tell.
+  [[nodiscard]] std::optional<bool> takes_clients() const {
+    const bool is_silent = report.state && report.state->is_silent;
+    if (is != standing::member || is_silent || is_arbitrator() || is_desynced()) return false;
+    return numbers() == nullptr ? std::nullopt : numbers()->takes_clients;
+  }
+  /// What a MariaDB server in the primary view calls its state. Empty for any other, and if it does not tell.
+  [[nodiscard]] std::string server_state() const {
+    if (is != standing::member || is_arbitrator() || numbers() == nullptr) return {};
+    if (is_desynced()) return "Donor/Desynced";
+    return !numbers()->takes_clients ? "" : *numbers()->takes_clients ? "Synced" : "Joined";
+  }
 };
 
 /// `silent`: the connection is still open, but one end does not hear the other.
@@ -99,6 +114,8 @@ struct finding {
   std::string kind;     ///< a stable word for programs
   std::string subject;  ///< the member, link or address; empty = the group
   std::string title, detail, advice;
+  /// A member is out of order now, or clients are. Any other finding is a risk, or a check that was not made.
+  bool is_outage = false;
 };
 
 struct own_certificates {
@@ -106,12 +123,15 @@ struct own_certificates {
   std::string problem;  ///< why changed files are not in use
 };
 
+inline constexpr int usual_warn_days = 30;  ///< before a certificate expires
+
 struct expectations {
   std::string group;
   bool is_mariadb = false;
   std::size_t members = 0;  ///< 0 = not given
   int warn_days = 0;
   std::int64_t interval_ms = 0;
+  std::size_t absent_peers = 0;  ///< so many of the configured peers are known to be no members
 };
 
 struct snapshot {
@@ -143,6 +163,17 @@ struct snapshot {
   [[nodiscard]] const wire::node_report* best_report() const {
     return sides.empty() || !sides.front().speaker->said.report ? nullptr
                                                                 : &*sides.front().speaker->said.report;
+  }
+  /// Null if there is none of that name.
+  [[nodiscard]] const member_status* find(const std::string& name) const {
+    const auto found = std::ranges::find(members, name, &member_status::name);
+    return found == members.end() ? nullptr : &*found;
+  }
+  /// The options that ask may be those of a plain watcher.
+  [[nodiscard]] bool is_mariadb() const {
+    return expected.is_mariadb || std::ranges::any_of(members, [](const member_status& member) {
+             return member.numbers() != nullptr && member.numbers()->is_mariadb;
+           });
   }
   [[nodiscard]] std::size_t answering() const {
     std::size_t count = 0;

@@ -1,4 +1,4 @@
-#include "tool/monitor/group_model.hpp"
+#include "tool/monitor/model/group_model.hpp"
 
 #include <algorithm>
 #include <set>
@@ -240,15 +240,22 @@ void group_model::remember(const snapshot& now, const std::vector<reading_ptr>& 
     known_[each->said.name].seen_ms = now.time_ms;
     known_[each->said.name].report.process = each->said.process;
   }
-  // A member may have been lost before the monitor started.
+  // A member may have gone before the monitor started. One that has left counts only if the group lacks one.
+  const std::size_t wanted = std::max(expected_.members, now.size() + expected_.absent_peers);
   std::set<std::string> seen;
-  for (const wire::membership_change& change : now.changes)
-    if (seen.insert(change.member).second && is_loss(change.kind)) known_.try_emplace(change.member);
+  for (const wire::membership_change& change : now.changes) {
+    const bool has_left = change.kind == wire::change_kind::left || change.kind == wire::change_kind::evicted;
+    if (seen.insert(change.member).second && (is_loss(change.kind) || (has_left && known_.size() < wanted)))
+      known_.try_emplace(change.member);
+  }
 }
 
+// A keeper counts for durable commits until it is replaced, however many members there are.
 void group_model::forget(const snapshot& now) {
   if (expected_.members != 0 && now.size() >= expected_.members)
     std::erase_if(known_, [&](const auto& entry) { return entry.second.seen_ms != now.time_ms; });
+  if (const wire::node_report* report = now.best_report())
+    for (const wire::keeper_report& keeper : report->keepers) known_.try_emplace(keeper.name);
   while (known_.size() > remembered_max)
     known_.erase(
         std::ranges::min_element(known_, {}, [](const auto& entry) { return entry.second.seen_ms; }));

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tool/client/request.hpp"
-#include "tool/monitor/snapshot.hpp"
+#include "tool/monitor/model/snapshot.hpp"
 
 namespace hauberk::tool::monitor {
 
@@ -17,6 +17,8 @@ class poller {
   /// `own_address` is that of the node whose options the monitor has, or empty.
   poller(const std::string& own_address, const std::vector<std::string>& peers);
 
+  /// The caller has asked at this address, which is not asked again.
+  void take_answer(const std::string& address, answer said);
   /// Sends the requests that are due, and waits for at most `patience`. A later call collects late answers.
   void poll(const visitor& identity, std::chrono::milliseconds patience);
   /// Ends the pauses after refused requests.
@@ -32,6 +34,7 @@ class poller {
   struct target {
     contact known;
     bool is_configured = false;
+    bool is_given = false;  ///< by `take_answer`
     std::future<outcome> pending{};
     clock::time_point asked_at{}, not_before{}, useful_at{};
     std::chrono::seconds pause{0};

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "tool/monitor/snapshot.hpp"
-#include "tool/monitor/timeline.hpp"
+#include "tool/monitor/model/snapshot.hpp"
+#include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {
 

@@ -1,4 +1,4 @@
-#include "tool/monitor/findings.hpp"
+#include "tool/monitor/model/findings.hpp"
 
 #include <algorithm>
 #include <set>
@@ -7,19 +7,22 @@
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/troubles.hpp"
-#include "tool/monitor/timeline.hpp"
+#include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {
 namespace {
 
 constexpr std::int64_t seconds_a_day = 86400;
+constexpr std::size_t causes_max = 5;
 
 class examination {
  public:
-  explicit examination(const snapshot& now) : now_(now), seconds_(now.time_ms / 1000) {}
+  explicit examination(const snapshot& now)
+      : now_(now), seconds_(now.time_ms / 1000), is_mariadb_(now.is_mariadb()) {}
 
   std::vector<finding> run() {
     check_quorum();
+    check_clients();
     for (const member_status& member : now_.members) check_member(member);
     check_size();
     check_keepers();
@@ -37,7 +40,13 @@ class examination {
     findings_.push_back(
         {level, kind, std::move(subject), std::move(title), std::move(detail), std::move(advice)});
   }
-  [[nodiscard]] const char* log_name() const { return now_.expected.is_mariadb ? "error log" : "log"; }
+  /// See `finding::is_outage`.
+  void add_outage(severity level, const char* kind, std::string subject, std::string title,
+                  std::string detail, std::string advice) {
+    add(level, kind, std::move(subject), std::move(title), std::move(detail), std::move(advice));
+    findings_.back().is_outage = true;
+  }
+  [[nodiscard]] const char* log_name() const { return is_mariadb_ ? "error log" : "log"; }
 
   template <typename Predicate>
   [[nodiscard]] std::string names_where(Predicate is_wanted) const {
@@ -57,14 +66,24 @@ class examination {
            " says: " + link::printable(member.own->said.last.text, base::limits::reason_bytes_max) + ".";
   }
 
+  /// It is in a view, and does not say whether that has a quorum.
+  [[nodiscard]] static bool is_too_old(const member_status& member) {
+    return member.own && !member.own->said.last.group && reason_of(member.own->said.last) == errc::ok;
+  }
+
   void check_quorum() {
     if (now_.answering() == 0) return add_no_answer();
+    if (const std::string older = names_where(is_too_old); now_.primaries() == 0 && !older.empty())
+      return add_outage(severity::warning, "quorum_unknown", "", "It is not known whether there is a quorum",
+                        "An older version runs at " + older + ", which does not tell that.",
+                        "Upgrade the members one at a time.");
     if (now_.primaries() == 0) return add_no_quorum();
     std::vector<std::string> primaries;
     for (const side& each : now_.sides)
       if (each.speaker->is_primary()) primaries.push_back(base::join(each.members, ", "));
     if (primaries.size() > 1)
-      add(severity::critical, "split_brain", "", "There is more than one primary",
+      add_outage(
+          severity::critical, "split_brain", "", "There is more than one primary",
           "These sides commit independently, so their data drift apart: " + base::join(primaries, " | ") +
               ".",
           "Stop the writes to all sides but one, and stop the members of the other sides. They need a new "
@@ -74,12 +93,12 @@ class examination {
   void add_no_answer() {
     std::vector<std::string> reasons;
     for (const contact& each : now_.contacts)
-      if (!each.problem.empty() && reasons.size() < 5)
+      if (!each.problem.empty() && reasons.size() < causes_max)
         reasons.push_back(each.address + ": " + each.problem + ".");
-    add(severity::critical, "no_answer", "", "No member answers",
-        "The group is down, or the monitor cannot reach it. " + base::join(reasons, " "),
-        "Check that the members run, and the network between them and the monitor. If they refuse the "
-        "monitor, run `hauberk doctor` with the monitor's options.");
+    add_outage(severity::critical, "no_answer", "", "No member answers",
+               "The group is down, or cannot be reached from this machine. " + base::join(reasons, " "),
+               "Check that the members run, and the network between them and the monitor. If they refuse the "
+               "monitor, run `hauberk doctor` with the monitor's options.");
   }
 
   void add_no_quorum() {
@@ -91,45 +110,88 @@ class examination {
       detail += "A majority has no leader, or has only just lost contact. ";
     if (const std::string waiting = names_with(standing::waiting); !waiting.empty())
       detail += "Waiting for the group to form: " + waiting + ". ";
-    // Mostly all of them say the same.
-    for (const member_status& member : now_.members) {
-      if (const std::string why = cause_of_waiting(member); !why.empty()) {
+    std::set<std::string> causes;  // mostly all of them say the same
+    for (const member_status& member : now_.members)
+      if (const std::string why = cause_of_waiting(member);
+          !why.empty() && causes.size() < causes_max && causes.insert(member.own->said.last.text).second)
         detail += why + " ";
-        break;
-      }
-    }
     const std::string unreachable = names_with(standing::unreachable);
     const bool is_all_known = unreachable.empty() && !now_.sides.empty();
-    if (!unreachable.empty()) detail += "The monitor cannot reach " + unreachable + ". ";
-    detail += is_all_known
-                  ? "Nothing can be committed."
-                  : "Nothing can be committed, unless members out of the monitor's reach have a quorum.";
-    add(severity::critical, "no_quorum", "", "No member that answers has a quorum", detail,
-        std::string(
-            "Start the missing members or repair the network, and the group continues by itself. Only "
-            "if they are gone for good, force a primary at the member with the newest data: ") +
-            (now_.expected.is_mariadb ? "`SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'`."
-                                      : "send USR2 to `hauberk node`, or call `group::force_primary`."));
+    if (!unreachable.empty()) detail += "No answer came from " + unreachable + ". ";
+    detail += is_all_known ? "Nothing can be committed."
+                           : "Nothing can be committed, unless members that did not answer have a quorum.";
+    add_outage(severity::critical, "no_quorum", "", "No member that answers has a quorum", detail,
+               advice_without_quorum());
+  }
+
+  // A node that is still starting takes no SQL, and knows best what it lacks.
+  [[nodiscard]] std::string advice_without_quorum() const {
+    if (now_.sides.empty())
+      return fmt::format("Do what the waiting members say. Their {} has the same advice.", log_name());
+    return std::string(
+               "Start the missing members or repair the network, and the group continues by itself. Only "
+               "if they are gone for good, force a primary at the member with the newest data: ") +
+           (is_mariadb_ ? "`SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'`."
+                        : "start a service once with `pc.bootstrap=force`, call `group::force_primary` in "
+                          "another program, or send USR2 to `hauberk node`.");
+  }
+
+  // A version that does not tell gets the benefit of the doubt, or no upgrade could begin with a good status.
+  void check_clients() {
+    const auto may_take_clients = [](const member_status& member) {
+      return member.takes_clients().value_or(member.own != nullptr);
+    };
+    if (!is_mariadb_ || now_.primaries() == 0 || std::ranges::any_of(now_.members, may_take_clients)) return;
+    std::string detail = "A load balancer has no server to send clients to.";
+    for (const member_status& member : now_.members)
+      if (const std::string state = member.server_state(); !state.empty())
+        detail += " " + member.name + " is " + state + ".";
+    const bool is_all_known = std::ranges::all_of(
+        now_.members, [](const member_status& member) { return member.takes_clients().has_value(); });
+    const bool is_any_desynced = std::ranges::any_of(now_.members, &member_status::is_desynced);
+    add_outage(severity::critical, "no_clients", "",
+               is_all_known ? "No server takes clients" : "No server that answers takes clients", detail,
+               is_any_desynced
+                   ? "Wait for the end of an SST or a backup. Otherwise run `SET GLOBAL "
+                     "wsrep_desync=OFF` at a desynced server, and end any `FLUSH TABLES WITH READ "
+                     "LOCK` there."
+                   : "Look at the other findings, and at the servers' error logs.");
+  }
+
+  [[nodiscard]] bool is_keeper(const std::string& name) const {
+    const wire::node_report* report = now_.best_report();
+    return report != nullptr && std::ranges::count(report->keepers, name, &wire::keeper_report::name) != 0;
+  }
+
+  /// A member that is not with the primary side is one finding, whatever else follows from it. It is no
+  /// outage if the group has enough members without it.
+  void add_absence(const member_status& member, const char* kind, const std::string& title,
+                   std::string detail, std::string advice) {
+    if (is_keeper(member.name))
+      detail += " It still counts as one of the keepers, whose majority durable commits need.";
+    add(severity::warning, kind, member.name, member.name + title, std::move(detail), std::move(advice));
+    findings_.back().is_outage = is_keeper(member.name) || now_.size() < now_.expected.members ||
+                                 now_.sides.front().speaker->find(member.name) != nullptr;
   }
 
   void check_member(const member_status& member) {
     const std::string& name = member.name;
     if (member.is == standing::missing) add_missing(member);
     if (member.is == standing::no_quorum && now_.primaries() > 0)
-      add(severity::warning, "member_cut_off", name, name + " is cut off from the primary",
-          "It runs, but has no quorum and commits nothing. The others continue without it.",
-          "Repair the network between " + name + " and the others. It then rejoins by itself.");
-    if (member.is == standing::waiting && now_.primaries() > 0)
-      add(severity::warning, "member_waiting", name, name + " runs, but has not joined yet",
-          cause_of_waiting(member).empty()
-              ? "It may be receiving a copy of the data, or lack a link to one of the members."
-              : cause_of_waiting(member),
-          fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
+      add_absence(member, "member_cut_off", " is cut off from the primary",
+                  "It runs, but has no quorum and commits nothing. The others continue without it.",
+                  "Repair the network between " + name + " and the others. It then rejoins by itself.");
+    if (member.is == standing::waiting && now_.primaries() > 0 && !is_too_old(member))
+      add_absence(member, "member_waiting", " runs, but has not joined yet",
+                  cause_of_waiting(member).empty()
+                      ? "It may be receiving a copy of the data, or lack a link to one of the members."
+                      : cause_of_waiting(member),
+                  fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
     if (member.is == standing::member) check_state(member);
     if (!member.own || member.own->said.clock == 0) return;
     const std::string skew = mesh::clock_words(member.own->said.clock - member.own->time_ms / 1000);
     if (!skew.empty())
-      add(severity::warning, "clock", name, "The clock of " + name + " differs from the monitor's",
+      add(severity::warning, "clock", name, "The clock of " + name + " differs from this machine's",
           "It is " + skew + ", so the machines may disagree on whether a certificate is valid.",
           "Run a time service on all machines.");
   }
@@ -142,55 +204,64 @@ class examination {
         is_evicted
             ? "Remove the cause, lift the ban with `hauberk member allow`, and start it."
             : fmt::format("Start it. If it is running, read its {} and check the network.", log_name());
-    add(severity::warning, "member_missing", member.name, member.name + " is missing",
-        why.empty() ? "It has gone from the group, and does not answer the monitor." : why,
-        advice + fmt::format(" If it is gone for good, restart the monitor with `--members {}`.",
-                             std::max<std::size_t>(now_.size(), 1)));
+    const std::string for_good =
+        is_keeper(member.name) ? "evict it with `hauberk member evict`, or add another node in its place"
+                               : fmt::format("pass `--members {}`", std::max<std::size_t>(now_.size(), 1));
+    add_absence(member, "member_missing", " is missing",
+                why.empty() ? "It has gone from the group, and does not answer." : why,
+                advice + " If it is gone for good, " + for_good + ".");
   }
 
   void check_state(const member_status& member) {
     using kind = member_trouble::kind;
     const std::string& name = member.name;
+    const std::size_t findings_before = findings_.size();
     bool is_silent = false;
     for (const member_trouble& trouble : troubles_of(member.report, seconds_)) {
       is_silent = is_silent || trouble.what == kind::silent;
       if (trouble.what == kind::silent)
-        add(severity::warning, "member_silent", name, name + " does not answer the other members",
-            "The group removes it if it stays silent.",
-            "Check the load, the disk and the network of its machine.");
+        add_outage(severity::warning, "member_silent", name, name + " does not answer the other members",
+                   "The group removes it if it stays silent.",
+                   "Check the load, the disk and the network of its machine.");
       if (trouble.what == kind::catching_up)
-        add(severity::warning, "member_catching_up", name, name + " is catching up",
-            "It has no vote until it has received what it missed.",
-            "Wait, and do not stop another member meanwhile.");
+        add_outage(severity::warning, "member_catching_up", name, name + " is catching up",
+                   "It has no vote until it has received what it missed.",
+                   "Wait, and do not stop another member meanwhile.");
       if (trouble.what == kind::arbitrator_without_vote)
-        add(severity::warning, "arbitrator_without_vote", name, "The arbitrator " + name + " has no vote",
+        add_outage(
+            severity::warning, "arbitrator_without_vote", name, "The arbitrator " + name + " has no vote",
             "It cannot break a tie until it has received what it missed.",
             "This is normal just after its start. If it lasts, give it a line that carries the group's write "
             "rate, or turn on compression.");
       if (trouble.what == kind::application_behind)
-        add(severity::warning, "member_slow", name, name + " applies too slowly",
+        add_outage(
+            severity::warning, "member_slow", name, name + " applies too slowly",
             "At " + name + ", " + trouble.words + ", which is more than `gcs.fc_limit` allows.",
-            now_.expected.is_mariadb
+            is_mariadb_
                 ? "Look for a long statement, a lock or a backup there, and check `wsrep_slave_threads`."
                 : "Find out what keeps its application from receiving.");
       if (trouble.what == kind::lagging)
-        add(severity::warning, "member_lagging", name, name + " " + trouble.words,
-            "Reads there are out of date by more than `gcs.max_lag`.",
-            now_.expected.is_mariadb
-                ? "Look for a long statement, a lock, a backup or a table without a primary key there."
-                : "Find out what holds up its application.");
+        add_outage(severity::warning, "member_lagging", name, name + " " + trouble.words,
+                   "Reads there are out of date by more than `gcs.max_lag`.",
+                   is_mariadb_
+                       ? "Look for a long statement, a lock, a backup or a table without a primary key there."
+                       : "Find out what holds up its application.");
       if (trouble.what == kind::stalled)
-        add(severity::warning, "commits_stalled", name, "Nothing commits at " + name,
-            "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
+        add_outage(severity::warning, "commits_stalled", name, "Nothing commits at " + name,
+                   "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
     }
     if (member.numbers() != nullptr && !member.numbers()->problem.empty())
-      add(severity::critical, "member_problem", name, name + " is a member, but reports a problem",
-          link::printable(member.numbers()->problem, base::limits::reason_bytes_max) + ".",
-          fmt::format("Its {} says more.", log_name()));
+      add_outage(severity::critical, "member_problem", name, name + " is a member, but reports a problem",
+                 link::printable(member.numbers()->problem, base::limits::reason_bytes_max) + ".",
+                 fmt::format("Its {} says more.", log_name()));
+    if (is_mariadb_ && member.server_state() == "Joined" && findings_.size() == findings_before)
+      add_outage(severity::warning, "server_not_synced", name, name + " is not Synced",
+                 "It takes no clients while it starts, catches up or stops.",
+                 "Wait, and do not stop another server meanwhile. If this lasts, read its error log.");
     if (member.is_desynced())
       add(severity::notice, "member_desynced", name, name + " is desynced",
           "It keeps its vote, but may not apply new commits, so reads there may be out of date.",
-          now_.expected.is_mariadb
+          is_mariadb_
               ? "This is normal while it is a donor, or during a backup. Otherwise look for `wsrep_desync` "
                 "or "
                 "`FLUSH TABLES WITH READ LOCK` there."
@@ -201,23 +272,25 @@ class examination {
           "Its queue is full and more data is waiting, so reads there may be out of date.",
           "This is normal under a burst of load.");
     if (!member.own && !is_silent && !member.problem.empty())
-      add(severity::warning, "member_unreachable", name, "The monitor cannot ask " + name,
-          "The other members still hear it, so its state is shown as they know it. " + member.problem + ".",
-          "Check the firewall, and that `gmcast.allowed` includes the monitor's machine.");
+      add(severity::warning, "member_unreachable", name, name + " cannot be asked from this machine",
+          "The other members still hear it, but only it knows whether it takes clients. " + member.problem +
+              ".",
+          "Check the firewall, and that `gmcast.allowed` includes this machine.");
   }
 
   void check_size() {
     if (now_.primaries() == 0) return;
     const std::size_t expected = now_.expected.members, size = now_.size();
     if (size < expected && now_.members.size() < expected)
-      add(severity::warning, "too_few_members", "",
-          fmt::format("The group has {} of {} members", size, expected),
-          "The monitor was started with `--members " + std::to_string(expected) + "`.",
-          "Start the missing members.");
+      add_outage(severity::warning, "too_few_members", "",
+                 fmt::format("The group has {} of {} members", size, expected),
+                 "That is fewer than `--members " + std::to_string(expected) + "`.",
+                 "Start the missing members.");
     const auto peers = static_cast<std::size_t>(std::ranges::count(now_.contacts, true, &contact::is_peer));
+    // An address may be the second one of a member, or that of one which has a finding of its own.
+    const bool has_unnamed_peers = std::max(peers, size + now_.expected.absent_peers) > now_.members.size();
     for (const contact& each : now_.contacts)
-      if (expected == 0 && peers > now_.members.size() && each.is_peer && each.name.empty() &&
-          !each.problem.empty())
+      if (expected == 0 && has_unnamed_peers && each.is_peer && each.name.empty() && !each.problem.empty())
         add(severity::warning, "peer_unreachable", each.address, "No member answers at " + each.address,
             "The address is one of the configured peers: " + each.problem + ".",
             "Start the member there. If there is none any more, remove the address from the configuration.");
@@ -239,19 +312,18 @@ class examination {
     if (report == nullptr) return;
     for (const wire::keeper_report& keeper : report->keepers) {
       if (keeper.is_present) continue;
-      const auto member = std::ranges::find(now_.members, keeper.name, &member_status::name);
-      const bool is_here = member != now_.members.end() && member->own;
-      if (is_here && member->is == standing::member)
-        add(severity::warning, "keeper_failed", keeper.name,
-            "The history file of " + keeper.name + " does not count",
-            "It is a member, but durable commits rest on the disks of the other keepers.",
-            fmt::format("Read its {}. If its disk is full or has failed, repair that and restart it.",
-                        log_name()));
-      else
-        add(now_.primaries() > 0 ? severity::notice : severity::warning, "keeper_away", keeper.name,
-            "The keeper " + keeper.name + " is away",
-            "Durable commits need a majority of the keepers, and it still counts as one.",
-            "Start it. If it is gone for good, evict it, or add another node, which takes its place.");
+      const member_status* member = now_.find(keeper.name);
+      const bool is_heard = member != nullptr && member->report.state && !member->report.state->is_silent;
+      if (is_heard && member->is == standing::member)
+        add_outage(severity::warning, "keeper_failed", keeper.name,
+                   "The history file of " + keeper.name + " does not count",
+                   "It is a member, but durable commits rest on the disks of the other keepers.",
+                   fmt::format("Read its {}. If its disk is full or has failed, repair that and restart it.",
+                               log_name()));
+      else if (now_.primaries() == 0)  // else it has a finding as a member
+        add_outage(severity::warning, "keeper_away", keeper.name, "The keeper " + keeper.name + " is away",
+                   "Durable commits need a majority of the keepers, and it still counts as one.",
+                   "Start it. If it is gone for good, evict it, or add another node, which takes its place.");
     }
   }
 
@@ -305,6 +377,7 @@ class examination {
     add(*level, kind, subject,
         whose + (ends <= seconds_ ? " has expired" : " expires in " + tls::span_words(ends - seconds_)),
         "It is valid until " + tls::date_words(ends) + ". " + consequence, advice);
+    findings_.back().is_outage = ends <= seconds_;
   }
 
   void check_certificates() {
@@ -344,6 +417,7 @@ class examination {
 
   const snapshot& now_;
   const std::int64_t seconds_;
+  const bool is_mariadb_;
   std::vector<finding> findings_;
 };
 

@@ -1,4 +1,4 @@
-#include "tool/monitor/timeline.hpp"
+#include "tool/monitor/model/timeline.hpp"
 
 #include <algorithm>
 #include <tuple>

@@ -1,0 +1,93 @@
+# What the tool and the logs tell an administrator whose clients cannot work.
+import json
+import pathlib
+import subprocess
+
+from faults import fault
+from faults.lag import tool
+from steps import demand, step, wait
+
+
+def status(cluster, *arguments):
+    """The exit code, the servers' states, and the kinds of the problems. The certificates of a test
+    have only 30 days."""
+    code, said = tool(cluster, "status", "--json", *arguments)
+    *rows, summary = map(json.loads, said.splitlines())
+    states = [row.get("server_state", row["event"]) for row in rows]
+    kinds = [one["kind"] for one in summary["findings"]
+             if one["severity"] != "notice" and "certificate" not in one["kind"]]
+    return code, states, kinds
+
+
+def expect(cluster, *wanted, arguments=("--members", "3")):
+    wait(f"status says {wanted}", lambda: status(cluster, *arguments) == wanted, 30, 0.2)
+
+
+def preload(cluster, name):
+    library = cluster.folder / f"{name}.so"
+    source = pathlib.Path(__file__).with_name(f"{name}.c")
+    subprocess.run(["cc", "-O1", "-shared", "-fPIC", "-o", library, source], check=True)
+    cluster.give(library)
+    cluster.environment["LD_PRELOAD"] = str(library)
+
+
+@fault("verdict", "status and doctor tell whether clients can work, and name tables that replicate badly",
+       options="pc.durable=yes")
+def verdict(cluster, given):
+    first, _, third = cluster.servers
+    with step("all are Synced"):
+        expect(cluster, 0, ["Synced"] * 3, [])
+    with step("all are desynced"):
+        for one in cluster.servers:
+            one.query("SET GLOBAL wsrep_desync=ON")
+        expect(cluster, 8, ["Donor/Desynced"] * 3, ["no_clients"])
+        said = tool(cluster, "doctor")[1]
+        demand(f"the doctor's last line says so:\n{said}", "No server takes clients" in said.splitlines()[-1])
+    with step("one Synced server is enough"):
+        third.query("SET GLOBAL wsrep_desync=OFF")
+        expect(cluster, 0, ["Donor/Desynced", "Donor/Desynced", "Synced"], [])
+        for one in cluster.servers[:2]:
+            one.query("SET GLOBAL wsrep_desync=OFF")
+    with step("the doctor names tables, before all that is good"):
+        demand("all tables are good", "all have InnoDB and a primary key" in tool(cluster, "doctor")[1])
+        first.query("CREATE TABLE hauberk.`old one` (id INT PRIMARY KEY) ENGINE=MyISAM")
+        first.query("CREATE TABLE hauberk.heap (id INT)")
+        first.query("CREATE TABLE hauberk.unique_key (id INT NOT NULL UNIQUE)")
+        first.query("CREATE VIEW hauberk.sight AS SELECT 1")
+        said = tool(cluster, "doctor")[1]
+        warnings = said.partition("\ngood ")[0]
+        demand(f"it names these two:\n{said}",
+               "differ: hauberk.old one (MyISAM);" in warnings and "changes: hauberk.heap;" in warnings)
+    with step("a server that has stopped keeps its row, and is one finding"):
+        third.stop()
+        expect(cluster, 8, ["Synced", "Synced", "missing"], ["member_missing"])
+
+
+@fault("failed-sst", "a joiner's own log says why its SST has failed at the donor", method="mariabackup")
+def failed_sst(cluster, given):
+    third = cluster.servers[2]
+    with step("the donors' scripts cannot log in"):
+        third.stop()
+        third.wipe()
+        for one in cluster.running():
+            one.query("SET GLOBAL wsrep_sst_auth='nobody:wrong'")
+        third.start()
+        wait("n3 names the donor", lambda: "the donor's script has failed" in third.log()
+             or "or in the error log of n" in third.log())
+
+
+@fault("confined", "a donor that may not read /proc/net/tcp gives an SST")
+def confined(cluster, given):
+    first, second, third = cluster.servers
+    with step("n1 is confined, and the only donor"):
+        third.stop()
+        second.stop()
+        first.stop()
+        preload(cluster, "confined")
+        first.start("--wsrep-new-cluster")
+        first.wait_synced(1)
+    with step("n2 takes an SST"):
+        second.wipe()
+        second.start()
+        cluster.wait_synced()
+        cluster.check_equal()
