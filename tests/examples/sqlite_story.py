@@ -51,7 +51,7 @@ def kill_under_load(members, first):
     assert a == b == c and len(set(a)) == len(a) and set(a) > set(acknowledged) and len(acknowledged) > last
 
 
-def differ_and_repair(members):
+def differ_and_repair(members, key):
     members.stop("c")
     edited = sqlite3.connect(members.folder / "c" / "data.sqlite")
     edited.executescript("DELETE FROM t WHERE i = -1")
@@ -64,8 +64,9 @@ def differ_and_repair(members):
         time.sleep(0.1)
     assert said.returncode == 8
     history = members.folder / "a" / "hauberk.history"
-    commands = subprocess.run([TOOL, "log", "--commands", history], capture_output=True, text=True).stdout
-    assert commands.endswith(" DELETE FROM t WHERE i = -1 RETURNING i\n") and "hsm" not in commands, commands[-500:]
+    commands = subprocess.check_output([TOOL, "log", "--commands", "--key-file", key, history], text=True)
+    assert commands.endswith(" DELETE FROM t WHERE i = -1 RETURNING i\n"), commands[-500:]
+    assert "hsm" not in commands
     remove_data(members, "c")
     members.start("c", PROGRAM)
     members.await_all_well()
@@ -121,4 +122,4 @@ with three_members(TOOL) as members:
     members.await_all_well()
     assert not list(members.folder.glob("?/hauberk.snapshot*"))
     assert not any("differs from" in members.log(name) for name in NAMES)
-    differ_and_repair(members)
+    differ_and_repair(members, key)

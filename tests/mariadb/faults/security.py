@@ -153,6 +153,7 @@ def revoke(cluster, _):
 
     def here(text):
         for theirs, ours in (("/etc/mysql/hauberk", first.folder), ("/etc/mysql", first.folder), ("sudo ", ""), ("db3", "n3"),
+                             ("hauberk doctor", f"hauberk doctor --config {first.folder}/my.cnf"),
                              ("--dir certs", f"--dir {folder}"), ("hauberk ", f"{cluster.tool} ")):
             text = text.replace(theirs, str(ours))
         return text

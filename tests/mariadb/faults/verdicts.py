@@ -1,6 +1,8 @@
 # What the tool and the logs tell an administrator whose clients cannot work.
 import json
+import os
 import pathlib
+import shutil
 import subprocess
 
 from faults import fault
@@ -37,6 +39,17 @@ def verdict(cluster, given):
     first, _, third = cluster.servers
     with step("all are Synced"):
         expect(cluster, 0, ["Synced"] * 3, [])
+    if os.geteuid() == 0:
+        with step("at a server the commands need no arguments, and tell another user to use sudo"):
+            script = 'mount --bind "$0" /etc/mysql && exec "$@"'
+            at_server = ["unshare", "--mount", "sh", "-c", script, first.folder]
+            for command in ("status", "doctor"):
+                subprocess.run([*at_server, cluster.tool, command], check=True, stdout=subprocess.DEVNULL)
+            cluster.folder.chmod(0o755)
+            in_reach = shutil.copy(cluster.tool, cluster.folder)
+            as_nobody = ["setpriv", "--reuid=nobody", "--clear-groups", in_reach]
+            said = subprocess.run([*at_server, *as_nobody, "status"], capture_output=True, text=True).stderr
+            demand(f"it says so: {said}", "use sudo" in said)
     with step("all are desynced"):
         for one in cluster.servers:
             one.query("SET GLOBAL wsrep_desync=ON")
