@@ -74,7 +74,8 @@ class report {
     line += one.got;
     if (!one.change.empty())
       line += (one.how == grade::good ? " (" : "; ") + one.change + (one.how == grade::good ? ")" : "");
-    lines_.at(static_cast<std::size_t>(one.how)) += line + '\n';
+    const bool is_about_group = where == of_group && one.how != grade::good;
+    (is_about_group ? group_lines_ : lines_.at(static_cast<std::size_t>(one.how))) += line + '\n';
   }
   void add_policy(const std::string& text, const std::string& digest) {
     if (json_) return print({{"event", "policy"}, {"digest", digest}, {"text", text}});
@@ -113,8 +114,8 @@ class report {
                                 : has_been_asked  ? "this node can join"
                                                   : "this node can join as far as its own files show, and no "
                                                     "peer could be asked";
-    std::cout << lines_[2] << lines_[1] << remarks_ << lines_[0] << policy_ << counts_[0] << " good, "
-              << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ") << counts_[2]
+    std::cout << lines_[2] << group_lines_ << lines_[1] << remarks_ << lines_[0] << policy_ << counts_[0]
+              << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ") << counts_[2]
               << " bad: " << verdict
               << (has_differences_ ? "; the running node does not go by all of these settings" : "")
               << (trouble_of_group_.empty() ? "" : "; the group is not well: " + trouble_of_group_) << '\n';
@@ -127,6 +128,7 @@ class report {
 
   static constexpr const char* here = "here";
   static constexpr const char* running = "running";
+  static constexpr const char* of_group = "group";
 
  private:
   static void print(const json& what) {
@@ -139,7 +141,7 @@ class report {
   bool is_compared_ = false, has_differences_ = false;  // with the running node
   bool has_answer_ = false;
   std::array<std::string, 3> lines_;  ///< for each grade
-  std::string remarks_, policy_, doubt_, trouble_of_group_;
+  std::string group_lines_, remarks_, policy_, doubt_, trouble_of_group_;
   std::vector<std::string> greeted_;
 };
 
@@ -367,7 +369,7 @@ void examine_group(const config::values& node, bool is_running, visitor who,
       return member.links.segment.has_value();
     };
     if (std::ranges::any_of(said->members, has_segment))
-      for (const finding& found : examine_distances(said->members, timing)) into.add("group", found);
+      for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
     return;
   }
 }

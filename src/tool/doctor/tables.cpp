@@ -73,7 +73,7 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
     found.push_back({tls::grade::warning,
                      "tables",
                      {},
-                     "the rows of these tables are not replicated, so the servers differ: " +
+                     "the rows of these tables are not replicated, so the servers can differ: " +
                          list_of_tables(of_other_engines),
                      "see 'Which tables are replicated' in the manual"});
   if (!without_key.empty())
