@@ -2,6 +2,7 @@
 #pragma once
 
 #include "replica/file_state.hpp"
+#include "replica/messages.hpp"
 #include "replica/view.hpp"
 #include "wire/taker.hpp"
 
