@@ -97,7 +97,7 @@ if command -v mariadb-install-db >/dev/null; then  # else MariaDB's programs are
       fail "$program is missing: install the package mariadb-server-galera first (MariaDB's own RPM is MariaDB-server-galera)"
   done
 fi
-[ -e $provider ] || fail "install the package $package first"
+[ -e $provider ] || fail "install the package $package first, or unpack Hauberk's portable archive"
 {durable_check}if unit=$(systemctl cat mariadb 2>/dev/null) && ! echo "$unit" | grep -qE 'galera_recovery|wsrep.start.position'; then
   echo "warning: mariadb.service does not run galera_recovery, so this server does not find its position after a crash." \
     "See 'Start a server after a crash' in the manual" >&2
@@ -126,7 +126,7 @@ fi
 std::string arbitrator_checks() {
   return fmt::format(R"sh(config=/etc/hauberk/{}
 [ -d /etc/hauberk ] || [ -e /usr/lib/systemd/system/hauberk-arbitrator.service ] ||
-  fail "install the package hauberk-arbitrator first (on Red Hat's family: hauberk)"
+  fail "install the package hauberk-arbitrator first (on Red Hat's family: hauberk), or unpack Hauberk's portable archive"
 id hauberk >/dev/null 2>&1 ||
   fail "the user hauberk is missing: install the package hauberk-arbitrator first, or run systemd-sysusers if you use the archive"
 )sh",

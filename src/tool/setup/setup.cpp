@@ -153,26 +153,33 @@ result<void> write_folder(const std::filesystem::path& into, const ca_folder& au
   return good;
 }
 
+std::string installing_step(const std::string& arbitrators) {
+  return fmt::format(
+      R"(1. Install MariaDB and Hauberk at each server, and open its TCP port 4567 to the others.
+   Debian: the packages mariadb-server, hauberk and hauberk-wsrep (cmake/deb.sh builds Hauberk's).
+   Red Hat's family: MariaDB's packages, and the RPM hauberk (cmake/portable.sh builds it).
+   Ubuntu and others: MariaDB's packages, and Hauberk's portable archive (cmake/portable.sh, too).
+     "Other systems" in /usr/share/doc/hauberk/docs/installing.md shows how to unpack it.
+   From MariaDB 12.3 on, also install mariadb-server-galera. Red Hat's own MariaDB always needs it.
+{})",
+      arbitrators.empty()
+          ? ""
+          : "   At " + arbitrators +
+                ", install no MariaDB, but hauberk and hauberk-arbitrator, or the RPM, or the archive.\n");
+}
+
 void say_what_follows(const std::filesystem::path& folder, const std::vector<server>& all, bool is_new) {
   const std::string& first = all.front().name;
   const auto end_of_servers = std::ranges::find(all, true, &server::is_arbitrator);
   const std::span<const server> others(all.begin() + 1, end_of_servers);
   const std::string arbitrators = base::join(std::span(end_of_servers, all.end()), ", ", &server::name);
-  std::cout
-      << "wrote " << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
-      << "\nKeep " << (folder / "authority").string()
-      << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
-      << "1. Install the packages mariadb-server, hauberk and hauberk-wsrep at each server, and open its "
-         "TCP port 4567 to the others.\n"
-      << "   From MariaDB 12.3 on, also install mariadb-server-galera.\n"
-      << (arbitrators.empty()
-              ? ""
-              : "   At " + arbitrators + ", install hauberk and hauberk-arbitrator instead.\n")
-      << "   On Red Hat's family, the package hauberk has all of Hauberk, and Red Hat's MariaDB always needs "
-         "mariadb-server-galera.\n"
-      << "   On any other system, unpack Hauberk's archive instead of its packages.\n"
-      << "2. Copy each folder to its server, and run its script there. At " << first << ":\n     sudo sh "
-      << first << "/install.sh\n";
+  std::cout << "wrote "
+            << base::join(all, ", ", [&](const server& one) { return (folder / one.name).string(); })
+            << "\nKeep " << (folder / "authority").string()
+            << " safe, and off the servers: its key admits servers, and you need it to add or renew one.\n\n"
+            << installing_step(arbitrators)
+            << "2. Copy each folder to its server, and run its script there. At " << first
+            << ":\n     sudo sh " << first << "/install.sh\n";
   if (!is_new) {
     std::cout
         << "   A running server loads a new certificate with the statement FLUSH SSL.\n"
