@@ -102,20 +102,28 @@ void examination::examine_mode(const char* option, const std::string& path, bool
   const std::string what = std::string(option) + " " + path;
   struct stat about {};
   if (path.empty())
-    return add({grade::bad, "file", "a PEM file", "nothing is set", "set " + std::string(option)});
-  if (::stat(path.c_str(), &about) != 0)
-    return add({grade::bad, "file", what, std::generic_category().message(errno),
-                "check the path, and that this user may read it"});
+    return add({grade::bad, "file", "a PEM file", "nothing is set", "set it to the path of a PEM file",
+                std::string(option) + " is not set"});
+  const std::string file = fmt::format("{} ({})", path, option);
+  if (::stat(path.c_str(), &about) != 0) {
+    const std::string why = std::generic_category().message(errno);
+    return add({grade::bad, "file", what, why, "check the path, and that this user may read it",
+                file + " cannot be opened: " + why});
+  }
   const std::string mode = "mode " + octal(about.st_mode);
   if (!is_secret) {
     if ((about.st_mode & 0002U) == 0) return add(good("file", what + ", " + mode));
     return add({grade::warning, "file", what + " that only its owner can write", mode,
-                "chmod o-w " + path + ", or anybody here can choose whom this node trusts"});
+                "run `chmod o-w " + path + "`",
+                "every user can write " + file + ", and so choose whom this node trusts"});
   }
   if ((about.st_mode & 0077U) == 0) return add(good("file", what + ", " + mode));
   const bool is_open = (about.st_mode & 0007U) != 0 && path == from_.key_file && !from_.allows_open_key;
   add({is_open ? grade::bad : grade::warning, "file", what + " with mode 0600 or less", mode,
-       "chmod 600 " + path + (is_open ? "; a node does not start with a key that is open to all" : "")});
+       "run `chmod 600 " + path + "`",
+       fmt::format("{} has {}, so {}", file, mode,
+                   is_open ? "it is open to all users, and the node does not start"
+                           : "its owner is not the only one with access")});
 }
 
 void examination::examine_material() {
@@ -127,7 +135,8 @@ void examination::examine_material() {
     for (const x509_ptr& one : read_->anchors) anchors_.push_back(card_of(one.get()));
     for (const file_remark& one : read_->remarks)
       add({one.is_lost ? grade::bad : grade::warning, "file", "files that every program reads", one.text,
-           one.is_lost ? "correct that block, or remove it" : "better correct it"});
+           one.is_lost ? "correct that block, or remove it"
+                       : "correct that block, since other programs may read it differently"});
     return add(good("key", "belongs to the certificate"));
   }
   for (const auto& [path, into] :
@@ -136,8 +145,8 @@ void examination::examine_material() {
     if (auto cards = inspect_file(*path)) *into = std::move(cards->certificates);
   }
   if (from_.ca_file.empty() && !own_.empty()) anchors_ = {own_.front()};
-  add({grade::bad, "key", "a certificate, its key and trust anchors", read.error().text,
-       "correct the file that is named here"});
+  add({grade::bad, "key", "a certificate, its key and trust anchors", read.error().text, "correct that file",
+       "the key and the certificates cannot be loaded: " + read.error().text});
 }
 
 // ---- the certificate ----
@@ -188,26 +197,31 @@ void examination::examine_chain() {
     std::string to = read_->shared_pair ? "itself (a shared pair)" : own_.front().is.issuer;
     return add(good("chain", own_.front().is.subject + " chains to " + to));
   }
-  add({grade::bad, "chain", "a certificate that chains to socket.ssl_ca", trouble, "do what it says"});
+  add({grade::bad, "chain", "a certificate that chains to socket.ssl_ca", trouble,
+       "correct the certificate or socket.ssl_ca"});
 }
 
 void examination::examine_usage() {
   const certificate_card& own = own_.front();
   if (read_) {
     if (const std::string why = objection(read_->own.get(), read_->shared_pair, from_.rules); !why.empty())
-      return add(
-          {grade::bad, "usage", "a node's certificate", why, "have the CA sign one: hauberk certs --node"});
+      return add({grade::bad, "usage", "a node's certificate", why,
+                  "make a new one with `hauberk certs --node NAME`",
+                  "a node cannot use this certificate: " + why});
   }
   if (read_ && (X509_get_key_usage(read_->own.get()) & (KU_DIGITAL_SIGNATURE | KU_KEY_AGREEMENT)) == 0)
     return add({grade::bad, "usage", "a key usage with digitalSignature, or none at all", "one without it",
-                "a node proves by a signature that it has the key: have the certificate made anew"});
+                "get a new certificate with that usage",
+                "the certificate lacks the key usage digitalSignature, so the node cannot prove that it has "
+                "the key"});
   if (own.serves && own.dials)
     return add(good("usage", own.has_usages ? "serverAuth and clientAuth" : "any (no extended key usage)"));
-  add({grade::bad, "usage", "serverAuth and clientAuth, or no extended key usage at all",
-       own.serves  ? "serverAuth alone"
-       : own.dials ? "clientAuth alone"
-                   : "neither of the two",
-       "nodes dial and listen: have the certificate issued for both"});
+  const char* const got = own.serves  ? "serverAuth alone"
+                          : own.dials ? "clientAuth alone"
+                                      : "neither of the two";
+  add({grade::bad, "usage", "serverAuth and clientAuth, or no extended key usage at all", got,
+       "get a new certificate with both usages",
+       std::string("a node needs the usages serverAuth and clientAuth, but the certificate has ") + got});
 }
 
 void examination::examine_name() {
@@ -215,8 +229,10 @@ void examination::examine_name() {
   const bool by_chain = from_.identity == "ca" || (from_.identity.empty() && read_ && read_->shared_pair);
   if (by_chain) return add(good("name", "'" + name_ + "'; the chain alone decides (socket.ssl_identity=ca)"));
   if (is_name_of(own, name_)) return add(good("name", "'" + name_ + "' is in the certificate"));
-  add({grade::bad, "name", "node.name '" + name_ + "' in the certificate " + own.subject,
-       own.names.empty() ? "no name" : "'" + base::join(own.names, "', '") + "'", name_advice(own, name_)});
+  const std::string names = own.names.empty() ? "no name" : "'" + base::join(own.names, "', '") + "'";
+  add({grade::bad, "name", "node.name '" + name_ + "' in the certificate " + own.subject, names,
+       name_advice(own, name_),
+       fmt::format("this node is called '{}', but its certificate {} is for {}", name_, own.subject, names)});
 }
 
 void examination::examine_strength() {
@@ -232,7 +248,9 @@ void examination::examine_strength() {
   if (weak.empty())
     return add(good("strength", own_.front().key + ", signed with " + own_.front().signature));
   add({grade::bad, "strength", "keys of 112 bits of security (RSA 2048, EC 224) and SHA-256 or better",
-       base::join(weak, "; "), "have the certificate made anew: hauberk certs"});
+       base::join(weak, "; "),
+       "make a new one with `hauberk certs`; it needs at least RSA 2048 or EC 224, and SHA-256",
+       "a certificate's key or signature is too weak (" + base::join(weak, "; ") + ")"});
 }
 
 bool has(const std::vector<certificate_card>& all, const certificate_card& one) {
@@ -251,7 +269,7 @@ void examination::examine_life() {
                                                : "CA certificate ") +
                                       one.is.subject,
                                   one.is, now_);
-    if (is_anchor && about.how != grade::good) about.change = "bring in a new one: hauberk certs rotate-ca";
+    if (is_anchor && about.how != grade::good) about.change = "replace the CA with `hauberk certs rotate-ca`";
     add(std::move(about));
     if (one.is.not_after < first->is.not_after) first = &one;
   }
@@ -275,9 +293,9 @@ void examination::examine_unused() {
       if (about.how != grade::good) {
         about.how = grade::warning;
         about.got += ", and our certificate does not need it";
-        about.change = now_ > one.is.not_after
-                           ? std::string("take it out of ") + option
-                           : "nothing, if no member has a certificate of it; else renew it";
+        about.problem += ", but this node's certificate does not need it";
+        about.change = now_ > one.is.not_after ? std::string("take it out of ") + option
+                                               : "renew it if another member has a certificate from it";
       } else if (!is_anchor || ++others > anchors_shown_max) {
         continue;
       }
@@ -293,9 +311,9 @@ void examination::examine_serial() {
   if ((read_ && read_->shared_pair) || own.is.serial.size() > counted_serial_digits)
     return add(good("serial", own.is.serial));
   add({grade::warning, "serial", "a serial of its own, drawn at random", own.is.serial,
-       "the plain openssl recipe gives each node the same; then none can be revoked without the others: have "
-       "it "
-       "renewed (hauberk certs renew), or set socket.ssl_identity=pin:… or list:… in the whole group"});
+       "renew it with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
+       "the certificate's serial number " + own.is.serial +
+           " is not random. If other nodes have the same, none can be revoked without the others"});
 }
 
 // ---- revocation lists ----
@@ -310,7 +328,8 @@ void examination::examine_lists() {
   const auto lists = lists_in_force();
   if (!lists || lists->empty())
     return add({grade::bad, "crl", "revocation lists",
-                lists ? from_.crl_file + " holds none" : lists.error().text, "get the file again"});
+                lists ? from_.crl_file + " holds no revocation list" : lists.error().text,
+                "copy the file from the CA again"});
   for (const crl_card& list : *lists) examine_list(list);
   if (read_ && read_->shared_pair) return;
   for (const certificate_card& anchor : anchors_) {
@@ -318,8 +337,9 @@ void examination::examine_lists() {
                                         [&](const crl_card& one) { return one.issuer == anchor.is.subject; });
     if (is_covered || !anchor.is_ca) continue;
     add({is_strict() ? grade::bad : grade::warning, "crl", "a list of each trust anchor",
-         "none of " + anchor.is.subject,
-         "add it to " + from_.crl_file + ": what that CA signed is not checked"});
+         "none of " + anchor.is.subject, "add that CA's list to " + from_.crl_file,
+         "there is no revocation list of the CA " + anchor.is.subject +
+             ", so its certificates are not checked for revocation"});
   }
 }
 
@@ -331,7 +351,8 @@ result<std::vector<crl_card>> examination::lists_in_force() {
     return std::move(cards->crls);
   }
   const auto repeat = [&](const std::string& line) {
-    add({grade::warning, "crl", "lists that count in the whole group", line, "as it says there"});
+    add({grade::warning, "crl", "lists that count in the whole group", line,
+         "check the lists in socket.ssl_crl"});
   };
   const base::logger log([&](base::level, std::string_view line) { repeat(std::string(line)); },
                          base::level::warning);
@@ -345,21 +366,27 @@ result<std::vector<crl_card>> examination::lists_in_force() {
 }
 
 void examination::examine_list(const crl_card& list) {
-  const std::string whose = "the list of " + list.issuer;
+  const std::string whose = "the list of " + list.issuer, in_full = "the revocation list of " + list.issuer;
   const grade late = is_strict() ? grade::bad : grade::warning;
   if (!own_.empty()) {
     if (const auto* found = find_revoked(list, own_.front()))
       return add({grade::bad, "crl", "a certificate that is not revoked",
                   own_.front().is.subject + " is, since " + date_text(found->when),
-                  "get a new one: hauberk certs renew"});
+                  "get a new one with `hauberk certs renew`",
+                  "this node's certificate " + own_.front().is.subject + " was revoked on " +
+                      date_text(found->when)});
   }
   if (list.this_update > now_ + clock_tolerance)
-    return add({late, "crl", whose + " to be of the past", date_text(list.this_update), "check the clocks"});
+    return add({late, "crl", whose + " to be of the past", date_text(list.this_update),
+                "check the clocks here and at the CA",
+                in_full + " has a date in the future, " + date_text(list.this_update)});
   const std::int64_t left = list.next_update - now_;
   if (list.next_update != 0 && left < soon_days * day)
     return add({left < 0 ? late : grade::warning, "crl", whose + " to be fresh",
                 left < 0 ? "out of date for " + span_words(-left) : "out of date in " + span_words(left),
-                "make the next one: hauberk certs revoke, without a name"});
+                "make the next one with `hauberk certs revoke`, without a name",
+                in_full + (left < 0 ? " expired " + span_words(-left) + " ago"
+                                    : " expires in " + span_words(left))});
   add(good("crl", whose + " of " + date_text(list.this_update) + " revokes " +
                       std::to_string(list.revoked.size()) +
                       (list.next_update == 0 ? "" : "; the next is due in " + span_words(left))));
@@ -382,10 +409,11 @@ void examination::examine_algorithms() {
   const auto spoken = read_algorithms(from_, read_ ? key_words(read_->key.get()) : std::string());
   if (!spoken)
     return add({grade::bad, "versions", "versions, ciphers and groups that go together", spoken.error().text,
-                "write them as it says"});
+                "correct that option"});
   if (spoken->version_min < 13) {
     add({grade::warning, "versions", "TLS 1.3", "TLS " + spoken->versions_text(),
-         "in the whole group: leave socket.ssl_min_version out, and TLS 1.2 names out of socket.ssl_cipher"});
+         "in the whole group, remove socket.ssl_min_version, and the TLS 1.2 names in socket.ssl_cipher",
+         "the options allow TLS 1.2, which is weaker than TLS 1.3"});
   } else {
     add(good("versions", "TLS 1.3"));
   }
@@ -399,7 +427,7 @@ void examination::examine_algorithms() {
     add(good("ciphers", base::join(spoken->written, ":")));
   } else {
     add({grade::warning, "ciphers", base::join(spoken->written, ":"),
-         here + " lacks " + base::join(lacking, ":"),
+         here + " lacks the ciphers " + base::join(lacking, ":"),
          "take them out of socket.ssl_cipher in the whole group, or use another OpenSSL here"});
   }
   const auto no_groups = missing(spoken->groups, [](SSL_CTX* on, const char* name) {
@@ -407,15 +435,16 @@ void examination::examine_algorithms() {
   });
   if (no_groups.size() == spoken->groups.size()) {
     add({grade::bad, "groups", base::join(spoken->groups, ":"), here + " has none of them",
-         "add P-256 to socket.ssl_groups in the whole group"});
+         "add P-256 to socket.ssl_groups in the whole group",
+         here + " has none of the key exchange groups " + base::join(spoken->groups, ":")});
   } else if (no_groups.empty() || !spoken->groups_written) {
     add(good("groups",
              base::join(spoken->groups, ":") +
                  (no_groups.empty() ? "" : "; " + here + " does without " + base::join(no_groups, ":"))));
   } else {
     add({grade::warning, "groups", base::join(spoken->groups, ":"),
-         here + " lacks " + base::join(no_groups, ":"),
-         "another OpenSSL here, or leave them out in the whole group"});
+         here + " lacks the key exchange groups " + base::join(no_groups, ":"),
+         "take them out of socket.ssl_groups in the whole group, or use another OpenSSL here"});
   }
 }
 
@@ -423,11 +452,12 @@ void examination::examine_start() {
   const auto loaded = context::load(from_, now_, {});
   if (!loaded)
     return add({grade::bad, "start", "a node that starts with these options", loaded.error().text,
-                "correct what it names"});
+                "correct that, and run this command again",
+                "the node would not start: " + loaded.error().text});
   const std::string why = identity_mismatch(*loaded, loaded->own(), name_, "this node");
   if (!why.empty())
     return add({grade::bad, "start", "a certificate by which this node may be a member", why,
-                "correct what it names"});
+                "correct that, and run this command again", "the node would not start: " + why});
   add(good("start", "a node starts with these options"));
 }
 
@@ -435,25 +465,6 @@ void examination::examine_start() {
 
 std::vector<finding> examine(const settings& from, const std::string& name, std::int64_t now) {
   return examination(from, name, now).run();
-}
-
-finding examine_dates(const std::string& whose, const certificate& of, std::int64_t now) {
-  const auto ahead = warnings_before_end(of);
-  const std::string expected = whose + " to be valid, and for " + span_words(ahead.back()) + " more";
-  if (now < of.not_before)
-    return {grade::bad, "dates", expected,
-            "not valid before " + date_text(of.not_before) + ", in " + span_words(of.not_before - now),
-            "check the clock here (it says " + date_text(now) + "), or wait"};
-  const std::int64_t left = of.not_after - now;
-  if (left <= 0)
-    return {grade::bad, "dates", expected,
-            "expired on " + date_text(of.not_after) + ", " + span_words(-left) + " ago",
-            "renew it: hauberk certs renew"};
-  if (left < ahead.back())
-    return {grade::warning, "dates", expected,
-            "expires on " + date_text(of.not_after) + ", in " + span_words(left),
-            left < ahead[1] ? "renew it now" : "renew it"};
-  return good("dates", whose + " is valid until " + date_text(of.not_after) + ", for " + span_words(left));
 }
 
 }  // namespace hauberk::tls

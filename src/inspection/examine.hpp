@@ -20,7 +20,12 @@ struct finding {
   std::string check;     ///< one word
   std::string expected;  ///< empty where there is nothing to expect
   std::string got;
-  std::string change = {};  ///< what to do; empty when it is good
+  /// What to do, perhaps after what follows otherwise. People read it as a sentence, so it begins with an
+  /// ordinary word, and has commands in backticks. For a good finding it is a remark, or empty.
+  std::string change = {};
+  /// What is wrong, as a sentence for people, who are shown neither `expected` nor `got`. Empty if `got` is
+  /// such a sentence.
+  std::string problem = {};
 };
 
 /// Files, key, chain, usage, name, strength, dates, serial, revocation lists, versions, ciphers and groups of

@@ -107,7 +107,8 @@ class cnf_reader {
     is_too_much_ = is_too_much_ || bytes_ > bytes_max || ++files_ > files_max;
     if (is_too_much_) return false;
     if (is_writable_by_all(path, about))
-      made_.flaws.push_back({path + ", which all can write", "the server ignores it: run chmod o-w on it"});
+      made_.flaws.push_back({path + ", which all can write", "run `chmod o-w " + path + "`",
+                             "the server ignores " + path + ", because every user can write it"});
     else
       take(path, std::string(std::istreambuf_iterator<char>(file), {}), depth);
     return true;
@@ -143,9 +144,9 @@ class cnf_reader {
     if (depth >= depth_max) return true;
     const std::string_view directive = without_blanks(std::string_view(one.text).substr(1));
     if (const auto file = argument_of("include", directive); file && !read(*file, depth + 1))
-      made_.flaws.push_back(
-          {shown(one), "the server passes over what it cannot read: name an existing file by its full path",
-           false, true});
+      made_.flaws.push_back({shown(one), "name an existing file by its full path",
+                             "the server skips " + shown(one) + ", because it cannot read that file", false,
+                             true});
     const auto folder = argument_of("includedir", directive);
     if (!folder) return true;
     std::error_code failure;
@@ -181,7 +182,7 @@ class cnf_reader {
                               (last == name || last.starts_with("key_") || last.starts_with("replicate_"));
     if (!may_be_known && !is_loose(made.name))
       stop(shown(one),
-           "it has no such variable. A value must stay in one line, and the provider's options belong into "
+           "it has no such variable. Keep each value in one line, and put the provider's options into "
            "wsrep_provider_options",
            0);
   }
@@ -192,12 +193,13 @@ class cnf_reader {
     return fmt::format("'{}' in {}, line {}", start, one.file, one.number);
   }
 
-  void stop(std::string what, const std::string& change, std::size_t depth) {
+  void stop(const std::string& what, const std::string& change, std::size_t depth) {
     const bool stops = depth == 0;
-    made_.flaws.push_back(
-        {std::move(what),
-         (stops ? "the server does not start: " : "the server reads no more of that file: ") + change,
-         stops});
+    made_.flaws.push_back({what, change,
+                           (stops ? "the server does not start because of "
+                                  : "the server skips the rest of a file because of ") +
+                               what,
+                           stops});
   }
 
   const group_filter& is_read_;

@@ -323,11 +323,10 @@ TEST_F(Doctor, WhoseRevocationListIsNewer) {
 TEST_F(Doctor, WordsForPeople) {
   process tool({"doctor", "--options", options(db2_, "db9")});
   EXPECT_EQ(tool.wait_exit(), 3);
-  EXPECT_THAT(tool.out(),
-              AllOf(HasSubstr("good     chain: CN=db2 chains to CN=test-ca"),
-                    HasSubstr("bad      name: expected node.name 'db9' in the certificate CN=db2, got "
-                              "'db2'; set node.name"),
-                    HasSubstr("this node cannot join")));
+  EXPECT_THAT(tool.out(), AllOf(HasSubstr("good     chain: CN=db2 chains to CN=test-ca"),
+                                HasSubstr("bad      name: this node is called 'db9', but its certificate "
+                                          "CN=db2 is for 'db2'. Set node.name"),
+                                HasSubstr("this node cannot join")));
   const std::string key = content_of(db2_.key);
   EXPECT_THAT(tool.out(), Not(HasSubstr(key.substr(30, 30))));
   const std::string config = ca_.dir() + "/db2.cnf";

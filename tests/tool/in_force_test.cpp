@@ -68,8 +68,12 @@ TEST_F(InForce, EachOptionThatWasEditedIsNamed) {
   EXPECT_EQ(compared("gcache.encryption_key_file=" + key), "warning:gcache.encryption ");
   EXPECT_THAT(compared("socket.ssl_profile=strict"), HasSubstr("warning:socket.ssl_profile "));
   const said edited = doctor(0, "gmcast.allowed=n2", false);
-  EXPECT_THAT(edited.out, AllOf(HasSubstr("gmcast.allowed: expected n2, got none; it is not in force"),
-                                HasSubstr("the running node does not go by")));
+  EXPECT_THAT(
+      edited.out,
+      AllOf(
+          HasSubstr(
+              "gmcast.allowed: the configuration has n2, but the running node has none. Restart the node.\n"),
+          HasSubstr("the running node does not go by")));
   EXPECT_EQ(edited.code, 0) << "a script may check the file, and then restart the node";
 }
 
@@ -125,7 +129,8 @@ TEST_F(InForce, ARevocationListThatHasChangedInItsFile) {
   start_first();
   EXPECT_EQ(compared(), all_in_force);
   overwrite(file, authority.list());
-  EXPECT_THAT(text(), AllOf(HasSubstr("warning  running: crl: "), HasSubstr(", got number 1; ")));
+  EXPECT_THAT(text(), AllOf(HasSubstr("warning  running: crl: "),
+                            HasSubstr(", but the running node has number 1. Send HUP")));
   expect_in_force_after_hup();
 
   // No greeting tells of the list of a CA that is none of this node's.

@@ -199,6 +199,13 @@ TEST_F(ClusterSetup, DoctorAcceptsCommitsWithoutASyncOnlyIfTheyAreDurable) {
   EXPECT_EQ(doctor_says(""), "warning:innodb_flush_log_at_trx_commit ");
 }
 
+TEST_F(ClusterSetup, NamesEachWayToInstall) {
+  EXPECT_THAT(set_up({"--arbitrator", "arb", "db1", "db2"}),
+              testing::AllOf(HasSubstr("Debian: the packages"), HasSubstr("the RPM hauberk"),
+                             HasSubstr("portable archive"),
+                             HasSubstr("hauberk-arbitrator, or the RPM, or the archive")));
+}
+
 TEST_F(ClusterSetup, CountsOnlyTheMembersThatItHasMade) {
   EXPECT_THAT(set_up({"db1", "db2"}), HasSubstr("mariadb-server, hauberk and hauberk-wsrep"));
   tool({"certs", "--node", "watcher", "--dir", path("authority")});
@@ -299,7 +306,7 @@ TEST_F(ClusterSetup, NamesThePackageWithTheScriptsForClusters) {
   EXPECT_THAT(install_in_root("db1").text, HasSubstr("install the package mariadb-server-galera"));
   std::filesystem::remove(folder_ / "bin/wsrep_sst_rsync");  // MariaDB 12.3
   EXPECT_EQ(doctor_says("", 3), "bad:packages ");
-  EXPECT_THAT(doctor_text(3), HasSubstr("install the package mariadb-server-galera"));
+  EXPECT_THAT(doctor_text(3), HasSubstr("Install the package mariadb-server-galera"));
   std::filesystem::remove(folder_ / "bin/mariadb-install-db");  // a server outside the PATH
   EXPECT_EQ(doctor_says(""), "");
   EXPECT_EQ(install_in_root("db1").status, 0);
@@ -472,6 +479,18 @@ TEST_F(ClusterSetup, WritesNothingForANameThatCouldBeTakenForMore) {
     EXPECT_EQ(std::ranges::count(said, '\n'), 1) << said;
     EXPECT_FALSE(std::filesystem::exists(path(""))) << wrong;
   }
+}
+
+TEST_F(ClusterSetup, DoctorSaysWhatIsWrongAndThenWhatToDo) {
+  set_up({"db1"});
+  doctor_says("wsrep_on=OFF\nwsrep_OSU_method=RSU", 3);
+  EXPECT_THAT(
+      doctor_text(3),
+      testing::AllOf(
+          testing::StartsWith(
+              "bad      wsrep_on: it is set to off. The server does not replicate. Set wsrep_on=ON.\n"),
+          HasSubstr("warning  wsrep_OSU_method: it is set to RSU, so DDL is not replicated, and the servers "
+                    "differ. Remove that line.\n")));
 }
 
 TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {

@@ -66,11 +66,12 @@ std::vector<tls::finding> examine_access(const std::string& account, const std::
     const std::optional<bool> is_readable = can_read(*service, path);
     if (!is_readable) return {};
     if (*is_readable) continue;
-    found.push_back(
-        {tls::grade::bad, "account", "files that the user " + account + " can read",
-         fmt::format("{} with owner {} and mode {:04o}", path, owner_of(path), about.st_mode & 07777U),
-         fmt::format("let {0} read it and enter its folders; a key should belong to {0} (chown {0} FILE)",
-                     account)});
+    const std::string file =
+        fmt::format("{} with owner {} and mode {:04o}", path, owner_of(path), about.st_mode & 07777U);
+    found.push_back({tls::grade::bad, "account", "files that the user " + account + " can read", file,
+                     fmt::format("let {0} read it and enter its folders. If it is a key, run `chown {0} {1}`",
+                                 account, path),
+                     fmt::format("the user {} cannot read {}", account, file)});
   }
   if (found.empty()) found.push_back({tls::grade::good, "account", {}, account + " can read the files"});
   return found;

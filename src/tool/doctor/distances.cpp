@@ -32,7 +32,8 @@ void examine_weights(std::span<const mesh::member_report> members, std::vector<t
         {tls::grade::warning, "segments", "a quorum after the loss of any one segment",
          "none without " + base::join(vital, " or "),
          std::string(weights.size() == 2 ? "add a member or an arbitrator at a third place, and " : "") +
-             "set pc.weight so that each segment has less than half of the votes"});
+             "set pc.weight so that each segment has less than half of the votes",
+         "the group has no quorum if it loses " + base::join(vital, " or ")});
   else if (is_certain)
     findings.push_back(
         {tls::grade::good,
@@ -53,7 +54,7 @@ std::string timeout_advice(const engine::group_timing& timing, base::duration ro
   const base::duration period = std::chrono::ceil<std::chrono::duration<std::int64_t, std::deci>>(round_trip);
   const base::duration suspect = std::max(timing.suspect_timeout, 10 * period);
   std::string advice = fmt::format(
-      "working links may count as broken: run `hauberk rotate evs.keepalive_period={} "
+      "working links may count as broken. Run `hauberk rotate evs.keepalive_period={} "
       "evs.suspect_timeout={}`",
       text_of(period), text_of(suspect));
   if (suspect > timing.suspect_timeout)
@@ -76,12 +77,12 @@ void examine_timeouts(std::span<const mesh::member_report> members, const engine
   }
   if (longest_us == 0) return;
   const std::chrono::microseconds round_trip(longest_us);
+  const std::string timeouts = fmt::format("evs.keepalive_period={} and evs.suspect_timeout={}",
+                                           base::options::text_of(timing.keepalive_period),
+                                           base::options::text_of(timing.suspect_timeout));
   if (!timeouts_fit(timing, round_trip))
-    findings.push_back({tls::grade::warning, "timeouts", "timeouts that fit " + longest,
-                        fmt::format("evs.keepalive_period={} and evs.suspect_timeout={}",
-                                    base::options::text_of(timing.keepalive_period),
-                                    base::options::text_of(timing.suspect_timeout)),
-                        timeout_advice(timing, round_trip)});
+    findings.push_back({tls::grade::warning, "timeouts", "timeouts that fit " + longest, timeouts,
+                        timeout_advice(timing, round_trip), timeouts + " are too short for " + longest});
   else if (has_segments(members))
     findings.push_back({tls::grade::good, "timeouts", {}, "they fit " + longest});
 }

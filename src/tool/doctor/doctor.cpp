@@ -28,6 +28,7 @@
 #include "tool/doctor/distances.hpp"
 #include "tool/doctor/in_force.hpp"
 #include "tool/doctor/own_address.hpp"
+#include "tool/doctor/sentences.hpp"
 #include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/tables.hpp"
 #include "tool/doctor/visit.hpp"
@@ -68,12 +69,8 @@ class report {
              {"change", one.change}});
       return;
     }
-    std::string line = std::string(how) + std::string(9 - std::string(how).size(), ' ') +
-                       (where == here ? "" : where + ": ") + one.check + ": ";
-    if (one.how != grade::good && !one.expected.empty()) line += "expected " + one.expected + ", got ";
-    line += one.got;
-    if (!one.change.empty())
-      line += (one.how == grade::good ? " (" : "; ") + one.change + (one.how == grade::good ? ")" : "");
+    const std::string line = std::string(how) + std::string(9 - std::string(how).size(), ' ') +
+                             (where == here ? "" : where + ": ") + one.check + ": " + sentences_of(one);
     const bool is_about_group = where == of_group && one.how != grade::good;
     (is_about_group ? group_lines_ : lines_.at(static_cast<std::size_t>(one.how))) += line + '\n';
   }
@@ -162,12 +159,16 @@ finding examine_clock(std::int64_t now) {
 void examine_policy(const own_policy& by, const std::string& folder, report& into) {
   if (!by.unread.empty())
     into.add(report::here, {grade::warning, "state", "to read the group's policy from the state file",
-                            by.unread, "run this as the node's user"});
+                            by.unread, "run this command with sudo, or as the node's user",
+                            "the group's policy cannot be read from the state file: " + by.unread});
   if (by.number == 0) return;
   const std::string whose = "the group's, number " + std::to_string(by.number) + ", from " + folder;
   if (by.problem)
-    return into.add(report::here, {grade::bad, "policy", whose, by.problem->text,
-                                   "correct that, or set the options that it names at all nodes"});
+    return into.add(
+        report::here,
+        {grade::bad, "policy", whose, by.problem->text, "correct that, or set those options at all nodes",
+         fmt::format("this node cannot follow the group's policy (number {}, from {}): {}", by.number, folder,
+                     by.problem->text)});
   into.add(report::here,
            {grade::good,
             "policy",
@@ -180,10 +181,10 @@ void examine_policy(const own_policy& by, const std::string& folder, report& int
 void examine_options(const config::values& values, report& into) {
   for (std::size_t i = 0; i < values.notes.size(); ++i) {
     if (i < values.mistakes)
-      into.add(report::here, {grade::bad, "options", {}, values.notes[i], "correct it"}, false);
+      into.add(report::here, {grade::bad, "options", {}, values.notes[i], "correct the options"}, false);
     else
-      into.add(report::here,
-               {grade::warning, "options", "only options that have an effect", values.notes[i], "remove it"});
+      into.add(report::here, {grade::warning, "options", "only options that have an effect", values.notes[i],
+                              "remove the option if you do not need it"});
   }
 }
 
@@ -204,7 +205,9 @@ void examine_here(const config& options, const own_policy& by, std::int64_t now,
   if (!by.common.is_encrypted) {
     into.add(report::here, {grade::warning, "encryption", "socket.ssl=yes",
                             "socket.ssl=no: everybody on the network path can read and change messages",
-                            "give certificates: hauberk certs"});
+                            "make certificates with `hauberk certs`, and set socket.ssl=yes",
+                            "the links are not encrypted (socket.ssl=no), so everybody on the network path "
+                            "can read and change messages"});
     return;
   }
   for (const finding& one : tls::examine(by.common.security, values.name, now)) into.add(report::here, one);
@@ -222,7 +225,7 @@ server_findings examine_server_file(const config::values& values, const std::str
   for (const finding& one : server.all) into.add(report::here, one);
   for (const my_cnf::flaw& one : flaws_of(path))
     into.add(report::here, {one.may_be_meant ? grade::warning : grade::bad, "my.cnf",
-                            "files that the server reads whole", one.what, one.change});
+                            "files that the server reads whole", one.what, one.change, one.problem});
   if (server.bootstraps)
     into.doubt("as it is, this node tries to bootstrap a cluster instead of joining one");
   if (!server.missing.empty())
@@ -320,7 +323,9 @@ void ask_configured(const config::values& node, visitor who, report& into) {
         if (is_unresolved(one))
           ++unresolved;
         else
-          one.change = "nothing, if it is not started yet; else " + one.change;
+          one.change =
+              "if it is not started yet, that is normal. Otherwise check the address, the network and the "
+              "firewall";
       }
       into.add(peer, one);
     }
@@ -329,7 +334,8 @@ void ask_configured(const config::values& node, visitor who, report& into) {
     into.add(report::here,
              {grade::bad, "peers", "another node whose name resolves", "none",
               std::string("correct ") + (node.is_server ? "wsrep_cluster_address" : "gmcast.peers") +
-                  ", or add the names to DNS or /etc/hosts"});
+                  ", or add the names to DNS or /etc/hosts",
+              "none of the other nodes' names resolves to an address"});
 }
 
 /// They are warnings, since the exit code says whether this node can join.
@@ -418,7 +424,8 @@ int run_doctor(const doctor_request& what) {
     for (const std::string& peer : what.peers)
       all.add(peer,
               {grade::warning, "reach", "to ask it", "not asked: a node does not start with these options",
-               "correct what is bad here, then ask again"});
+               "correct what is bad here, then ask again",
+               "this peer was not asked, because a node does not start with these options"});
   }
   all.sum_up();
   return all.code();

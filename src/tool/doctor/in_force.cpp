@@ -64,16 +64,26 @@ class comparing {
 
  private:
   comparison_with_node without(const std::string& what, const std::string& why) {
-    made_.all.push_back({grade::warning, "in force", {}, "not compared: " + what, why});
+    made_.all.push_back({grade::warning,
+                         "in force",
+                         {},
+                         "not compared: " + what,
+                         "the reason: " + why,
+                         what + " could not be compared with the running node"});
     return std::move(made_);
   }
 
-  [[nodiscard]] const char* the_rest() const { return made_.all.empty() ? "all settings" : "the rest"; }
+  [[nodiscard]] const char* the_rest() const {
+    return made_.all.empty() ? "the settings" : "the other settings";
+  }
 
-  void differs(std::string check, std::string in_file, std::string at_node, const std::string& remedy) {
+  void differs(std::string check, std::string in_file, std::string at_node, std::string remedy,
+               std::string problem = {}) {
     ++made_.differences;
+    if (problem.empty())
+      problem = fmt::format("the configuration has {}, but the running node has {}", in_file, at_node);
     made_.all.push_back({grade::warning, std::move(check), std::move(in_file), std::move(at_node),
-                         "it is not in force: " + remedy});
+                         std::move(remedy), std::move(problem)});
   }
 
   [[nodiscard]] bool takes_sql() const { return file_.is_server && !file_.arbitrator; }
@@ -86,24 +96,26 @@ class comparing {
     if (is_pair)
       return "run SET GLOBAL wsrep_provider_options with socket.ssl_cert, socket.ssl_key and "
              "socket.ssl_reload=1";
-    return "run SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) +
-           ";socket.ssl_reload=1'";
+    return "run `SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) +
+           ";socket.ssl_reload=1'`";
   }
 
   [[nodiscard]] std::string how_to_set(const std::string& key) const {
     const options::change_kind how = options::find(key)->change;
     if (how == options::change_kind::file) return how_to_load(key);
     if (how == options::change_kind::refused || !takes_sql()) return "restart the node";
-    return "run SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) + "'";
+    return "run `SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) + "'`";
   }
 
   void compare_encryption(bool speaks_tls) {
     if (file_.encrypted == speaks_tls) return;
     if (speaks_tls)
-      return differs("socket.ssl", "no", "yes",
-                     "a group cannot go back to plaintext, so correct the options");
+      return differs("socket.ssl", "no", "yes", "a group cannot go back to plaintext, so correct the options",
+                     "the configuration has socket.ssl=no, but the running node encrypts its links");
     differs("socket.ssl", "yes", "no: its links are plaintext, and no other setting of TLS counts",
-            "give all members their files, then run hauberk rotate socket.ssl=yes");
+            "give all members their files, then run `hauberk rotate socket.ssl=yes`",
+            "the configuration asks for TLS, but the running node's links are not encrypted, so no setting "
+            "of TLS is in force");
   }
 
   /// A policy leaves out some settings that have their default.
@@ -115,7 +127,7 @@ class comparing {
       if (const std::string& now = at_node.try_emplace(key, "the default").first->second;
           is_security_policy(key) && now != value)
         differs(key, value, link::printable(now),
-                "change the group's policy with hauberk rotate, or correct the options");
+                "change the group's policy with `hauberk rotate`, or correct the options");
   }
 
   void compare_fact(const std::string& key, const std::string& text, const engine::protection& loaded) {
@@ -150,7 +162,7 @@ class comparing {
     if (!node_.facts.contains(fact::crl)) return static_cast<void>(untold_.emplace_back(fact::crl));
     if (told(fact::crl) != digest)
       differs(fact::crl, "what " + path + " has now", told(fact::crl).empty() ? "none" : "another content",
-              how_to_load("socket.ssl_crl"));
+              how_to_load("socket.ssl_crl"), "the running node has not loaded what " + path + " has now");
   }
 
   /// The key is tried on the node's file, so the node need tell nothing of it. Returns why it could not be.
@@ -164,7 +176,8 @@ class comparing {
     if (!key) return key.error().text;
     if (!(*history)->unlock(key->key))
       differs("gcache.encryption_key_file", "the key in " + key_file, "another key",
-              "restart the node with the former key in gcache.encryption_old_key_file");
+              "restart the node with the former key in gcache.encryption_old_key_file",
+              "the running node's history file is encrypted with another key than the one in " + key_file);
     return {};
   }
 

@@ -10,6 +10,7 @@
 #include <sstream>
 #include <string>
 
+#include "base/format.hpp"
 #include "mesh/address.hpp"
 #include "tool/my_cnf.hpp"
 #include "tool/server_file.hpp"
@@ -59,7 +60,12 @@ class server_variables {
     const std::optional<std::string> value = find(name);
     const std::string got = !value ? "the default, " + if_unset : value->empty() ? "an empty value" : *value;
     if (is_good) return {grade::good, name, {}, got};
-    return {how, name, expected, got, otherwise + ": set " + name + "=" + expected};
+    return {how,
+            name,
+            expected,
+            got,
+            otherwise + ". Set " + name + "=" + expected,
+            value ? "it is set to " + got : "it is not set, and the default is " + if_unset};
   }
   /// For a setting of which no value is wrong.
   [[nodiscard]] finding explain(const std::string& name, const std::string& if_unset,
@@ -94,7 +100,7 @@ finding examine_receive_address(const server_variables& set) {
   const bool is_local = address && mesh::is_loopback(address->host);
   if (method == "mysqldump")
     return set.judge(name, is_local && address->port, "127.0.0.1:" + set.find("port").value_or("3306"),
-                     "AUTO", "a dump reaches this server as a client from its own machine");
+                     "AUTO", "a full copy by mysqldump needs this server's local port for clients");
   const bool is_known = method.starts_with("rsync") || method == "mariabackup";
   return set.judge(name, is_local || !is_known, "127.0.0.1:4444", "AUTO",
                    "other machines can reach the script that takes a full copy");
@@ -103,25 +109,44 @@ finding examine_receive_address(const server_variables& set) {
 finding examine_provider(const std::string& path, bool is_galera) {
   const std::string name = "wsrep_provider", usual = "/usr/lib/hauberk/libhauberk_wsrep.so";
   std::error_code unknown;
-  if (is_galera) return {grade::warning, name, "Hauberk's provider", "Galera's", "set " + name + "=" + usual};
+  if (is_galera)
+    return {grade::warning,
+            name,
+            "Hauberk's provider",
+            "Galera's",
+            "set " + name + "=" + usual,
+            "the server loads Galera's provider instead of Hauberk's"};
   // The loader searches for a name without a folder.
   const bool is_missing = path.starts_with('/') && !std::filesystem::is_regular_file(path, unknown);
   if (!is_missing && !path.empty() && base::options::lower(path) != "none")
     return {grade::good, name, {}, path};
-  return {grade::bad, name, "the provider's file", "'" + path + "', which is no file",
-          "install the package hauberk-wsrep (on Red Hat's family: hauberk), and set " + name + "=" + usual};
+  return {grade::bad,
+          name,
+          "the provider's file",
+          "'" + path + "', which is no file",
+          "install the package hauberk-wsrep (on Red Hat's family: hauberk), and set " + name + "=" + usual,
+          "the server cannot load its provider, since '" + path + "' is no file"};
 }
 
 /// `bootstrap` is the setting that makes the server bootstrap, if any does.
 finding examine_cluster_address(const std::optional<std::string>& address, const std::string& bootstrap) {
   const std::string name = "wsrep_cluster_address", expected = "gcomm:// and the list of all servers";
   if (!address || !address->starts_with("gcomm://"))
-    return {address ? grade::bad : grade::warning, name, expected, address ? "'" + *address + "'" : "nothing",
-            "the server does not join: write it as in " + name + "=gcomm://db1,db2,db3"};
+    return {address ? grade::bad : grade::warning,
+            name,
+            expected,
+            address ? "'" + *address + "'" : "nothing",
+            "list all servers, as in " + name + "=gcomm://db1,db2,db3",
+            (address ? "'" + *address + "' does not begin with gcomm://" : "it is not set") +
+                ", so the server does not join"};
   if (bootstrap.empty()) return {grade::good, name, {}, *address};
-  return {grade::warning, name, expected + ", and no setting that bootstraps", bootstrap,
-          "the server tries to bootstrap at every start, and can become a second primary cluster: correct "
-          "the file, and bootstrap with galera_new_cluster only"};
+  return {grade::warning,
+          name,
+          expected + ", and no setting that bootstraps",
+          bootstrap,
+          "correct the file, and bootstrap with `galera_new_cluster` only",
+          "the configuration has " + bootstrap +
+              ", so the server tries to bootstrap at every start, and can become a second primary cluster"};
 }
 
 /// Settings by which what clients write does not reach the other servers as it is.
@@ -129,23 +154,24 @@ void examine_bypasses(const server_variables& set, std::vector<finding>& found) 
   for (const char* name : {"binlog_do_db", "binlog_ignore_db"})
     if (const auto database = set.as_written(name))
       found.push_back({grade::warning, name, "no filter", "'" + *database + "'",
-                       "writes to a database that is left out are not replicated, and the servers differ: "
-                       "remove that line"});
+                       "writes to a database that it leaves out are not replicated, so the servers differ. "
+                       "Remove that line",
+                       "this filter is set to '" + *database + "'"});
   for (const char* name :
        {"replicate_do_db", "replicate_ignore_db", "replicate_do_table", "replicate_ignore_table",
         "replicate_wild_do_table", "replicate_wild_ignore_table", "replicate_rewrite_db"})
     if (const auto rule = set.as_written(name))
-      found.push_back(
-          {grade::warning, name, "no filter", "'" + *rule + "'",
-           "it also changes what this server applies of the other servers' writes, and the servers can "
-           "differ: remove that line"});
+      found.push_back({grade::warning, name, "no filter", "'" + *rule + "'",
+                       "it also changes what this server applies of the other servers' writes, so the "
+                       "servers can differ. Remove that line",
+                       "this filter is set to '" + *rule + "'"});
   if (const auto method = set.find("wsrep_osu_method"); method == "rsu" || method == "1")
-    found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method,
-                     "DDL is not replicated, and the servers differ: remove that line"});
+    found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method, "remove that line",
+                     "it is set to RSU, so DDL is not replicated, and the servers differ"});
   const std::string format = set.find("wsrep_forced_binlog_format").value_or("none");
   if (format == "statement" || format == "mixed" || format == "0" || format == "1")
-    found.push_back({grade::warning, "wsrep_forced_binlog_format", "NONE", format,
-                     "a statement can have another result at each server: remove that line"});
+    found.push_back({grade::warning, "wsrep_forced_binlog_format", "NONE", format, "remove that line",
+                     "it is set to " + format + ", so a statement can have another result at each server"});
 }
 
 bool is_installed(const std::string& program) {
@@ -161,10 +187,11 @@ void examine_server_package(std::vector<finding>& found) {
   if (!is_installed("mariadb-install-db")) return;  // the server has another PATH
   const bool has_sst_scripts = is_installed("wsrep_sst_rsync");
   if (has_sst_scripts && is_installed("galera_new_cluster")) return;
-  found.push_back(
-      {has_sst_scripts ? grade::warning : grade::bad, "packages", "MariaDB's scripts for clusters",
-       std::string("no ") + (has_sst_scripts ? "galera_new_cluster" : "wsrep_sst_rsync") + " in the PATH",
-       "install the package mariadb-server-galera (MariaDB's own RPM is MariaDB-server-galera)"});
+  const std::string script = has_sst_scripts ? "galera_new_cluster" : "wsrep_sst_rsync";
+  found.push_back({has_sst_scripts ? grade::warning : grade::bad, "packages",
+                   "MariaDB's scripts for clusters", "no " + script + " in the PATH",
+                   "install the package mariadb-server-galera (MariaDB's own RPM is MariaDB-server-galera)",
+                   "MariaDB's script " + script + " is not in the PATH"});
 }
 
 /// The SST scripts of MariaDB 10.11.19, 11.8.9, 12.3.3 and later fail if they cannot set up the TLS that
@@ -184,15 +211,18 @@ void examine_script_tls(const server_variables& set, const server_variables& scr
   const bool has_key = has_any({"ssl_key", "tkey", "ssl_server_key", "ssl_client_key"});
   const bool has_ca = has_any({"ssl_ca", "ssl_capath", "tca", "tcapath", "ssl_server_ca", "ssl_client_ca"});
   const std::string change =
-      ". The provider relays the SST over its own port, so you can set ssl-mode=DISABLED in [sst] at all "
+      "the provider relays the SST over its own port, so you can set ssl-mode=DISABLED in [sst] at all "
       "servers";
   if (method.starts_with("rsync") && (!mode.empty() || has_key || has_ca) && !is_installed("stunnel"))
     found.push_back({grade::warning, "ssl-mode", "DISABLED, or the program stunnel",
-                     mode.empty() ? "no value, and settings for TLS" : mode,
-                     "current versions of the rsync script fail without stunnel" + change});
+                     mode.empty() ? "no value, and settings for TLS" : mode, change,
+                     "the settings ask the rsync script for TLS, and its current versions then fail, since "
+                     "stunnel is not installed"});
   if (method == "mariabackup" && !mode.empty() && !has_key && !has_any({"encrypt"}))
-    found.push_back({grade::warning, "ssl-mode", "DISABLED, or ssl-cert and ssl-key", mode,
-                     "current versions of the mariabackup script fail without a certificate" + change});
+    found.push_back(
+        {grade::warning, "ssl-mode", "DISABLED, or ssl-cert and ssl-key", mode, change,
+         "it is set to " + mode +
+             " without ssl-cert and ssl-key, so current versions of the mariabackup script fail"});
 }
 
 /// It says nothing if MariaDB's own scripts are not in the PATH: the server then has another one.
@@ -201,8 +231,10 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
   if (method == "skip" || !is_installed("wsrep_sst_rsync")) return;
   const auto lacks = [&](grade how, const std::string& program, const std::string& change) {
     if (is_installed(program)) return false;
-    found.push_back({how, name, "the program " + program + " for " + method, "none in the PATH",
-                     "the server can neither take nor give a full copy: " + change});
+    found.push_back({how, name, "the program " + program + " for " + method, "none in the PATH", change,
+                     fmt::format("the method {} needs the program {}, which is not in the PATH, so the "
+                                 "server can neither take nor give a full copy",
+                                 method, program)});
     return true;
   };
   if (lacks(grade::bad, "wsrep_sst_" + method, "set " + name + " to rsync or mariabackup")) return;
@@ -242,8 +274,9 @@ std::vector<finding> examine_backup_filters(const std::vector<base::options::ass
     if (const std::string name = variable_of(one.name); filters.contains(name))
       found.push_back(
           {grade::warning, name, "no filter", "'" + one.value.value_or("") + "'",
-           "a server that takes an SST from this one lacks the tables that are left out: move that "
-           "option to the command line of your backups"});
+           "move that option to the command line of your backups",
+           "this filter for backups is set to '" + one.value.value_or("") +
+               "', so a server that takes an SST from this one lacks the tables that it leaves out"});
   return found;
 }
 

@@ -74,16 +74,16 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
                      "tables",
                      {},
                      "the rows of these tables are not replicated, so the servers can differ: " +
-                         list_of_tables(of_other_engines),
-                     "see 'Which tables are replicated' in the manual"});
+                         list_of_tables(of_other_engines) + "; they do not use InnoDB",
+                     "convert them to InnoDB, or see 'Which tables are replicated' in the manual"});
   if (!without_key.empty())
     found.push_back({tls::grade::warning,
                      "tables",
                      {},
                      "these tables have no primary key, so the other servers may scan them for each row that "
                      "changes: " +
-                         list_of_tables(without_key),
-                     "add one with ALTER TABLE"});
+                         list_of_tables(without_key) + "; that makes those servers lag",
+                     "add a primary key with ALTER TABLE"});
   if (found.empty()) found.push_back({tls::grade::good, "tables", {}, "all have InnoDB and a primary key"});
   return found;
 }

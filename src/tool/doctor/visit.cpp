@@ -41,11 +41,15 @@ class visiting {
   [[nodiscard]] bool is_speechless() const { return is_speechless_; }
 
  private:
-  void add(grade how, std::string check, std::string expected, std::string got, std::string change = {}) {
-    all_.push_back({how, std::move(check), std::move(expected), std::move(got), std::move(change)});
+  void add(grade how, std::string check, std::string expected, std::string got, std::string change = {},
+           std::string problem = {}) {
+    all_.push_back(
+        {how, std::move(check), std::move(expected), std::move(got), std::move(change), std::move(problem)});
   }
-  void add_bad(std::string check, std::string expected, std::string got, std::string change) {
-    add(grade::bad, std::move(check), std::move(expected), std::move(got), std::move(change));
+  /// For people, `lead` stands before `got`.
+  void add_bad(std::string check, std::string expected, const char* lead, const std::string& got,
+               std::string change) {
+    add(grade::bad, std::move(check), std::move(expected), got, std::move(change), lead + got);
   }
 
   bool secure();
@@ -74,7 +78,8 @@ bool visiting::secure() {
     if (blame_path(done.error())) return false;
     is_speechless_ = true;
     add_bad("handshake", "TLS as socket.ssl_* says, each side with a certificate that the other takes",
-            link::printable(done.error().text), "correct what it names");
+            "the connection to this peer failed: ", link::printable(done.error().text),
+            "check the address, and the certificates and socket.ssl options of both nodes");
     return false;
   }
   add(grade::good, "handshake", {},
@@ -88,8 +93,9 @@ bool visiting::blame_path(const error& why) {
   if (why.code != errc::timed_out) return false;
   const std::string lost = with_.lost_packets();
   if (lost.empty()) return false;
-  add_bad("path", "packets of every size to arrive", lost,
-          "find the largest that passes (ping -M do -s 1372 …), and give the interfaces an MTU 28 bytes "
+  add_bad("path", "packets of every size to arrive", "the network loses packets: ", lost,
+          "find the largest packet that passes (`ping -M do -s 1372 HOST`), and give the interfaces an MTU "
+          "28 bytes "
           "above it");
   return true;
 }
@@ -106,8 +112,9 @@ void visiting::describe_peer() {
   if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
   add(grade::warning, "serial", "a serial that no other certificate of the CA has",
       "the peer's certificate has ours, " + own.serial,
-      "neither can be revoked without the other: renew both (hauberk certs renew), or set "
-      "socket.ssl_identity=pin:… or list:… in the whole group");
+      "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
+      "the certificates of the peer and of this node have the same serial number, " + own.serial +
+          ", so neither can be revoked without the other");
 }
 
 // ---- the greeting ----
@@ -119,24 +126,26 @@ void visiting::greet() {
   if (blame_path(answer.error())) return;
   is_speechless_ = !who_.security;
   add_bad("acceptance", "a hello from a node of group '" + who_.mine.group + "'",
-          link::printable(answer.error().text),
-          "see the peer's log: it says there which check failed, what it expected and what it got");
+          "the peer did not accept this node: ", link::printable(answer.error().text),
+          "see the peer's log, which says why");
 }
 
 void visiting::judge(const wire::message& answer) {
   if (const auto* refused = std::get_if<mesh::goodbye>(&answer))
-    return add_bad("acceptance", "a hello: that this node may be a member",
+    return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
                    "refused: " + link::printable(refused->text),
-                   "make the two equal in what it names ('here' is this node, 'there' the peer)");
+                   "correct that at one of the two ('here' is this node, 'there' the peer)");
   if (const auto* theirs = std::get_if<mesh::hello>(&answer)) return judge_hello(*theirs);
-  add_bad("acceptance", "a hello", "another frame", "is it a Hauberk node, and of this version?");
+  add_bad("acceptance", "a hello", "the peer did not answer with a greeting, but with ", "another frame",
+          "check that it is a Hauberk node of a compatible version");
 }
 
 void visiting::judge_clock(std::int64_t ahead) {
   const std::string words = mesh::clock_words(ahead);
   if (words.empty()) return add(grade::good, "peer's clock", {}, "it agrees with ours");
   add(grade::warning, "peer's clock", "the time that we have", "it is " + words,
-      "run a time service (chrony, systemd-timesyncd) on both: certificates are judged by these clocks");
+      "run a time service (chrony, systemd-timesyncd) on both machines, since certificates are judged by "
+      "these clocks");
 }
 
 /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
@@ -154,11 +163,16 @@ void visiting::judge_lists(const std::vector<base::list_id>& theirs) {
     } else if (own == ours.end() || is_newer(one, own->id)) {
       add(grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
           own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
-          "put the newest into socket.ssl_crl; until then this node hears of it from its peers");
+          "put the newest into socket.ssl_crl; until then this node hears of it from its peers",
+          fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
+                      own == ours.end() ? "none" : "only " + tls::list_words(own->id)));
     } else {
       add(grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
           "the group has " + tls::list_words(one),
-          "nothing: it spreads once this node is up; else reload a member that has it (socket.ssl_reload)");
+          "it spreads once this node is up. To spread it sooner, reload a member that has it "
+          "(socket.ssl_reload)",
+          fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
+                      tls::list_words(one)));
     }
   }
 }
@@ -167,15 +181,16 @@ void visiting::judge_name(const std::string& theirs, const uuid& process) {
   if (theirs != who_.mine.name) return;
   const std::optional<bool> runs_here = who_.runs_here ? who_.runs_here(process) : std::nullopt;
   if (runs_here == false)
-    return add_bad("member", "a name that no other running node has",
+    return add_bad("member", "a name that no other running node has", "this node's name is taken: ",
                    "'" + link::printable(theirs) + "' is the name of the node that runs there",
-                   "these may be the files of that node: give this one its own name and certificate, or run "
-                   "doctor at that node's machine");
+                   "give this node its own name and certificate. If these are the files of that node, run "
+                   "the command at its machine");
   if (const auto peer = with_.peer(); runs_here || (peer && meets_itself(*peer)))
     return add(grade::good, "member", {}, "this node itself, which is running");
   add(grade::warning, "member", "a peer with another name than ours",
       "it is called '" + link::printable(theirs) + "', too",
-      "nothing, if this is the same node, running; else give each its own node.name and certificate");
+      "unless the peer is this very node, give each its own node.name and certificate",
+      "the peer is called '" + link::printable(theirs) + "', as this node is");
 }
 
 void visiting::judge_hello(const mesh::hello& theirs) {
@@ -184,8 +199,9 @@ void visiting::judge_hello(const mesh::hello& theirs) {
   add(grade::good, "acceptance", {},
       "the peer accepts this node: certificate, name, group, protocol and policy");
   if (const auto why = link::check_hello(who_.mine, theirs, through)) {
-    add_bad("greeting", "a hello that this node accepts, too", link::printable(why->here),
-            "make the two equal in that");
+    add_bad("greeting", "a hello that this node accepts, too",
+            "this node would refuse the peer: ", link::printable(why->here),
+            "correct that at one of the two");
   } else {
     add(grade::good, "greeting", {},
         "'" + link::printable(theirs.name) + "' of group '" + link::printable(theirs.group) + "', protocol " +
@@ -224,12 +240,14 @@ void look_closer(const visitor& who, const std::string& address, std::vector<fin
   if (chain.empty()) {
     if (!who.security) return;
     all.push_back({grade::warning, "presents", "a TLS server with a certificate", "no certificate is shown",
-                   "is it a Hauberk node with TLS that listens there?"});
+                   "check that a Hauberk node with TLS listens at this address",
+                   "the peer shows no certificate"});
     return;
   }
   if (!who.security)
     all.push_back({grade::bad, "encryption", "a plaintext group (socket.ssl=no)", "the peer speaks TLS",
-                   "give this node certificates of its group's CA"});
+                   "give this node certificates of its group's CA",
+                   "the peer speaks TLS, but this node has socket.ssl=no"});
   const tls::certificate_card& own = chain.front();
   const std::string names = base::join(own.is.names, ", ");
   all.push_back({grade::good,
@@ -265,12 +283,15 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
 
 std::vector<finding> visit(const visitor& who, const std::string& address) {
   auto line = caller::dial(address, who.dial_patience);
-  if (!line && line.error().code == errc::bad_address)
-    return {{grade::bad, "reach", resolvable, link::printable(line.error().text),
-             "correct the name, or add it to DNS or /etc/hosts"}};
-  if (!line)
-    return {{grade::bad, "reach", "a node that listens there", link::printable(line.error().text),
-             "start it, or correct the address, the network or the firewall"}};
+  if (!line) {
+    const std::string why = link::printable(line.error().text),
+                      problem = "this peer cannot be reached: " + why;
+    if (line.error().code == errc::bad_address)
+      return {{grade::bad, "reach", resolvable, why, "correct the name, or add it to DNS or /etc/hosts",
+               problem}};
+    return {{grade::bad, "reach", "a node that listens there", why,
+             "start it, or correct the address, the network or the firewall", problem}};
+  }
   visiting one(who, std::move(*line));
   std::vector<finding> all = one.run();
   if (one.is_speechless()) look_closer(who, address, all);

@@ -86,7 +86,7 @@ TEST_F(examining, modes) {
   ASSERT_EQ(::chmod(node_.key.c_str(), 0644), 0);
   const auto open = all(good_);
   expect_only(open, grade::bad, {"file", "key", "start"});
-  EXPECT_NE(at(open, "file").second.find("mode 0644 | chmod 600 " + node_.key), std::string::npos);
+  EXPECT_NE(at(open, "file").second.find("mode 0644 | run `chmod 600 " + node_.key + "`"), std::string::npos);
   ASSERT_EQ(::chmod(node_.key.c_str(), 0600), 0);
   ASSERT_EQ(::chmod(node_.ca.c_str(), 0666), 0);
   expect_only(all(good_), grade::warning, {"file"});
