@@ -21,7 +21,7 @@ add_subdirectory(monitor)
 add_executable(hauberk_tool ${command_line})
 hauberk_unite(hauberk_tool)
 hauberk_optimise_less(-O1 hauberk_tool_parts hauberk_monitor hauberk_tool)
-target_link_libraries(hauberk_tool PRIVATE hauberk_monitor hauberk_tool_parts)
+target_link_libraries(hauberk_tool PRIVATE hauberk_monitor hauberk_tool_parts hauberk_commit)
 set_target_properties(hauberk_tool PROPERTIES OUTPUT_NAME hauberk
   RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 

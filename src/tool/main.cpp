@@ -13,6 +13,7 @@
 #include "tool/admin/status.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/bench/bench.hpp"
+#include "tool/build_name.hpp"
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/last_words.hpp"
@@ -347,7 +348,7 @@ int run(int argc, char** argv) {
       "Runs a member of a Hauberk group, makes certificates, checks a node before it joins, and shows and\n"
       "changes a running group. 'hauberk COMMAND --help' explains each command, with an example.",
       "hauberk");
-  app.set_version_flag("--version", "hauberk " HAUBERK_VERSION);
+  app.set_version_flag("--version", std::string("hauberk ") + hauberk::build_name());
   app.footer(std::string(exit_codes_help));
   app.require_subcommand(0, 1);  // one is needed, but then a misspelt one is named
   node_request node;

@@ -1,17 +1,25 @@
 // What a server looks up in the provider's file, and the way from its table of functions to ours. No
 // exception gets through.
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <chrono>
 #include <cstring>
 #include <exception>
 #include <new>
 
+#include "base/format.hpp"
 #include "wsrep/calls/status.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/parameters.hpp"
 #include "wsrep/provider.hpp"
 #include "wsrep/server/capabilities.hpp"
+
+namespace hauberk {
+/// In the provider's file, cmake/commit.cmake replaces this with one that also names the commit. Tests that
+/// link these parts keep it, so that a new commit does not link them again.
+[[gnu::weak]] const char* build_name() { return HAUBERK_VERSION; }
+}  // namespace hauberk
 
 namespace hauberk::wsrep {
 namespace {
@@ -19,7 +27,14 @@ namespace {
 constexpr const char* interface_version = "26";
 /// Tools look for the release of Galera's library that has what they need: with this one servers can do the
 /// same.
-constexpr const char* provider_version = "26.4.23(" HAUBERK_VERSION ")";
+const char* provider_version() {
+  static const auto text = [] {
+    std::array<char, 32> made{};
+    fmt::format_to_n(made.data(), made.size() - 1, "26.4.23({})", build_name());
+    return made;
+  }();
+  return text.data();
+}
 
 std::atomic<provider*> in_use{nullptr};  // a server has one
 
@@ -252,7 +267,7 @@ void fill(abi::provider& to) {
   to.unlock = [](abi::provider*, const char*, std::uint64_t) { return abi::not_implemented; };
   to.is_locked = [](abi::provider*, const char*, std::uint64_t*, abi::id*) { return false; };
   to.provider_name = "Hauberk";
-  to.provider_version = provider_version;
+  to.provider_version = provider_version();
   to.provider_vendor = "Hauberk";
   to.free = free_all;
   to.ours = nullptr;

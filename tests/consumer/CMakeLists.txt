@@ -9,6 +9,13 @@ if(TARGET hauberk_shared)
   endif()
 endif()
 
+# build_name: the commit that the tool and the provider name, however the sources came here.
+add_test(NAME build_name COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_name.sh
+  $<$<TARGET_EXISTS:hauberk_tool>:$<TARGET_FILE:hauberk_tool>> $<$<TARGET_EXISTS:hauberk_wsrep>:$<TARGET_FILE:hauberk_wsrep>>
+  COMMAND_EXPAND_LISTS)
+set_tests_properties(build_name PROPERTIES LABELS house TIMEOUT 120 SKIP_RETURN_CODE 77
+  ENVIRONMENT BUILD_NAME_FILE=${PROJECT_BINARY_DIR}/generated/build_name.cpp)
+
 add_executable(reference_tables reference_tables.cpp)
 target_link_libraries(reference_tables PRIVATE hauberk_rooms)
 hauberk_optimise_less(-O0 reference_tables)

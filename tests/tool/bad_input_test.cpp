@@ -156,7 +156,7 @@ TEST_F(BadInput, CertificatesAreNotOverwritten) {
 TEST_F(BadInput, HelpAndVersion) {
   process version({"--version"});
   EXPECT_EQ(version.wait_exit(), 0);
-  EXPECT_THAT(version.out(), testing::StartsWith("hauberk "));
+  EXPECT_THAT(version.out(), testing::MatchesRegex("hauberk [0-9.]+(\\+[0-9a-f]{7})?\n"));
   process help({"--help"});
   EXPECT_EQ(help.wait_exit(), 0);
   EXPECT_THAT(help.out(), HasSubstr("Exit codes:"));

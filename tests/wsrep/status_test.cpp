@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <array>
+#include <fstream>
+#include <sstream>
 #include <string>
 
 #include "cluster.hpp"
@@ -51,7 +53,15 @@ TEST_F(ProviderStatus, tells_of_traffic_queues_and_links) {
         << at(2).stats()["hauberk_links"];
   EXPECT_THAT(own["hauberk_certificate_ends"], testing::MatchesRegex("20..-..-.. ..:..:.."));
   // Tools take it apart, and want to see a release of Galera's library from 26.4 on.
-  EXPECT_THAT(at(0).provider.provider_version, testing::MatchesRegex("26\\.4\\.[0-9]+\\([0-9.]+\\)"));
+  EXPECT_THAT(at(0).provider.provider_version,
+              testing::MatchesRegex("26\\.4\\.[0-9]+\\([0-9.]+(\\+[0-9a-f]{7})?\\)"));
+  const std::string version = at(0).provider.provider_version;
+  const std::size_t bracket = version.find('(');
+  std::ostringstream file;
+  file << std::ifstream(PROVIDER_FILE).rdbuf();
+  EXPECT_EQ(file.str().find(version.substr(bracket + 1, version.size() - bracket - 2) + '+'),
+            std::string::npos)
+      << "its file has a commit that " << version << " lacks";
 }
 
 TEST_F(ProviderStatus, without_a_quorum_has_the_servers_in_reach_and_no_weight) {
