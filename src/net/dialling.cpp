@@ -86,7 +86,8 @@ void dialling::try_next() {
     // Of several addresses one may be our own: the others are members.
     const bool is_own = endpoints_.size() > 1 && to.port() == hub_.port && is_of_this_host(to.address());
     const boost::system::error_code problem =
-        is_own ? asio::error::make_error_code(asio::error::connection_refused) : open(socket_, to, hub_.how);
+        is_own ? asio::error::make_error_code(asio::error::connection_refused)
+               : open(socket_, mark_, to, hub_.how);
     if (problem) {
       note(problem, false);
       continue;
@@ -110,8 +111,13 @@ void dialling::on_timer() {
   if (is_done_ || hub_.is_stopping()) return;
   if (is_resolving_) return fail(dial_failure::timed_out, "the name was not resolved in time");
   is_late_ = true;
+  close_socket();  // on_connected goes on with the next one
+}
+
+void dialling::close_socket() {
+  mark_.end();
   boost::system::error_code ignored;
-  socket_.close(ignored);  // on_connected goes on with the next one
+  socket_.close(ignored);
 }
 
 void dialling::on_connected(const boost::system::error_code& problem) {
@@ -132,8 +138,7 @@ void dialling::on_connected(const boost::system::error_code& problem) {
 }
 
 void dialling::note(const boost::system::error_code& problem, bool late) {
-  boost::system::error_code ignored;
-  socket_.close(ignored);
+  close_socket();
   late = late || problem == asio::error::timed_out;
   if (late) {
     saw_late_ = true;
@@ -156,6 +161,7 @@ void dialling::succeed() {
   const tcp::endpoint remote = socket_.remote_endpoint(ignored);
   const connection_id id = mesh::id_of_dial(token_);
   const auto made = std::make_shared<connection>(hub_, std::move(socket_), remote, id, token_, adapt_);
+  mark_.end();  // the connection has its own
   hub_.add(id, made);
   made->start();
 }

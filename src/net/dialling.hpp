@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "net/hub.hpp"
+#include "net/parent_only.hpp"
 
 namespace hauberk::net {
 
@@ -22,6 +23,7 @@ class dialling : public std::enable_shared_from_this<dialling> {
   void try_next();
   void on_connected(const boost::system::error_code& problem);
   void on_timer();
+  void close_socket();
   void note(const boost::system::error_code& problem, bool late);
   void pass_over(const std::string& reason);
   void succeed();
@@ -32,6 +34,7 @@ class dialling : public std::enable_shared_from_this<dialling> {
   asio::io_context& context_;
   strand strand_;
   socket socket_;
+  parent_only mark_;
   timer timer_;
   const std::uint64_t token_;
   const std::string address_;

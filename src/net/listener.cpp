@@ -107,10 +107,13 @@ void listener::accept() {
   for (int i = 0; i < accepts_max && !is_stopped_; ++i) {
     tcp::endpoint remote;
     auto size = static_cast<socklen_t>(remote.capacity());
-    const int fd = ::accept4(acceptor_.native_handle(), remote.data(), &size, SOCK_CLOEXEC | SOCK_NONBLOCK);
+    parent_only mark;
+    const int fd = mark.open_socket([&] {
+      return ::accept4(acceptor_.native_handle(), remote.data(), &size, SOCK_CLOEXEC | SOCK_NONBLOCK);
+    });
     if (fd >= 0) {
       remote.resize(size);
-      welcome += admit(fd, remote) ? 1 : 0;
+      welcome += admit(fd, mark, remote) ? 1 : 0;
       continue;
     }
     if (errno == EAGAIN || errno == EWOULDBLOCK) return wait();
@@ -142,9 +145,10 @@ void listener::pause(base::duration span) {
   timer_.async_wait([self = shared_from_this()](const boost::system::error_code&) { self->accept(); });
 }
 
-bool listener::admit(int fd, const tcp::endpoint& remote) {
+bool listener::admit(int fd, parent_only& mark, const tcp::endpoint& remote) {
   const door::verdict answer = hub_.entry.admit(remote.address(), transport::now());
   if (answer != door::verdict::come_in) {
+    mark.end();
     ::close(fd);
     const std::string who = "net: refused a connection from " + text_of(remote) + ": ";
     if (answer == door::verdict::not_allowed)
@@ -161,12 +165,14 @@ bool listener::admit(int fd, const tcp::endpoint& remote) {
   boost::system::error_code problem;
   accepted.assign(remote.protocol(), fd, problem);
   if (problem) {
+    mark.end();
     ::close(fd);
     hub_.entry.release(remote.address(), false);
     return false;
   }
   const connection_id id = hub_.next_inbound();
   const auto made = std::make_shared<connection>(hub_, std::move(accepted), remote, id, 0);
+  mark.end();  // the connection has its own
   hub_.add(id, made);
   made->start();
   return true;

@@ -26,7 +26,7 @@ class listener : public std::enable_shared_from_this<listener> {
  private:
   void wait();
   void accept();
-  bool admit(int fd, const tcp::endpoint& remote);
+  bool admit(int fd, parent_only& mark, const tcp::endpoint& remote);
   void listen_again();
   void pause(base::duration span);
   /// What is said again and again, of one kind.

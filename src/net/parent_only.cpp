@@ -3,6 +3,7 @@
 #include <pthread.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <mutex>
 #include <vector>
@@ -61,10 +62,23 @@ int parent_only::open(const std::function<int()>& make) {
   return made;
 }
 
+int parent_only::open_socket(const std::function<int()>& make) {
+  end();
+  std::unique_lock no_fork(marked().mutex);
+  const int made = make();
+  const int reason = errno;
+  if (made >= 0) marked().all.push_back(descriptor_ = made);
+  no_fork.unlock();
+  errno = reason;
+  return made;
+}
+
 void parent_only::end() noexcept {
   if (descriptor_ < 0) return;
   const std::lock_guard hold(marked().mutex);
-  std::erase(marked().all, std::exchange(descriptor_, -1));
+  std::vector<int>& all = marked().all;
+  const auto mark = std::ranges::find(all, std::exchange(descriptor_, -1));
+  if (mark != all.end()) all.erase(mark);  // a child has none
 }
 
 }  // namespace hauberk::net

@@ -19,6 +19,9 @@ class parent_only {
 
   /// Marks what `make` returns instead, and returns that. No fork comes between the two.
   int open(const std::function<int()>& make);
+  /// The same for a `make` that never blocks. It does not wait behind an `open` on a disk that hangs.
+  int open_socket(const std::function<int()>& make);
+  /// A descriptor may have two marks while it changes hands. This ends only one.
   void end() noexcept;
 
  private:

@@ -23,12 +23,15 @@ std::string host_of(const tcp::endpoint& at) {
 
 std::string text_of(const tcp::endpoint& at) { return base::options::join_address(host_of(at), at.port()); }
 
-boost::system::error_code open(socket& made, const tcp::endpoint& to, const settings& how) {
-  const int fd = ::socket(to.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, IPPROTO_TCP);
+boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpoint& to,
+                               const settings& how) {
+  const int fd = mark.open_socket(
+      [&] { return ::socket(to.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, IPPROTO_TCP); });
   if (fd < 0) return {errno, boost::system::system_category()};
   boost::system::error_code problem;
   made.assign(to.protocol(), fd, problem);
   if (problem) {
+    mark.end();
     ::close(fd);
     return problem;
   }

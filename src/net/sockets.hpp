@@ -9,6 +9,7 @@
 #include <chrono>
 #include <string>
 
+#include "net/parent_only.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::net {
@@ -24,8 +25,9 @@ using timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 [[nodiscard]] std::string host_of(const tcp::endpoint& at);
 [[nodiscard]] std::string text_of(const tcp::endpoint& at);
 
-/// A fresh socket for `to`, close-on-exec and with the kernel buffers of `how`.
-[[nodiscard]] boost::system::error_code open(socket& made, const tcp::endpoint& to, const settings& how);
+/// A fresh socket for `to`, close-on-exec, marked by `mark`, and with the kernel buffers of `how`.
+[[nodiscard]] boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpoint& to,
+                                             const settings& how);
 /// The address that packets to `there` would leave from; unspecified where there is no way. Asks the kernel;
 /// nothing is sent.
 [[nodiscard]] asio::ip::address source_towards(const asio::ip::address& there);

@@ -1,5 +1,7 @@
 // A process that forks, or ends, while it has groups: as a child of the test, so that it can end as programs
 // do.
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -121,6 +123,28 @@ TEST_F(Process, AChildKeepsNoLockPortOrLinkOfAParentThatCrashes) {
   EXPECT_TRUE(again) << again.error().text;
   EXPECT_EQ(words_.said().find("another process"), std::string::npos);
   for (const int end : {port_pipe[0], port_pipe[1], stays[0], stays[1]}) ::close(end);
+}
+
+TEST_F(Process, AChildKeepsNoSocketThatIsBeingDialled) {
+  const hauberk::net::test::dead_end nobody;
+  std::array<ino_t, 256> of_test{};
+  for (std::size_t i = 0; i < of_test.size(); ++i) of_test[i] = socket_at(i);
+  const auto is_dialling = [&](std::size_t descriptor) {
+    tcp_info state{};
+    socklen_t size = sizeof state;
+    return socket_at(descriptor) != of_test[descriptor] &&
+           ::getsockopt(static_cast<int>(descriptor), IPPROTO_TCP, TCP_INFO, &state, &size) == 0 &&
+           state.tcpi_state == TCP_SYN_SENT;
+  };
+  const auto has_dial = [&] {
+    for (std::size_t i = 0; i < of_test.size(); ++i)
+      if (is_dialling(i)) return true;
+    return false;
+  };
+  peers_ = "127.0.0.1:" + std::to_string(nobody.port());
+  const auto waiting = join(options("db1", "pc.wait_prim=no"));
+  ASSERT_TRUE(waiting && eventually(has_dial));
+  EXPECT_EQ(code_of_child([&] { ::_exit(has_dial() ? 1 : 0); }), 0);
 }
 
 TEST_F(Process, AChildThatEndsNormallyLeavesTheGroupAlone) {
