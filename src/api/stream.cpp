@@ -1,12 +1,25 @@
 #include "api/stream.hpp"
 
+#include <memory>
+#include <string>
 #include <utility>
 
 #include "api/callbacks.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
+#include "api/host_hooks.hpp"
 
 namespace hauberk {
+namespace {
+
+/// A stream without a group has no log but standard error.
+void log_error(engine::way_out* of_group, const std::string& line) {
+  if (of_group != nullptr && of_group->log_error(line)) return;
+  host none;
+  log_of(none)({log_level::error, line, {}});
+}
+
+}  // namespace
 
 stream::stream(std::unique_ptr<impl> inside) noexcept : impl_(std::move(inside)) {}
 stream::stream(stream&&) noexcept = default;
@@ -59,12 +72,15 @@ void stream::call_when(wait is_over, std::function<void()> then) noexcept {
   static_assert(static_cast<int>(wait::read) == static_cast<int>(inside::read) &&
                 static_cast<int>(wait::finish) == static_cast<int>(inside::finish));
   const std::weak_ptr<engine::byte_stream> of = is_usable(impl_) ? impl_->one : nullptr;
-  auto safely = [of, then = std::move(then)] {
+  const std::shared_ptr<engine::way_out> out = is_usable(impl_) ? impl_->one->out() : nullptr;
+  auto safely = [of, out, then = std::move(then)] {
     try {
       then();
     } catch (...) {
       const std::string why = thrown_by("the function for call_when");
-      if (const auto one = of.lock()) one->close(why);
+      const auto one = of.lock();
+      const bool is_error_of_stream = one && one->close(why);
+      if (!is_error_of_stream) log_error(out.get(), why);
     }
   };
   if (!is_usable(impl_)) return safely();

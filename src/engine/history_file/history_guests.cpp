@@ -185,7 +185,7 @@ void history_guests::fill_chunk(guest& one, const history::ring* all) {
 }
 
 void history_guests::end_stream(guest& one) {
-  if (one.failure) return one.to->close(one.failure->text);
+  if (one.failure) return static_cast<void>(one.to->close(one.failure->text));
   (void)one.to->finish(std::chrono::milliseconds(0));
   one.to->call_when(byte_stream::wait::finish, [keeps = one.to] {});
 }

@@ -37,6 +37,12 @@ void way_out::call_after(base::duration pause, std::function<void()> task) {
   if (to_ != nullptr) to_->call_after(pause, std::move(task));
 }
 
+bool way_out::log_error(const std::string& line) {
+  const std::shared_lock hold(mutex_);
+  if (to_ != nullptr) log_(base::level::error, line);
+  return to_ != nullptr;
+}
+
 void way_out::shut() {
   const std::unique_lock hold(mutex_);
   to_ = nullptr;
@@ -249,15 +255,16 @@ void byte_stream::set_rate(std::uint64_t bytes_per_second) {
   changed_.notify_all();
 }
 
-void byte_stream::close(const std::string& why) {
+bool byte_stream::close(const std::string& why) {
   const turn hold(*this);
-  if (end_) return;
+  if (end_) return false;
   const std::string text = why.empty() ? std::string() : ": " + why;
   error told(errc::closed, "the application closed the stream" + text);
   if (has_end_ && came_.empty()) told = error(errc::ok, "the application has read all");
   if (!is_taken_)
     told = error(errc::refused, "the application does not take the stream '" + purpose_ + "'" + text);
   end(error(errc::closed, where() + " was closed here" + text), std::move(told));
+  return true;
 }
 
 // ---- who does not wait in a call ----

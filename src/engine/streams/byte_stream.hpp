@@ -17,8 +17,10 @@
 #include <shared_mutex>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "base/log.hpp"
 #include "engine/streams/byte_queue.hpp"
 #include "net/transport.hpp"
 
@@ -27,10 +29,12 @@ namespace hauberk::engine {
 /// The way to the transport. It ends with the engine: what the application still has then leads nowhere.
 class way_out {
  public:
-  explicit way_out(net::transport* to) : to_(to) {}
+  explicit way_out(net::transport* to, base::logger log = {}) : to_(to), log_(std::move(log)) {}
   void send(net::connection_id id, std::shared_ptr<const wire::encoded> frame);
   void close(net::connection_id id, error why);
   void call_after(base::duration pause, std::function<void()> task);
+  /// False once it is shut: the program's log may be gone with the group.
+  bool log_error(const std::string& line);
   void shut();
   /// Of those that exist, also where the connection is gone and the application has not let go yet.
   std::atomic<std::size_t> streams{0};
@@ -40,6 +44,7 @@ class way_out {
  private:
   std::shared_mutex mutex_;
   net::transport* to_;
+  const base::logger log_;
 };
 
 class byte_stream : public std::enable_shared_from_this<byte_stream> {
@@ -80,7 +85,9 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   /// Calls `then` once, when a call of that kind would not wait: at once, or from any thread.
   void call_when(wait is_over, std::function<void()> then);
   void set_rate(std::uint64_t bytes_per_second);
-  void close(const std::string& why);
+  /// False if it had ended before, so that nobody hears `why`.
+  bool close(const std::string& why);
+  [[nodiscard]] const std::shared_ptr<way_out>& out() const { return out_; }
 
   std::vector<std::string> addresses;  ///< of the other side, for the strand alone
   /// From the strand, before the application has it: it asks for the state, and this is what it gets.

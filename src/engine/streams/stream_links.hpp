@@ -40,7 +40,7 @@ class stream_links {
         serve_past_(std::move(serve_past)) {}
 
   /// Before the transport starts, which the strand has by then.
-  void begin() { table_.begin(strand_.transport); }
+  void begin() { table_.begin(strand_.transport, settings_.log); }
   /// For those that begin from now on.
   void use(const wire::compression& compression) { table_.use(compression); }
 

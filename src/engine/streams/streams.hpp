@@ -20,7 +20,9 @@ class streams {
   static constexpr std::size_t open_max = 64;
 
   /// Before the transport starts.
-  void begin(net::transport* through) { out_ = std::make_shared<way_out>(through); }
+  void begin(net::transport* through, const base::logger& log) {
+    out_ = std::make_shared<way_out>(through, log);
+  }
   /// For those that begin from now on.
   void use(const wire::compression& compression) { out_->has_checksum = compression.has_checksum; }
   /// All end, and none can be added.

@@ -220,5 +220,26 @@ TEST_F(Callbacks, OneOfAStreamEndsThatStreamOnly) {
   EXPECT_TRUE((*other)->fence());
 }
 
+TEST_F(Callbacks, OneOfAStreamThatHasEndedIsLogged) {
+  auto one = start("db1");
+  const auto other = start("db2");
+  auto taken = std::async(std::launch::async, [&] {
+    std::optional<stream> got = other->log().take_stream();
+    (void)got->write_some({});
+    return got;
+  });
+  auto to = (*one)->open_stream("db2", "test");
+  const std::optional<stream> from = taken.get();
+  ASSERT_TRUE(to && from);
+  to->close("done");
+  to->call_when(stream::wait::read, throws);
+  EXPECT_THAT(words_.said(), HasSubstr("db1 0 the function for call_when has thrown: my bug"));
+
+  one.reset();
+  testing::internal::CaptureStderr();
+  to->call_when(stream::wait::read, throws);
+  EXPECT_THAT(testing::internal::GetCapturedStderr(), HasSubstr("call_when has thrown: my bug"));
+}
+
 }  // namespace
 }  // namespace hauberk::test
