@@ -1,4 +1,5 @@
 // The calls on a service, and a state in C behind `state_machine`.
+#include <cstdio>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -207,6 +208,19 @@ int on_service(const hauberk_service* handle, hauberk_error* error, Ask ask) noe
   return guarded(error, [&] { return report(error, ask(*ledger::here().find(handle)->member)); });
 }
 
+// A service applies its history file itself, so the program would get those commands twice. It is no error,
+// since released versions have started with such a host.
+void warn_of_replay(const host& to) {
+  constexpr const char* text =
+      "a service applies its history file itself, and never calls the host's `replay`: leave it out";
+  if (to.write)
+    to.write({log_level::warning, text, {}});
+  else if (to.log)
+    to.log(log_level::warning, text);
+  else
+    static_cast<void>(std::fprintf(stderr, "hauberk: warning: %s\n", text));
+}
+
 }  // namespace
 }  // namespace hauberk::capi
 
@@ -245,7 +259,9 @@ int hauberk_service_start(const char* options, const hauberk_state_machine* stat
     if (!parsed) return report(error, parsed.error());
     const auto held = std::make_shared<held_service>(state, host);
     ledger::here().remember(held->host);
-    auto started = hauberk::service::start(*parsed, held->state, hooks::as_host(held->host));
+    hauberk::host of_program = hooks::as_host(held->host);
+    if (hooks::as_replay(held->host)) warn_of_replay(of_program);
+    auto started = hauberk::service::start(*parsed, held->state, std::move(of_program));
     if (!started) return report(error, started.error());
     held->member = std::move(*started);
     to = ledger::here().open(held);

@@ -186,6 +186,26 @@ TEST_F(CService, TakesTheStructOfAnOlderHeader) {
                                    "." + std::to_string(number % 100));
 }
 
+TEST_F(CService, WarnsThatItNeverCallsReplay) {
+  const hauberk_state_machine state = counter();
+  std::atomic<int> warnings{0};
+  hauberk_host host{};
+  host.struct_size = sizeof host;
+  host.context = &warnings;
+  host.replay = [](void*, hauberk_history*) {
+    ADD_FAILURE();
+    return 0;
+  };
+  host.log = [](void* context, int /*level*/, const char* line) {
+    if (std::string_view(line).find("`replay`") != std::string_view::npos)
+      ++*static_cast<std::atomic<int>*>(context);
+  };
+  const std::string text = options("db1", "node.state_dir=" + (folder_ / "") + "; pc.bootstrap=yes");
+  ASSERT_EQ(hauberk_service_start(text.c_str(), &state, &host, &service_, &why_), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(hauberk_service_close(service_), HAUBERK_OK);
+  EXPECT_EQ(warnings, 1);
+}
+
 TEST_F(CService, AnswersMistakesWithCodes) {
   hauberk_state_machine state = counter();
   state.restore = nullptr;
