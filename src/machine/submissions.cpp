@@ -68,16 +68,21 @@ std::optional<error> submissions::withdraw(cookie_t cookie) {
   if (one == waiting_.end()) return std::nullopt;
   one->second.then = nullptr;
   const bool is_open = one->second.is_in_flight || one->second.may_have_happened;
+  const std::size_t bytes = envelope::bytes + one->second.command.size();
+  const bool lacks_session = !one->second.id && session_ == 0;
   if (!one->second.is_in_flight) finish(one, std::string());
   if (is_open) return not_known("it has not come back in time");
-  if (to_ != nullptr && to_->wait_primary({}))
-    return error(
-        errc::window_full,
-        awaits_time_
-            ? "the command was not sent in time: this member is still catching up with the group's time"
-            : "the command was not sent in time: the group takes no more now. The log may say why");
-  return error(errc::not_primary,
-               "the command was not sent in time: this member has no quorum, or is joining");
+  const auto not_sent = [](errc code, const std::string& why) {
+    return error(code, "the command was not sent in time: " + why);
+  };
+  if (to_ == nullptr || !to_->wait_primary({}))
+    return not_sent(errc::not_primary, "this member has no quorum, or is joining");
+  if (awaits_time_)
+    return not_sent(errc::timed_out, "this member is still catching up with the group's time");
+  if (!to_->wait_writable(bytes, {}))
+    return not_sent(errc::window_full, "the group takes no more now. The log may say why");
+  return not_sent(errc::timed_out, lacks_session ? "this member is still opening its session"
+                                                 : "it waits behind earlier commands");
 }
 
 void submissions::use(group* to) {

@@ -88,6 +88,27 @@ TEST_F(Services, WithoutAQuorumNothingIsReadAndACommandThatWasRefusedNeverHappen
   EXPECT_EQ(submit("c", "two"), "2");
 }
 
+TEST_F(Services, ACommandWithoutTimeDoesNotBlameAWindowThatHasRoom) {
+  begin("a");
+  std::promise<void> is_applying, may_go_on;
+  const auto session = at("a").open_session(patience);
+  ASSERT_TRUE(session);
+  state("a").before_apply = [&](std::string_view command) {
+    if (command != "slow") return;
+    is_applying.set_value();
+    may_go_on.get_future().wait();
+  };
+  std::jthread other([&] { EXPECT_TRUE(at("a").submit({*session, 1}, "slow", patience)); });
+  is_applying.get_future().wait();
+  const auto told = at("a").submit("never", 0ms);  // the member's own session cannot open meanwhile
+  may_go_on.set_value();
+  other.join();
+  ASSERT_FALSE(told);
+  EXPECT_EQ(told.error().code, errc::timed_out);
+  EXPECT_THAT(told.error().text, HasSubstr("not sent in time: this member is still opening its session"));
+  EXPECT_THAT(read("a"), testing::ElementsAre("slow"));
+}
+
 TEST_F(Services, WaitingCommandsHaveABoundAndAllEndAtAStop) {
   begin_three();
   ASSERT_TRUE(at("c").set_options("gmcast.isolate=1"));
