@@ -13,6 +13,15 @@ error only_votes() {
   return {errc::refused, "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing"};
 }
 
+// The last member with data leaves without a view, so nobody is left to let an arbitrator go.
+void give_up_leaving(core& node, bool is_arbitrator_without_quorum) {
+  if (!is_arbitrator_without_quorum) return node.abandon();
+  node.abandon(errc::timed_out,
+               "the group did not let this node leave in time: this arbitrator has no quorum, as when the "
+               "members with data have stopped first. To avoid the wait, stop it before "
+               "the last of them");
+}
+
 }  // namespace
 
 engine::engine(settings of)
@@ -102,7 +111,8 @@ result<void> engine::begin_leaving() {
 result<void> engine::begin_leaving(std::chrono::milliseconds timeout) {
   const bool has_begun = !begin_leaving();
   if (has_begun && waits_.wait_out(std::chrono::milliseconds(0), false)) return left_group();
-  strand_.transport->call_after(bounded(timeout), [this] { core_.abandon(); });
+  strand_.transport->call_after(bounded(timeout),
+                                [this] { give_up_leaving(core_, settings_.arbitrator && !is_primary()); });
   return {};
 }
 
@@ -112,7 +122,7 @@ result<void> engine::leave(std::chrono::milliseconds timeout) {
   const bool has_begun = !begin_leaving();
   if (has_begun && waits_.wait_out(std::chrono::milliseconds(0), false)) return left_group();
   if (waits_.wait_out(timeout, !was_stopping)) return waits_.end();
-  core_.abandon();
+  give_up_leaving(core_, settings_.arbitrator && !is_primary());
   (void)waits_.wait_out(std::chrono::milliseconds::max(), false);
   if (waits_.is_stopping() && !was_stopping)
     return waits_.too_late("the group did not let this node leave in time: it is out as if it had crashed");

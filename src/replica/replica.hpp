@@ -2,7 +2,6 @@
 // thread. Inputs are `handle_*` and the commands; outputs are effects, drained with `next_effect`, events
 // for the application, pulled with `next_event`, and one deadline. The same inputs give the same outputs,
 // bit for bit: that is what the simulator relies on.
-//
 // The protocol is one log replicated in the manner of Viewstamped Replication Revisited (Liskov and
 // Cowling 2012) and Raft (Ongaro and Ousterhout 2014), with payloads spread by their senders and with
 // membership views as entries of the log. README.md in this folder tells it in prose.
@@ -348,6 +347,7 @@ struct keeper_status {
   std::string name;
   bool is_present = false;  ///< its node answers, and its file counts
   position_t synced = 0;
+  bool is_becoming_one = false;  ///< it has a vote and a file that works, and the keepers will change for it
 };
 
 /// While this lease lasts, a fence may be answered at once.

@@ -6,11 +6,7 @@ namespace hauberk::startup {
 namespace {
 
 using replica::advice;
-
-constexpr const char* how_to_replay =
-    ". A service that began with an empty state loses nothing: this node's history file has all commands. "
-    "Empty the program's own data here, create an empty file hauberk.snapshot.none in node.state_dir, and "
-    "start all nodes again";
+using replica::how_to_replay;
 
 constexpr const char* how_to_lend =
     ". If a service has to be forced, and this node's history file is the newest, first give it another "

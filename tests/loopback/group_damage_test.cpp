@@ -6,6 +6,7 @@
 #include "engine/history_file/history_disk.hpp"
 #include "history/ring.hpp"
 #include "loopback/durable_cluster.hpp"
+#include "loopback/net/raw_socket.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -313,9 +314,35 @@ TEST_F(GroupDamage, TheOldKeepersDoNotUndoARestoreAfterACrash) {
   restart("db3", slow, begun);
   ASSERT_TRUE(has_said("could go on. One of them is at db3"));
   ASSERT_TRUE(has_said("db3: waits, since a folder was restored"));
+  EXPECT_THAT(words_.said(),
+              testing::ContainsRegex(
+                  "The line at db3 reaches position [0-9]+, and was last bootstrapped at position " +
+                  std::to_string(backup.position) +
+                  ". The line at db[12] reaches position [0-9]+, and was last bootstrapped at position 0"));
   for (const auto& [name, one] : nodes_) EXPECT_TRUE(one->log().views().empty()) << name;
   nodes_.erase("db1");
   expect_messages("db3", newer);
+}
+
+TEST_F(GroupDamage, AJoinThatWaitsForKeepersNamesThemAndNoFailedDial) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  crash_all();
+  peers_ = "127.0.0.1:" + std::to_string(net::test::free_port());
+  const auto late = join(options("db1", options_of("db1") + "; pc.wait_prim_timeout=4s"));
+  ASSERT_FALSE(late);
+  EXPECT_THAT(late.error().text, testing::HasSubstr("waits for a quorum of the keepers"));
+  EXPECT_THAT(late.error().text, testing::Not(testing::HasSubstr("cannot reach")));
+}
+
+TEST_F(GroupDamage, AnArbitratorThatIsStoppedLastSaysWhyItCannotLeave) {
+  form({"db1", "arbiter"});
+  ASSERT_TRUE(has_keepers(2));
+  EXPECT_TRUE(at("db1")->leave());
+  ASSERT_TRUE(at("arbiter").log().wait_not_primary());
+  EXPECT_THAT(words_.said(), testing::Not(testing::HasSubstr("crash")));
+  EXPECT_FALSE(at("arbiter")->leave(100ms));
+  EXPECT_TRUE(has_said("this arbitrator has no quorum, as when the members with data have stopped first"));
 }
 
 TEST_F(GroupDamage, AStateThatIsOlderThanAllHistoriesThatViewsNameGoesOn) {

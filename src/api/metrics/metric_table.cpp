@@ -1,5 +1,6 @@
 #include "api/metrics/metric_table.hpp"
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 
@@ -275,7 +276,9 @@ constexpr auto durability_metrics = std::to_array<metric_row>({
     {.name = "hauberk_durable_changing",
      .type = metric_type::gauge,
      .source = [](const snapshot& from) -> std::uint64_t {
-       return from.group.durable == replica::durability::changing || from.group.are_keepers_changing ? 1 : 0;
+       const bool is_switched = from.group.durable == replica::durability::changing;
+       const bool is_change_due = std::ranges::any_of(from.keepers, &replica::keeper_status::is_becoming_one);
+       return is_switched || from.group.are_keepers_changing || is_change_due ? 1 : 0;
      },
      .help = "1 while pc.durable is being switched on or off, or the keepers change."},
     {.name = "hauberk_keepers",

@@ -7,6 +7,7 @@
 
 #include "base/format.hpp"
 #include "engine/history_file/history_opening.hpp"
+#include "replica/recovery/advice.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -45,9 +46,7 @@ result<void> save_lost(const history::ring& from, position_t shared, position_t 
   auto done = copy_history(from, first, last, path, keys, node.log);
   const bool is_saved = done || std::rename(node.history_file.c_str(), path.c_str()) == 0;
   node.log(base::level::error,
-           fmt::format("{} the group goes on without positions {} to {} of history {}, which may have been "
-                       "acknowledged. ",
-                       why, shared + 1, last, to_string(from.history())) +
+           fmt::format("{} {}. ", why, replica::words_for_loss(shared, {from.history(), last})) +
                (is_saved ? "What this node has of them is saved in " + path +
                                " (hauberk log --help says how to read it)"
                          : "They stay in the history file, since no other file can be written"));

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/format.hpp"
+#include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
 namespace {
@@ -50,12 +51,13 @@ std::vector<assembly::one> rivals_of(const record& mine, std::vector<assembly::o
   return theirs;
 }
 
-std::string words_for_rivals(const std::vector<assembly::one>& theirs) {
+std::string words_for_rivals(const std::vector<assembly::one>& theirs,
+                             const std::vector<assembly::one>& all) {
   std::vector<std::string_view> names(theirs.size());
   std::ranges::transform(theirs, names.begin(), &assembly::one::name);
   return "waits, since a folder was restored or has lost files, or two nodes were forced, and two lines of "
          "this history could go on. One of them is at " +
-         base::join(names, ", ") +
+         base::join(names, ", ") + compare_lines(theirs, all) +
          ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
          "data, or name the option for that";
 }
@@ -125,7 +127,7 @@ refounding::decision refounding::consider() {
 bool refounding::waits_for_choice(const std::vector<assembly::one>& rivals) {
   if (rivals.empty()) return false;
   witness_.reset();
-  out_.say_often(words_for_rivals(rivals));
+  out_.say_often(words_for_rivals(rivals, those_in_reach(my_, claims_.all(claims_.mine()))));
   return true;
 }
 
@@ -287,8 +289,7 @@ void refounding::note_in_group() {
 
 void refounding::say_waiting(const std::string& why) {
   if (my_.is_joiner() && my_.now < joining_.began_at() + 2 * my_.settings.suspect_timeout) return;
-  out_.say_often("waits for a quorum of the keepers of its durable group: " + why +
-                 last_resort(my_.identity.log_reader));
+  out_.say_often("waits for a quorum of the keepers of its durable group: " + why + last_resort_at(my_));
 }
 
 }  // namespace hauberk::replica

@@ -248,16 +248,21 @@ std::vector<keeper_status> storing::statuses() const {
   std::vector<keeper_status> made;
   if (!is_in_durable_view()) return made;
   const keeper_set& keepers = my_.views.committed->keepers;
+  // A file that has failed has no id, and nothing changes until it is mended.
+  const auto votes_with_file = [&](const member& m) {
+    return m.weight > 0 && !said_by(m).id.is_nil() && answers(m);
+  };
   for (const auto* side : {&keepers.now, &keepers.next}) {
     for (const keeper& one : *side) {
       if (std::ranges::find(made, one.name, &keeper_status::name) != made.end()) continue;
       const member* m = my_.views.committed->find_name(one.name);
       const bool is_here = m != nullptr && said_by(*m).id == one.id && answers(*m);
-      made.push_back({one.name, is_here, is_here ? said_by(*m).upto : 0});
+      const bool has_new_file = m != nullptr && !is_here && votes_with_file(*m);
+      made.push_back({one.name, is_here, is_here ? said_by(*m).upto : 0, has_new_file});
     }
   }
   for (const member& m : my_.views.committed->members) {
-    if (m.weight > 0 && !keepers.names(m.name)) made.push_back({m.name, false, 0});
+    if (m.weight > 0 && !keepers.names(m.name)) made.push_back({m.name, false, 0, votes_with_file(m)});
   }
   return made;
 }

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/format.hpp"
+#include "replica/recovery/advice.hpp"
 
 namespace hauberk::replica {
 
@@ -92,11 +92,9 @@ void seats::report_lost_messages(const view& admitting) {
   const recovered_position had = std::exchange(witnessed_, {});
   if (had.position == 0 || admitting.continues(had)) return;
   out_.say(base::level::error,
-           fmt::format(
-               "this arbitrator has seen commits that no member with data has brought back, after a crash or "
-               "a restore: the group goes on without positions {} to {} of history {}, which may have "
-               "been acknowledged",
-               admitting.shares(had) + 1, had.position, to_string(had.history)));
+           "this arbitrator has seen commits that no member with data has brought back, after a crash or "
+           "a restore: " +
+               words_for_loss(admitting.shares(had), had));
 }
 
 bool seats::note_committed(const view& v) {

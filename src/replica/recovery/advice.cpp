@@ -102,4 +102,14 @@ std::string last_resort(reader of) {
          "; what only the others have is lost then";
 }
 
+std::string words_for_loss(position_t shared, const recovered_position& last) {
+  const bool is_first_known = shared != 0;
+  return fmt::format(
+      "the group goes on without positions {} to {} of history {}, which may have been acknowledged{}",
+      is_first_known ? std::to_string(shared + 1) : "up", last.position, to_string(last.history),
+      is_first_known ? ""
+                     : ". It is not known how many: a group that began from a backup or a copy has all that "
+                       "was in that");
+}
+
 }  // namespace hauberk::replica

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "hauberk/types.hpp"
+
 namespace hauberk::replica {
 
 /// Whose log it is.
@@ -48,5 +50,13 @@ enum class advice : std::uint8_t {
 inline constexpr const char* how_to_read_file =
     ". An earlier line says why it cannot be opened. Remove that cause, or move the file away to give up "
     "what only it has, and start this node again";
+/// For a service without a state whose history file begins at the first position.
+inline constexpr const char* how_to_replay =
+    ". A service that began with an empty state loses nothing: this node's history file has all commands. "
+    "Empty the program's own data here, create an empty file hauberk.snapshot.none in node.state_dir, and "
+    "start all nodes again";
+/// That the group lacks what follows `shared`, up to `last`. A `shared` of 0 may only mean that the group
+/// does not know that history.
+[[nodiscard]] std::string words_for_loss(position_t shared, const recovered_position& last);
 
 }  // namespace hauberk::replica

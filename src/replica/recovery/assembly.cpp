@@ -81,11 +81,31 @@ void assembly::void_restored_files() {
   }
 }
 
+std::string compare_lines(const std::vector<assembly::one>& theirs, std::vector<assembly::one> all) {
+  const auto end_of = [](const assembly::one& c) {
+    return std::max({c.said->recovered.position, c.said->file.end.position, c.said->committed});
+  };
+  const auto describe = [&](const std::vector<assembly::one>& line) -> std::string {
+    if (line.empty()) return {};
+    const assembly::one& furthest = *std::ranges::max_element(line, {}, end_of);
+    const std::vector<launch>& launches = furthest.said->known.line.launches;
+    return fmt::format(". The line at {} reaches position {}", furthest.name, end_of(furthest)) +
+           (launches.empty()
+                ? ""
+                : fmt::format(", and was last bootstrapped at position {}", launches.back().behind));
+  };
+  std::erase_if(all, [&](const assembly::one& c) {
+    return std::ranges::count(theirs, c.process, &assembly::one::process) != 0;
+  });
+  return describe(theirs) + describe(all) + ". Keep the one that clients have used last";
+}
+
 std::string assembly::rivalry(const record& mine) const {
-  const auto words_for = [](const one& rival) {
+  const auto words_for = [this](const one& rival) {
     return std::string(rival.name) +
-           " has followed another line of this history, after a restore or force, and either could go on. "
-           "Stop the nodes of the wrong one, and start them again once the group runs";
+           " has followed another line of this history, after a restore or force, and either could go on" +
+           compare_lines({rival}, all_) +
+           ". Stop the nodes of the wrong one, and start them again once the group runs";
   };
   for (const one& c : rivals_) {
     assembly theirs(rivals_, c.said->known.newest(), c.name);

@@ -136,6 +136,11 @@ inline constexpr const char* nobody_has_position = "no node that is here has dat
 /// It is in no group and has no state file.
 [[nodiscard]] inline bool is_bereft(const claim& c) { return c.known.is_empty() && !c.is_alive; }
 
+/// For a person who has to choose between the line of `theirs` and that of the rest of `all`: sentences on
+/// how far each has come, and where it began.
+[[nodiscard]] std::string compare_lines(const std::vector<assembly::one>& theirs,
+                                        std::vector<assembly::one> all);
+
 /// The plan for the nodes that are present. Each of them computes the same; the founder adds what only it
 /// needs.
 [[nodiscard]] reform_plan plan_of(const assembly& those);

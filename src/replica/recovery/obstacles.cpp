@@ -2,6 +2,8 @@
 
 #include <cstdint>
 
+#include "replica/recovery/advice.hpp"
+
 namespace hauberk::replica {
 
 std::string obstacle_to_force(const member_state& my) {
@@ -49,6 +51,15 @@ std::string obstacle_to_half(const member_state& my) {
   const member* const me = my.views.newest->find(my.self);
   if (me == nullptr || !me->is_weighted_data()) return "this member has no weight, or no data";
   return ahead.empty() ? ahead : ahead + " is in reach, and this member follows it";
+}
+
+std::string last_resort_at(const member_state& my) {
+  const reader of = my.identity.log_reader;
+  if (!my.identity.has_lost_state) return last_resort(of);
+  const bool has_whole_history = my.file.can_claim() && my.file.first == 1;
+  return last_resort(of) +
+         ". A service cannot be forced at a node without a state. If no node has one, restore a backup, or " +
+         words_for(advice::forget_all, of) + (has_whole_history ? how_to_replay : "");
 }
 
 std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,

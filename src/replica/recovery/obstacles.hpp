@@ -15,6 +15,8 @@ inline constexpr std::string_view keeps_nothing =
 [[nodiscard]] std::string obstacle_to_force(const member_state& my);
 /// `group::force_half`, in addition.
 [[nodiscard]] std::string obstacle_to_half(const member_state& my);
+/// `last_resort`, and what is left to a service that has lost its state, which refuses force (START 7).
+[[nodiscard]] std::string last_resort_at(const member_state& my);
 
 /// What to do when a gap fits no window: who lacks what, who could give its state, and how to avoid it.
 [[nodiscard]] std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,

@@ -130,7 +130,7 @@ std::optional<reform_plan> reforming::make_plan() {
     if (!my_.is_joiner())
       out_.say_once(waits + why);
     else if (std::ranges::none_of(my_.peers, is_coming))
-      out_.say_often(waits + why + last_resort(my_.identity.log_reader));
+      out_.say_often(waits + why + last_resort_at(my_));
     return std::nullopt;
   }
   const auto present = those.present();
@@ -149,7 +149,7 @@ std::optional<reform_plan> reforming::make_plan() {
   if (const std::string why =
           those.missing_data().empty() ? those.rivalry(claims_.mine().known) : those.missing_data();
       !why.empty()) {
-    out_.say_often(waits + why + last_resort(my_.identity.log_reader));
+    out_.say_often(waits + why + last_resort_at(my_));
     return std::nullopt;
   }
   if (const std::string why = obstacle_to_founding(those);
@@ -163,7 +163,7 @@ std::optional<reform_plan> reforming::make_plan() {
   }
   if (const std::string why = those.lost_data().empty() ? those.later_run() : those.lost_data();
       !why.empty()) {
-    out_.say_often(waits + why + last_resort(my_.identity.log_reader));
+    out_.say_often(waits + why + last_resort_at(my_));
     return std::nullopt;
   }
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
@@ -249,10 +249,10 @@ std::string reforming::obstacle_to_founding(const assembly& those) const {
           is_service_with_state ? those.absent(recorder_.known().ahead_of(claims_.reach())) : "";
       !names.empty())
     return "this node has lost a part of its state, and these may have it and are not back yet: " + names +
-           last_resort(my_.identity.log_reader);
+           last_resort_at(my_);
   // The group would begin again with nothing. Its departures do not show that if it was always alone.
   const bool has_nothing = my_.identity.has_lost_state && joining_.recovered().history.is_nil();
-  return has_nothing ? nobody_has_position + last_resort(my_.identity.log_reader) : "";
+  return has_nothing ? nobody_has_position + last_resort_at(my_) : "";
 }
 
 // A service without its snapshot cannot claim its history file, which may have more than the founder.

@@ -45,6 +45,17 @@ TEST_F(ServiceStarts, AMemberWithoutItsSnapshotBeginsNoGroupEvenByForce) {
   for (const char* name : {"a", "b"}) EXPECT_THAT(read(name), ElementsAre("kept")) << name;
 }
 
+TEST_F(ServiceStarts, AMemberWithoutItsSnapshotThatWaitsSaysThatItCannotBeForced) {
+  begin("a");
+  EXPECT_EQ(submit("a", "kept"), "1");
+  EXPECT_TRUE(at("a").stop());
+  std::filesystem::remove(snapshot_of("a"));
+  const auto started = try_start("a", "pc.wait_prim_timeout=4s");
+  ASSERT_FALSE(started);
+  EXPECT_THAT(started.error().text, testing::HasSubstr("cannot be forced at a node without a state"));
+  EXPECT_THAT(started.error().text, testing::HasSubstr("create an empty file hauberk.snapshot.none"));
+}
+
 TEST_F(ServiceStarts, AGroupInMemoryAppliesAllCommandsAgainIfToldThatItHasNoSnapshot) {
   common_ += "pc.durable=no; ";
   begin("a");

@@ -177,6 +177,15 @@ TEST(MetricTable, TheStructsGetEveryValue) {
   EXPECT_EQ(in_c.run_time.sum_ns, node.run_time.sum_ns);
 }
 
+TEST(Metrics, DurabilityChangesFromTheVoteOfANewKeeperOn) {
+  engine::snapshot node;
+  node.group.durable = replica::durability::on;
+  node.keepers = {{"db1", true, 5}, {"db2", false, 0}};
+  EXPECT_EQ(*metric_named("hauberk_durable_changing", node), 0) << "db2 is only away";
+  node.keepers.back().is_becoming_one = true;
+  EXPECT_EQ(*metric_named("hauberk_durable_changing", node), 1);
+}
+
 TEST(Prometheus, TheSpoolIsLeftOutWithoutAHistoryFile) {
   engine::snapshot node = busy_node();
   node.history_file_start = 0;

@@ -5,6 +5,7 @@
 #include "replica/durable/file_assembly.hpp"
 #include "replica/durable/keeper_changes.hpp"
 #include "replica/durable/refounding.hpp"
+#include "replica/recovery/advice.hpp"
 #include "unit/replica/parts/one_member.hpp"
 
 namespace hauberk::replica::parts {
@@ -303,6 +304,32 @@ TEST_F(one_keeper, counts_only_what_its_file_has_of_this_history_and_era) {
   EXPECT_EQ(says(file), 2U);
   file.marks.clear();
   EXPECT_EQ(says(file), 0U) << "it would later claim no more than it has lost";
+}
+
+TEST_F(one_keeper, knows_that_a_voter_with_a_file_that_works_is_becoming_a_keeper) {
+  begin("abc", 'a');
+  view voted = durable_view();
+  voted.keepers.now = keepers_of("ab");
+  log_.store_upto(2);
+  commit(std::move(voted));
+  storing_.handle_file(file_of('a', 2), 0);
+  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
+  const auto becoming = [&] {
+    std::string names;
+    for (const keeper_status& one : storing_.statuses()) names += one.is_becoming_one ? one.name : "";
+    return names;
+  };
+  EXPECT_EQ(becoming(), "") << "the file of c has failed";
+  storing_.handle(peer_of('c'), synced{process_of('c'), 0, 2});
+  EXPECT_EQ(becoming(), "c");
+  storing_.handle(peer_of('b'), synced{process_of('z'), 2, 2});
+  EXPECT_EQ(becoming(), "bc") << "b has a new file";
+}
+
+TEST(Loss, IsNotSaidToBeginAtTheFirstPositionIfNothingIsKnownToBeShared) {
+  EXPECT_THAT(words_for_loss(7, {the_history, 9}), HasSubstr("without positions 8 to 9 of"));
+  EXPECT_THAT(words_for_loss(0, {the_history, 9}), HasSubstr("without positions up to 9 of"));
+  EXPECT_THAT(words_for_loss(0, {the_history, 9}), HasSubstr("It is not known how many"));
 }
 
 TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {
