@@ -252,8 +252,10 @@ void administrator::stop_wrong_line(node& /*at*/) {
     if (one->is_up() && has_said(*one, "To begin without them, ")) bootstrap_here(*one);
   }
   if (group_.run_until(runs, reads_logs_after)) return;
+  // Its wait may have timed out meanwhile.
   for (node* one : group_.nodes)
-    if (one->is_up() && has_said(*one, "is gone for good, ")) return force_newest(*one);
+    if ((one->is_up() || one->has_failed()) && has_said(*one, "is gone for good, "))
+      return force_newest(*one);
 }
 
 // The other one has begun at a node that had lost its files. Or it is a restore, and meant to replace these
