@@ -1,7 +1,7 @@
 # The provider that database servers load: one file, which sees only the public headers and two of base/, and
 # exports what servers look up.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-file(GLOB system CONFIGURE_DEPENDS os/process.cpp os/http_port.cpp sst/tunnel.cpp)
+file(GLOB system CONFIGURE_DEPENDS os/process.cpp os/http_port.cpp os/table_sync.cpp sst/tunnel.cpp)
 list(REMOVE_ITEM sources ${system})
 add_library(hauberk_wsrep_parts OBJECT ${sources})
 add_library(hauberk_wsrep_os OBJECT ${system})  # the simulator links the parts without it
@@ -17,7 +17,8 @@ hauberk_proto(hauberk_wsrep_parts wsrep)
 hauberk_edited_often(hauberk_wsrep_parts)
 
 add_library(hauberk_wsrep MODULE)
-target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_wsrep_os hauberk_proto_wsrep hauberk_static)
+target_link_libraries(hauberk_wsrep PRIVATE hauberk_wsrep_parts hauberk_wsrep_os hauberk_proto_wsrep hauberk_static
+  hauberk_commit)
 set_target_properties(hauberk_wsrep PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 # nodelete: OpenSSL's state outlives a dlclose.
 target_link_options(hauberk_wsrep PRIVATE -Wl,--version-script=${CMAKE_CURRENT_SOURCE_DIR}/exports.map

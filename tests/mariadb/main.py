@@ -7,6 +7,7 @@ import faults.large
 import faults.leases
 import faults.patience
 import faults.aborted_streams
+import faults.alters
 import faults.balancers
 import faults.change_over
 import faults.conflicts

@@ -212,6 +212,9 @@
   M(provider_alone_not_told, "lets others go on beside data that were in doubt")                            \
   M(provider_doubt_ignored, "continues data that were left in a change of the schema")                      \
   M(provider_change_unsynced, "ends its note of a change before the disk has that")                         \
+  M(provider_alter_claimed_late, "claims a cut ALTER after it has joined without it")                       \
+  M(provider_durable_alter_logged, "takes the position of a cut ALTER in spite of a binary log")            \
+  M(provider_durable_alter_unchecked, "does not look at a cut ALTER again after the recovery")              \
   M(provider_stop_unsynced, "names its position at a stop before the disk has the tables")                  \
   M(provider_position_left, "leaves a position in grastate.dat while it applies")                           \
   M(provider_position_erased, "keeps no position while the server erases its own")                          \

@@ -59,7 +59,7 @@ bool are_as_stopped(const std::filesystem::path& data, const recovered_position&
 bool may_be_cut_in_change(const std::filesystem::path& data, const recovered_position& state) {
   const position_t tables = state.position;
   const bool is_by_hand =
-      !saved_line(data, "# written by Hauberk") && has_file(data, "hauberk.doubt.gvwstate.dat");
+      !saved_line(data, "# written by Hauberk") && saved_line(data, "uuid:", "hauberk.doubt.gvwstate.dat");
   const char* const name = is_by_hand ? "hauberk.doubt.gvwstate.dat" : "grastate.dat";
   if (lacks_position_file(data)) return !are_as_stopped(data, state);
   if (have_gone_back(data, name, state)) return true;

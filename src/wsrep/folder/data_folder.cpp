@@ -9,13 +9,25 @@
 #include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
+namespace {
+
+// `wsrep_data_home_dir` may name another folder.
+std::string tables_folder_of(const server& host) {
+  return host.names.tables_folder != nullptr ? host.names.tables_folder : host.folder;
+}
+
+}  // namespace
 
 data_folder::data_folder(const server& host, std::function<void()> fail)
     : file(host.folder, host.recovered),
       checkpoints(host.folder),
+      files_of_tables(host.names, tables_folder_of(host)),
       host_(host),
       fail_(std::move(fail)),
-      state_(*this, file.load(), host.recovered, file.load_of_stop()) {
+      state_(*this, file.load(), host.recovered, file.load_of_stop()),
+      changed_files_(begin_table_sync()) {
+  if (const std::optional<table_before>& cut = state_.cut_table())
+    state_.presume(files_of_tables.effect_since(*cut, false));
   // With some SST methods the server has opened its tables already, and holds their lock.
   const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
   if (!are_tables_open) stamp_ = stamp_of_tables();
@@ -33,6 +45,32 @@ bool data_folder::were_tables_replaced() {
   const std::lock_guard hold(mutex_);
   const std::optional<std::string> at_start = std::exchange(stamp_, std::nullopt);
   return at_start && *at_start != stamp_of_tables();
+}
+
+bool data_folder::settle_cut_change(const std::function<bool()>& write_position) {
+  const std::optional<table_before> cut = with(&folder_state::cut_table);
+  if (!cut) return true;
+  const table_effect effect = files_of_tables.effect_since(*cut, true);
+  const bool is_known =
+      effect == with(&folder_state::presumed) && (effect == table_effect::none || write_position());
+  const std::string words = "a crash has interrupted a change of the table " + cut->path;
+  if (is_known)
+    host_.log(log_level::info, words + (effect == table_effect::none
+                                            ? ". It has had no effect, so this server goes on from before it"
+                                            : ". It has taken effect, so this server goes on after it"));
+  else
+    host_.log(log_level::error,
+              words +
+                  ", and its effect is not known. This server ends, and takes a copy at its "
+                  "next start unless no other has more");
+  if (!with([&](folder_state& data) { return data.confirm(is_known); })) fail_();
+  return is_known;
+}
+
+// It looks for the file that tells of a failed flush. Each later script removes that first.
+void data_folder::dismiss_orphaned_script() const {
+  if (!os::is_missing(tables_folder() + "/wsrep_sst.pid"))
+    static_cast<void>(os::write_file(tables_folder() + "/sst_error", ""));
 }
 
 // The tables on the disk are never behind a checkpoint, unless they were replaced.
@@ -144,10 +182,7 @@ bool data_folder::write(const saved_position& now) {
   return false;
 }
 
-// `wsrep_data_home_dir` may name another folder.
-std::string data_folder::tables_folder() const {
-  return host_.names.tables_folder != nullptr ? host_.names.tables_folder : host_.folder;
-}
+std::string data_folder::tables_folder() const { return tables_folder_of(host_); }
 
 bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
 
@@ -187,7 +222,15 @@ bool data_folder::sync_tables() {
                    "InnoDB's redo log");
 }
 
+os::table_sync data_folder::begin_table_sync() const {
+  const bool* const syncs_definitions = host_.names.syncs_definitions;
+  return {tables_folder(), syncs_definitions == nullptr || !*syncs_definitions};
+}
+
+bool data_folder::sync_changes() { return note_sync(changed_files_.run(), tables_folder()) && sync_tables(); }
+
 bool data_folder::sync() {
+  changed_files_ = begin_table_sync();
   return note_sync(os::sync_volume(tables_folder()), tables_folder()) && sync_tables();
 }
 
@@ -196,7 +239,7 @@ void data_folder::sync_tables_or_fail() {
 }
 
 void data_folder::sync_or_fail() {
-  if (!sync()) fail_();
+  if (!with([this](const folder_state& /*state*/) { return sync_changes(); })) fail_();
 }
 
 }  // namespace hauberk::wsrep

@@ -10,6 +10,8 @@
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/position_file.hpp"
+#include "wsrep/folder/table_files.hpp"
+#include "wsrep/os/table_sync.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/server.hpp"
 
@@ -58,12 +60,18 @@ class data_folder final : private folder_disk {
   [[nodiscard]] position_t replays_after() const { return replays_after_; }
   /// Waits for what these two have begun.
   void await_threads();
-  /// All that the server has written.
+  /// All that changes of the schema have written.
   void sync_or_fail();
   /// Only its commits, and their position.
   void sync_tables_or_fail();
   /// Before the server opens its tables: InnoDB's files are no longer those whose position was read.
   [[nodiscard]] bool were_tables_replaced();
+  /// Once it has opened them. False: a change that a crash has cut short has not ended as was presumed.
+  /// `write_position`: has the server write `folder_state::here` to its tables.
+  [[nodiscard]] bool settle_cut_change(const std::function<bool()>& write_position);
+  /// Likewise. The donor's script of a server that was killed may still wait for that, and block the next
+  /// SST.
+  void dismiss_orphaned_script() const;
   /// By a copy, which brings its own position.
   void expect_other_tables();
   /// In a cluster that is not durable: these tables are older than those with which the server last ran.
@@ -73,6 +81,7 @@ class data_folder final : private folder_disk {
 
   const position_file file;
   const checkpoint_file checkpoints;
+  const table_files files_of_tables;
 
  private:
   [[nodiscard]] std::string restore_mark() const { return host_.folder + "/" + restore_mark_name; }
@@ -81,6 +90,8 @@ class data_folder final : private folder_disk {
   bool write(const saved_position& now) override;
   bool sync() override;
   bool sync_tables() override;
+  bool sync_changes() override;
+  [[nodiscard]] os::table_sync begin_table_sync() const;
   bool note_sync(bool is_done, const std::string& what);
   [[nodiscard]] std::string tables_folder() const;
   [[nodiscard]] std::string stamp_of_tables() const;
@@ -92,6 +103,7 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
+  os::table_sync changed_files_;      // under `mutex_`, too
   std::optional<std::string> stamp_;  // of the tables, from the start until they are opened or copied
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves

@@ -28,7 +28,8 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
   if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
     here_.reset();
-  } else if (saved && saved->is_typed && !recovered) {  // nothing shows which of the two numbers is right
+  } else if (saved && (recovered ? saved->before.has_value() : saved->is_typed)) {
+    // Nothing shows which of the two numbers is right, or the file's was only presumed.
     now_.position = now_.tables = std::nullopt;
   } else if (saved && saved->position) {
     here_ = recovered_position{saved->history, *saved->position};
@@ -44,6 +45,10 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
   has_older_tables_ =
       here_ && now_.joined_at != 0 && (here_->history != now_.history || here_->position < now_.joined_at);
   if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
+  const bool are_tables_at_change =
+      now_.before && recovered && recovered->history == now_.history &&
+      (recovered->position == now_.before->tables || recovered->position == now_.before->at);
+  if (are_tables_at_change && now_.is_in_doubt && !is_apart_) cut_table_ = now_.before;
   was_set_back_ = now_.change == cut_change::none;
   // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
   // view.
@@ -94,8 +99,38 @@ std::optional<cut_change> folder_state::cut_in() const {
   return cut_change{*now_.change, now_.members};
 }
 
+// The server's recovery logs a statement that it completes, under a GTID that no other server has. And a
+// group that was told of no effect may have given that position to something else.
+void folder_state::presume(table_effect shown) {
+  if (!cut_table_ || !here_) return;
+  const bool has_position = here_->position == cut_table_->at;
+  const bool may_take_position = cut_table_->at != 0 && cut_table_->binary_log == 0;
+  if (shown == table_effect::whole && (has_position || may_take_position)) {
+    here_->position = cut_table_->at;
+    presumed_ = shown;
+    is_apart_ = false;
+  } else if (shown == table_effect::none && !has_position) {
+    cut_table_->at = 0;
+    now_.before = cut_table_;
+    presumed_ = shown;
+    is_apart_ = false;
+    if (!save()) is_apart_ = true;
+  }
+  if (is_apart_) cut_table_.reset();
+}
+
+// Tables that were shown the position of the change would pass for having finished it.
+bool folder_state::confirm(bool is_as_presumed) {
+  if (is_as_presumed && !disk_.sync()) return false;
+  if (!is_as_presumed && presumed_ == table_effect::whole) now_.change.reset();
+  cut_table_.reset();
+  is_apart_ = is_apart_ || !is_as_presumed;
+  return save();
+}
+
 bool folder_state::save() {
-  now_.is_in_doubt = is_apart_ || is_changing_ || aftermaths_ != 0;
+  now_.is_in_doubt = is_apart_ || is_in_change();
+  if (is_apart_ || aftermaths_ != 0 || !is_in_change()) now_.before.reset();
   if (!now_.is_in_doubt) now_.aborted.clear();
   saved_position next = now_;
   next.servers = servers_with_parts();
@@ -118,6 +153,7 @@ bool folder_state::begin_copy() {
   may_have_earlier_parts_ = true;
   now_ = {};
   reached_ = {};
+  cut_table_.reset();
   dropped_.clear();
   opened_at_ = 0;
   here_.reset();
@@ -210,9 +246,13 @@ bool folder_state::set_members(std::vector<std::string> servers) {
   return now_.history.is_nil() || save();
 }
 
-// What lies before the change should not have to be applied again over half of it.
-bool folder_state::begin_change(position_t at, bool is_of_source) {
-  if (!now_.members.empty() && !disk_.sync_tables()) return false;
+// What lies before the change should not have to be applied again over half of it. A change does more than
+// the table's files show if it aborts streamed transactions, or moves the position of a replica.
+bool folder_state::begin_change(position_t at, bool is_of_source, std::optional<table_before> before) {
+  if (is_of_source || !servers_with_parts().empty()) before.reset();
+  if ((!now_.members.empty() || before) && !disk_.sync_tables()) return false;
+  if (before) before->at = at;
+  now_.before = std::move(before);
   change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (!is_apart_ || now_.change) now_.change = at;
   now_.is_change_of_source = is_of_source || (aftermaths_ != 0 && now_.is_change_of_source);
@@ -223,13 +263,14 @@ bool folder_state::begin_change(position_t at, bool is_of_source) {
 bool folder_state::begin_vote(position_t at) {
   if (!is_changing_) change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (now_.change != at) now_.change.reset();
+  now_.before.reset();
   is_changing_ = true;
   return save();
 }
 
 bool folder_state::end_change() {
   if (!is_changing_) return true;
-  if (!disk_.sync()) return false;
+  if (!disk_.sync_changes()) return false;
   is_changing_ = false;
   return save();
 }
@@ -247,7 +288,7 @@ bool folder_state::pass_change_of_source() {
 }
 
 bool folder_state::end_aftermath() {
-  if (aftermaths_ == 1 && !disk_.sync()) return false;
+  if (aftermaths_ == 1 && !disk_.sync_changes()) return false;
   --aftermaths_;
   return save();
 }
@@ -258,6 +299,7 @@ bool folder_state::note_abort(const aborted_stream& one) {
   if (std::ranges::find(now_.aborted, one) != now_.aborted.end()) return true;
   if (now_.aborted.size() >= aborted_max) now_.aborted.erase(now_.aborted.begin());
   now_.aborted.push_back(one);
+  now_.before.reset();
   return save();
 }
 
@@ -268,7 +310,7 @@ bool folder_state::spare(const aborted_stream& one) {
 
 bool folder_state::set_apart(bool is_so) {
   if (!is_so && !disk_.sync()) return false;
-  if (is_so && !is_apart_ && !is_changing_ && aftermaths_ == 0) {
+  if (is_so && !is_apart_ && !is_in_change()) {
     now_.change = cut_change::none;
     now_.is_change_of_source = false;
   }

@@ -25,6 +25,22 @@ struct aborted_stream {
   bool operator==(const aborted_stream&) const = default;
 };
 
+/// How all was before a statement that alters one table: see table_files.hpp.
+struct table_before {
+  /// Of the statement. 0: the server has since told its group that it lacks it.
+  position_t at = 0;
+  position_t tables = 0;           ///< what the tables said themselves
+  std::uint64_t definition = 0;    ///< a hash of the .frm file
+  std::uint64_t binary_log = 0;    ///< a hash of its newest file's name and size; 0: there is none
+  std::uint64_t milliseconds = 0;  ///< since 1970
+  std::string path;                ///< of the table's files within the data folder, without their endings
+
+  bool operator==(const table_before&) const = default;
+};
+
+/// What that statement has done, by the files.
+enum class table_effect : std::uint8_t { unknown, none, whole };
+
 /// An empty file that is there from the first byte of a copy until the server has joined with that.
 inline constexpr const char* copy_mark_name = "hauberk.copying.gvwstate.dat";
 /// The same of MariaDB's scripts. It may be left from long ago, so it counts only where no provider's file
@@ -60,6 +76,8 @@ struct saved_position {
   bool is_half_copy = false;              ///< likewise: a copy has begun to replace them
   /// Without `position`: the first view of this run, which the tables on the disk have. 0 = not known.
   position_t joined_at = 0;
+  /// The doubt has no other cause than a change of that table.
+  std::optional<table_before> before{};
 
   bool operator==(const saved_position&) const = default;
 };
@@ -78,6 +96,8 @@ class folder_disk {
   virtual bool sync() = 0;
   /// The same for its redo log alone, which has the commits and their position.
   virtual bool sync_tables() = 0;
+  /// The same for its redo log, and for what changes of the schema have written.
+  virtual bool sync_changes() = 0;
 };
 
 /// A call that returns false has found that the disk refuses: what it stands before must not happen.
@@ -124,6 +144,16 @@ class folder_state {
   /// At the start: the tables were read, and have no position. So they are not those that the file is about.
   void disown() noexcept { is_unplaced_ = false; }
 
+  // A crash in the change of one table. The data are whole if that has had no effect, or all of it.
+  /// At the start: the table whose files can tell. Mostly nothing.
+  [[nodiscard]] const std::optional<table_before>& cut_table() const noexcept { return cut_table_; }
+  /// Before the server joins, by what they show so far. The data may go on, but the file keeps its doubt.
+  void presume(table_effect shown);
+  [[nodiscard]] table_effect presumed() const noexcept { return presumed_; }
+  /// The server has recovered from the crash, and applied nothing. Unless it is as presumed, the data are
+  /// apart. Else the tables have the position `here`.
+  [[nodiscard]] bool confirm(bool is_as_presumed);
+
   /// Before the first byte of a copy.
   [[nodiscard]] bool begin_copy();
   void end_copy(const recovered_position& at);
@@ -160,7 +190,8 @@ class folder_state {
   [[nodiscard]] const std::vector<std::string>& members() const noexcept { return now_.members; }
 
   // Around a change that is not written together with its position: of the schema, or one that has failed.
-  [[nodiscard]] bool begin_change(position_t at, bool is_of_source = false);
+  [[nodiscard]] bool begin_change(position_t at, bool is_of_source = false,
+                                  std::optional<table_before> before = std::nullopt);
   [[nodiscard]] bool begin_vote(position_t at);
   [[nodiscard]] bool end_change();
   /// Instead, once the tables have the position before it again. They are whole, but may differ from others.
@@ -203,6 +234,7 @@ class folder_state {
   void note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered);
   void compare(const recovered_position& recovered);
   [[nodiscard]] bool counts_on_history() const { return !now_.members.empty() || tries_again(); }
+  [[nodiscard]] bool is_in_change() const { return is_changing_ || aftermaths_ != 0 || cut_table_; }
   bool save();
 
   folder_disk& disk_;
@@ -219,6 +251,8 @@ class folder_state {
   std::vector<aborted_stream> dropped_;
   bool may_have_earlier_parts_ = false;
   std::optional<position_t> change_before_vote_;
+  std::optional<table_before> cut_table_;
+  table_effect presumed_ = table_effect::unknown;
   unsigned aftermaths_ = 0;
   bool is_apart_ = false;
   bool has_foreign_commits_ = false;

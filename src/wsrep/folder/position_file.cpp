@@ -25,7 +25,8 @@ std::string_view trimmed(std::string_view text) {
 constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
                            members_key = "# members:", aborted_key = "# aborted:",
-                           message_key = "# last message:", joined_key = "# joined at:";
+                           message_key = "# last message:", joined_key = "# joined at:",
+                           before_key = "# before the change:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view stop_mark = "# stopped";
 constexpr std::string_view source_mark = "# the change came from a source";
@@ -66,6 +67,24 @@ std::vector<std::string> members_of(std::string_view text) {
   return all;
 }
 
+std::string line_of(const std::optional<table_before>& before) {
+  if (!before) return {};
+  const std::string path = line_of(std::vector{before->path}).substr(members_key.size());
+  return fmt::format("{} {} {} {} {} {}{}", before_key, before->at, before->tables, before->definition,
+                     before->binary_log, before->milliseconds, path);
+}
+
+std::optional<table_before> table_before_of(std::string_view text) {
+  std::istringstream words{std::string(text)};
+  table_before made;
+  std::string path;
+  words >> made.at >> made.tables >> made.definition >> made.binary_log >> made.milliseconds >> path;
+  const std::vector<std::string> names = members_of(path);
+  if (names.size() != 1) return std::nullopt;
+  made.path = names.front();
+  return made;
+}
+
 // Galera believes `seqno`, and its joiners pass over all that is not behind the position of their tables. So
 // with a lower number here they would skip the next transactions.
 std::string text_of(const saved_position& from) {
@@ -87,7 +106,17 @@ std::string text_of(const saved_position& from) {
          (seqno != from.position ? fmt::format("{} {}\n", message_key, from.position.value_or(0)) : "") +
          (from.joined_at != 0 ? fmt::format("{} {}\n", joined_key, from.joined_at) : "") +
          (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") +
-         (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + servers + line_of(from.members);
+         (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + line_of(from.before) + servers +
+         line_of(from.members);
+}
+
+// A write that keeps the size of a file needs no commit of the volume's journal, and each change of the
+// schema takes four. So while the server runs, a line of blanks stands for what its files have had more.
+bool overwrite(const std::string& path, std::string text) {
+  constexpr std::uint64_t sector_bytes = 512;
+  const std::uint64_t size = os::size_of(path);
+  if (text.size() < size && size <= sector_bytes) text.append(size - text.size() - 1, ' ').push_back('\n');
+  return os::write_file(path, text);
 }
 
 // An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
@@ -177,6 +206,7 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       made.joined_at = position_of(trimmed(std::string_view(line).substr(joined_key.size()))).value_or(0);
     if (line.starts_with(change_key))
       made.change = position_of(trimmed(std::string_view(line).substr(change_key.size())));
+    if (line.starts_with(before_key)) made.before = table_before_of(line.substr(before_key.size()));
     if (line.starts_with(members_key))
       made.members = members_of(trimmed(std::string_view(line).substr(members_key.size())));
     if (line.starts_with(servers_key)) made.servers = servers_of(line.substr(servers_key.size()));
@@ -232,13 +262,16 @@ bool position_file::save(const saved_position& now) const {
   if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
-  const bool lacks_copy = now.is_in_doubt && !os::write_file(doubt_path_, text);
-  if (!os::write_file(path_, text) || lacks_mark || lacks_copy) return false;
+  const bool is_running = !now.position && !now.history.is_nil();
+  const bool lacks_copy = now.is_in_doubt && !overwrite(doubt_path_, text);
+  const bool is_written = is_running ? overwrite(path_, text) : os::write_file(path_, text);
+  if (!is_written || lacks_mark || lacks_copy) return false;
   if (now.is_in_doubt) return true;
   // A full disk does not spoil a regular stop. A doubt counts as long as its copy does, so that is emptied
   // with a sync first.
   if (now.has_stopped && os::write_file(doubt_path_, text)) return true;
-  return (!is_copy_in_doubt() || os::write_file(doubt_path_, "")) && os::remove_file(doubt_path_);
+  if (is_copy_in_doubt()) return overwrite(doubt_path_, "");
+  return os::remove_file(doubt_path_);
 }
 
 bool position_file::is_copy_in_doubt() const {

@@ -236,11 +236,13 @@ bool node::await_vote(position_t at, os::instant until) {
       hold, [&] { return core_.handle(&votes::is_decided, at); }, until);
 }
 
-bool node::begin_change(position_t at, bool is_of_source) {
-  schema.begin_change();
+bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source) {
+  schema.begin_change(folder.files_of_tables.is_truncation(events));
   schema.keep_turn(at);
+  const std::optional<table_before> before = folder.files_of_tables.look_before(events);
   const auto note = [&, void_parts = voided.unapplied()](folder_state& data) {
-    return data.begin_change(at, is_of_source) && std::ranges::all_of(void_parts, [&](std::uint64_t one) {
+    return data.begin_change(at, is_of_source, before) &&
+           std::ranges::all_of(void_parts, [&](std::uint64_t one) {
              return data.note_abort({host.card.server, one});
            });
   };

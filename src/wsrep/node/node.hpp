@@ -124,7 +124,7 @@ class node {
     return false;
   }
   /// Around a change of the schema, which runs alone. False: it must not run; it must not count as applied.
-  [[nodiscard]] bool begin_change(position_t at, bool is_of_source);
+  [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events, bool is_of_source);
   [[nodiscard]] bool end_change(bool is_applied);
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.

@@ -45,6 +45,9 @@ void node::introduce(const recovered_position& here, void* applier) {
         "the server did not accept the position that it was recovered to. If its start has failed, an "
         "earlier error has the cause");
   bool is_last = false;
+  if (!folder.settle_cut_change([&] { return write_position(here, applier, is_last); }))
+    os::end_for_restart();
+  folder.dismiss_orphaned_script();
   for (const aborted_stream& one : folder.with(&folder_state::take_aborted))
     if (!drop_parts(one, here, applier, is_last))
       return fail(

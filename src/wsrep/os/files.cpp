@@ -35,9 +35,11 @@ std::string folder_of(const std::string& path) { return fs::path(path).parent_pa
 
 bool write_in_place(const std::string& path, std::string_view text) {
   return with_file(path, O_WRONLY | O_CREAT, [text](int file) {
+    const auto size = static_cast<off_t>(text.size());
+    const bool shrinks = ::lseek(file, 0, SEEK_END) > size;
     errno = ENOSPC;  // of a write that is cut short
-    return ::pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()) &&
-           ::ftruncate(file, static_cast<off_t>(text.size())) == 0 && ::fdatasync(file) == 0;
+    return ::pwrite(file, text.data(), text.size(), 0) == size &&
+           (!shrinks || ::ftruncate(file, size) == 0) && ::fdatasync(file) == 0;
   });
 }
 
@@ -72,6 +74,18 @@ bool replace_file(const std::string& path, const std::string& fresh, std::string
 bool remove_file(const std::string& path) { return ::unlink(path.c_str()) == 0 || errno == ENOENT; }
 
 bool is_missing(const std::string& path) { return ::access(path.c_str(), F_OK) != 0 && errno == ENOENT; }
+
+std::uint64_t size_of(const std::string& path) {
+  std::error_code failure;
+  const std::uintmax_t size = fs::file_size(path, failure);
+  return failure ? 0 : size;
+}
+
+std::uint64_t milliseconds_of_last_write(const std::string& path) {
+  struct stat about {};
+  if (::stat(path.c_str(), &about) != 0) return 0;
+  return static_cast<std::uint64_t>(about.st_mtim.tv_sec * 1000 + about.st_mtim.tv_nsec / 1'000'000);
+}
 
 std::string stamp_of(const std::string& path) {
   struct stat about {};
@@ -110,6 +124,14 @@ std::vector<std::string> files_below(const std::string& folder, std::span<const 
       paths.push_back(one->path().lexically_normal());
   }
   return paths;
+}
+
+bool has_file_like(const std::string& folder, std::string_view begin, std::string_view end) {
+  std::error_code failure;
+  for (fs::directory_iterator one(folder, failure), last; !failure && one != last; one.increment(failure))
+    if (one->path().native().ends_with(end) && one->path().filename().native().starts_with(begin))
+      return true;
+  return false;
 }
 
 std::vector<std::string> broken_links_in(const std::string& folder) {

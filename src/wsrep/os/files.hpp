@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -16,13 +17,17 @@ namespace hauberk::wsrep::os {
 /// Nothing if it cannot be read, or has more than 16 MiB.
 [[nodiscard]] std::optional<std::string> read_file(const std::string& path);
 /// In place, so whoever watches the file keeps it. Returns once it is on the disk. A power cut may tear a
-/// text of more than a sector.
+/// text of more than a sector. It is cheaper if the size stays.
 [[nodiscard]] bool write_file(const std::string& path, std::string_view text);
 /// The same by way of the file `fresh`: a power cut leaves this text or the one before.
 [[nodiscard]] bool replace_file(const std::string& path, const std::string& fresh, std::string_view text);
 /// True also if it was not there.
 bool remove_file(const std::string& path);
 [[nodiscard]] bool is_missing(const std::string& path);
+/// 0 if there is none.
+[[nodiscard]] std::uint64_t size_of(const std::string& path);
+/// Since 1970; 0 if there is none.
+[[nodiscard]] std::uint64_t milliseconds_of_last_write(const std::string& path);
 /// Differs once the file was written or replaced. Empty if there is none.
 [[nodiscard]] std::string stamp_of(const std::string& path);
 /// Changes nothing. Whether it could be read and written, or made.
@@ -33,6 +38,8 @@ bool remove_file(const std::string& path);
 /// The paths of the files with one of these endings in the folders within that one.
 [[nodiscard]] std::vector<std::string> files_below(const std::string& folder,
                                                    std::span<const std::string_view> endings);
+/// A name in that folder begins and ends so.
+[[nodiscard]] bool has_file_like(const std::string& folder, std::string_view begin, std::string_view end);
 /// The names of the symbolic links that lead nowhere.
 [[nodiscard]] std::vector<std::string> broken_links_in(const std::string& folder);
 /// It is there, and this process may not read it.

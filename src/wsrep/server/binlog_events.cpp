@@ -82,12 +82,16 @@ std::optional<std::uint64_t> last_commit_in(const std::string& path) {
 
 }  // namespace
 
-// Each recovery begins a new file, so the last ones may be empty.
-std::optional<std::uint64_t> last_logged_commit(const std::string& index) {
+std::vector<std::string> binary_logs(const std::string& index) {
   std::vector<std::string> paths;
   std::ifstream lines(index);
   for (std::string line; std::getline(lines, line);) paths.push_back(line);
-  for (; !paths.empty(); paths.pop_back())
+  return paths;
+}
+
+// Each recovery begins a new file, so the last ones may be empty.
+std::optional<std::uint64_t> last_logged_commit(const std::string& index) {
+  for (std::vector<std::string> paths = binary_logs(index); !paths.empty(); paths.pop_back())
     if (const auto found = last_commit_in(paths.back())) return found;
   return std::nullopt;
 }
@@ -101,6 +105,14 @@ bool has_statement(const abi::buffer& events) {
 }
 
 std::string_view last_statement(const abi::buffer& events) { return last_query(events).text; }
+
+std::string_view last_default_database(const abi::buffer& events) {
+  const query last = last_query(events);
+  if (last.text.empty()) return {};
+  const std::size_t size = little_endian(last.body.substr(8, 1));
+  const auto text_at = static_cast<std::size_t>(last.text.data() - last.body.data());
+  return last.body.substr(text_at - size - 1, size);
+}
 
 std::string without_last_statement(const abi::buffer& events) {
   constexpr std::string_view nothing = "DO 0";

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "wsrep/server/abi.hpp"
 
@@ -17,8 +18,14 @@ namespace hauberk::wsrep {
 /// The text of the last statement, within `events`. Empty if there is none, or if it is compressed.
 [[nodiscard]] std::string_view last_statement(const abi::buffer& events);
 
+/// That of its session; empty if it had none.
+[[nodiscard]] std::string_view last_default_database(const abi::buffer& events);
+
 /// A copy in which that statement does nothing. The server still takes a GTID for it, as for one that fails.
 [[nodiscard]] std::string without_last_statement(const abi::buffer& events);
+
+/// The paths of the files that `index` lists, the oldest first.
+[[nodiscard]] std::vector<std::string> binary_logs(const std::string& index);
 
 /// The XID of the last commit in the files that `index` lists, which in a cluster is its position. Nothing if
 /// they have none, or are encrypted.

@@ -1,9 +1,11 @@
 #include "wsrep/server/ddl_kind.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cstddef>
 #include <initializer_list>
 #include <string>
+#include <utility>
 
 namespace hauberk::wsrep {
 namespace {
@@ -28,6 +30,16 @@ class sql_words {
     advance();
     if (take({"."})) advance();
   }
+  /// Passes a name, and returns it without its quotes. Empty if it is none, or has a sign that needs
+  /// escaping.
+  std::string take_identifier() {
+    std::string_view name = as_written_;
+    advance();
+    if (name.empty() || is_of_word(name.front())) return std::string(name);
+    const bool is_quoted = name.size() > 2 && name.front() != '\'' && name.back() == name.front();
+    name = is_quoted ? name.substr(1, name.size() - 2) : "";
+    return name.find_first_of("`\"\\") == std::string_view::npos ? std::string(name) : "";
+  }
   /// Passes all up to that word outside of brackets, and the word. False if there is none.
   bool take_through(std::string_view wanted) {
     for (int depth = 0; !is_at_end(); advance()) {
@@ -42,7 +54,8 @@ class sql_words {
     while (skip_space_or_comment()) {
     }
     const std::size_t length = rest_.empty() ? 0 : length_of_word();
-    word_ = rest_.substr(0, std::min(length, keyword_bytes_max));
+    as_written_ = rest_.substr(0, length);
+    word_ = as_written_.substr(0, keyword_bytes_max);
     for (char& one : word_)
       if (one >= 'a' && one <= 'z') one = static_cast<char>(one - 'a' + 'A');
     rest_.remove_prefix(length);
@@ -101,7 +114,7 @@ class sql_words {
     return true;
   }
 
-  std::string_view rest_;
+  std::string_view rest_, as_written_;
   std::string word_;
 };
 
@@ -137,7 +150,53 @@ bool is_single_drop(sql_words words) {
 
 bool has_list(sql_words words) { return words.take_through(","); }
 
+/// Passes all before the name of the table. False for another kind of statement.
+bool take_up_to_table(sql_words& words) {
+  if (words.take({"ALTER"})) {
+    while (words.take({"ONLINE", "IGNORE"})) {
+    }
+    return words.take({"TABLE"}) && (!words.take({"IF"}) || words.take({"EXISTS"}));
+  }
+  if (words.take({"CREATE", "DROP"})) {
+    while (words.take({"OR", "REPLACE", "UNIQUE", "FULLTEXT", "SPATIAL", "VECTOR"})) {
+    }
+    return words.take({"INDEX"}) && words.take_through("ON");
+  }
+  if (words.take({"OPTIMIZE"})) return words.take({"TABLE", "TABLES"}) && !has_list(words);
+  if (!words.take({"TRUNCATE"})) return false;
+  words.take({"TABLE"});
+  return true;
+}
+
+/// Other letters depend on the session's character set.
+bool is_ascii_name(std::string_view name) {
+  return !name.empty() && std::ranges::all_of(name, [](char one) { return one >= ' ' && one <= '~'; });
+}
+
+/// In any case, and also within a name or a text.
+bool mentions(std::string_view statement, std::string_view capitals) {
+  const auto is_same = [](char one, char capital) {
+    return std::toupper(static_cast<unsigned char>(one)) == capital;
+  };
+  return !std::ranges::search(statement, capitals, is_same).empty();
+}
+
 }  // namespace
+
+// Whether the server runs a comment depends on its version. IMPORT TABLESPACE leaves the definition as it is.
+std::optional<table_statement> table_statement::of(std::string_view statement,
+                                                   std::string_view default_database) {
+  sql_words words(statement);
+  table_statement made{
+      .database = std::string(default_database), .table = {}, .truncates = words.is({"TRUNCATE"})};
+  if (!take_up_to_table(words)) return std::nullopt;
+  if (mentions(statement, "/*!") || mentions(statement, "/*M!") || mentions(statement, "TABLESPACE"))
+    return std::nullopt;
+  made.table = words.take_identifier();
+  if (words.take({"."})) made.database = std::exchange(made.table, words.take_identifier());
+  if (!is_ascii_name(made.database) || !is_ascii_name(made.table)) return std::nullopt;
+  return made;
+}
 
 // A statement for several accounts, tables or views deals with one after the other, and so does DROP
 // DATABASE. CREATE OR REPLACE drops first.

@@ -1,6 +1,8 @@
-// What a failure of a statement can mean for the schema, as far as its first words and its commas tell.
+// What a statement can mean for the schema, as far as its first words and its commas tell.
 #pragma once
 
+#include <optional>
+#include <string>
 #include <string_view>
 
 namespace hauberk::wsrep {
@@ -19,6 +21,17 @@ struct ddl_kind {
 
   [[nodiscard]] static ddl_kind of(std::string_view statement);
   bool operator==(const ddl_kind&) const = default;
+};
+
+/// ALTER TABLE, CREATE INDEX, DROP INDEX, OPTIMIZE or TRUNCATE of one table.
+struct table_statement {
+  std::string database, table;  ///< in ASCII
+  bool truncates = false;       ///< else it writes a new definition if it changes anything
+
+  /// Nothing for any other statement, and wherever the server might read another name.
+  [[nodiscard]] static std::optional<table_statement> of(std::string_view statement,
+                                                         std::string_view default_database);
+  bool operator==(const table_statement&) const = default;
 };
 
 }  // namespace hauberk::wsrep

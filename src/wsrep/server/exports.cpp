@@ -82,6 +82,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(binary_log_index_name, "opt_binlog_index_name", newer_log);
   want(forced_format, "wsrep_forced_binlog_format", "it cannot warn of replication by statements");
   want(skips_grants, "opt_noacl", "it cannot warn of skip_grant_tables");
+  want(syncs_definitions, "opt_sync_frm", "it syncs each new definition of a table twice");
   want(recovery_guess, "tc_heuristic_recover", "it cannot refuse tc_heuristic_recover=COMMIT");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",

@@ -116,6 +116,7 @@ struct server_exports {
   const unsigned long* forced_format = nullptr;   ///< `wsrep_forced_binlog_format`
   const unsigned long* recovery_guess = nullptr;  ///< `tc_heuristic_recover`
   const bool* skips_grants = nullptr;             ///< `skip_grant_tables`
+  const bool* syncs_definitions = nullptr;        ///< `sync_frm`
   gtid_exports gtids;
   replication_exports replication;
 

@@ -86,7 +86,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   const std::string skipped = is_ddl && at.has_failed_in_vain(set.at) ? without_last_statement(data) : "";
   if (!skipped.empty()) data = {skipped.data(), skipped.size()};
-  if (at.has_failed() || (is_change && !at.begin_change(set.at, set.source.has_value())))
+  if (at.has_failed() || (is_change && !at.begin_change(set.at, data, set.source.has_value())))
     return at.lose(set.at);
   if (set.source && !at.keep(&folder_state::pass_change_of_source)) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());

@@ -18,7 +18,8 @@ class schema_hold {
 
   /// For a client here, before its change is sent: so it alone waits, and not all that is ordered behind it.
   void await_copies();
-  void begin_change();
+  /// `is_in_redo_log`: mariabackup follows all that it does, so it does not wait.
+  void begin_change(bool is_in_redo_log = false);
   void end_change();
   [[nodiscard]] bool is_changing();
 

@@ -213,8 +213,13 @@ def miss_much(site: Site) -> None:
 
 
 @contextlib.contextmanager
-def during_ddl(site: Site) -> Iterator[list[Writer]]:
-    """Its body begins when all servers run the same ALTER TABLE."""
+def during_ddl(site: Site,
+               is_plain: bool = False) -> Iterator[list[Writer]]:
+    """Its body begins when all servers run the same ALTER TABLE.
+
+    A server finds out what became of it only if it is plain.
+    """
+    begin = "" if is_plain else "SET STATEMENT lock_wait_timeout=60 FOR "
     first = site.servers[0]
     first.query("CREATE TABLE hauberk.slow (a INT PRIMARY KEY)")
     first.query("INSERT INTO hauberk.slow SELECT seq"
@@ -222,7 +227,7 @@ def during_ddl(site: Site) -> Iterator[list[Writer]]:
 
     def alter() -> None:
         with contextlib.suppress(Lost, SqlError):
-            first.query("ALTER TABLE hauberk.slow ADD b CHAR(128) AS"
+            first.query(f"{begin}ALTER TABLE hauberk.slow ADD b CHAR(128) AS"
                         " (SHA2(REPEAT(a, 1000000), 512)) STORED")
 
     with writing(site.servers, 3) as writers, beside(alter):
@@ -296,6 +301,18 @@ def ddl_majority(site: Site) -> None:
         demand("none takes clients",
                not any(one.is_synced() for one in site.servers))
     go_on_after_ddl(site, site.members, writers)
+
+
+def alter_majority(site: Site) -> None:
+    copies = site.full_copies()
+    with step("all lose power during a plain ALTER"):
+        with during_ddl(site, is_plain=True) as writers:
+            crash(site, site.members)
+    with step("n2 and n3 go on without n1"):
+        writers = go_on(site, site.servers[1:], writers)
+    go_on_after_ddl(site, site.servers[:1], writers)
+    site.servers[0].query("SELECT b FROM hauberk.slow LIMIT 1")
+    demand("none has needed a copy", site.full_copies() == copies)
 
 
 def ddl_forced(site: Site) -> None:
@@ -394,6 +411,8 @@ def all_cases() -> Iterator[tuple[str, Case]]:
                 ("ddl-one", partial(copied_keeper, miss_ddl, False)),
                 ("ddl-all", ddl_all), ("ddl-majority", ddl_majority)):
             yield f"{name}-{method}", Case(test, shape, SMALL_FILES)
+    for name, has_log in (("alter", False), ("alter-log-bin", True)):
+        yield name, Case(alter_majority, Shape("three", has_log, "rsync", 2))
     yield "ddl-forced", Case(ddl_forced, Shape("three", False, "rsync", 0))
     yield "upgrade", Case(upgrade, Shape("three", False, "rsync", 2), "")
 

@@ -277,6 +277,29 @@ def stopped_donor(cluster, _):
             third.start()
 
 
+@fault("killed-donor", "a donor is killed while its rsync script waits for it: that script does not hold up"
+       " its next SST")
+def killed_donor(cluster, _):
+    _, second, third = cluster.servers
+    third.stop()
+    third.wipe()
+    third.config = "wsrep_sst_donor=n2"
+    with step("n2 is killed before it has flushed its tables"), second.connect() as client:
+        client.query("LOCK TABLES hauberk.hot WRITE")
+        known = len(second.log())
+        third.start()
+        wait("its script waits", lambda: "Flushing tables for SST" in second.log()[known:])
+        second.kill()
+        crash(cluster, third)
+    with step("it gives the next copy"):
+        second.restart()
+        second.wait_synced()
+        third.wipe()
+        third.start()
+        cluster.wait_synced()
+        cluster.check_equal()
+
+
 @fault("half-rsync", "a joiner's machine crashes in the middle of a copy by rsync: it comes back by itself")
 def half_rsync(cluster, _):
     half_copied(cluster, "rsync", {

@@ -21,20 +21,21 @@ namespace hauberk::simulator::nodes {
   /* of MariaDB; the first ones are common */ \
   M(acknowledged) M(refused) M(fresh_read) M(part_stored) M(parts_committed) M(parts_rolled_back) \
   M(outcome_unknown) M(replayed_own) M(parts_orphaned) M(parts_recovered) M(change_half_done) M(parts_outlive_change) \
+  M(change_begun) \
   M(table_created) M(vote_begun) M(failed_alone) M(outvoted) M(failed) M(position_erased) M(view_shown) M(quorum_lost) \
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
   M(stepped_back) M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(folder_synced) \
   /* in a durable group */ \
   M(started_in_change) M(stood_in) M(followed) M(source_recorded) M(source_repeated) M(history_damaged) \
-  M(forced) M(commits_set_aside) \
+  M(forced) M(commits_set_aside) M(cut_change_void) M(cut_change_whole) \
   /* of the operator */ \
   M(first_start_cut) M(file_deleted) M(file_damaged) M(file_restored) M(renamed) M(readdressed) \
   M(bootstrapped_wrongly) M(forced_wrongly) M(start_refused) M(waiter_ended) M(advice_followed) M(forced_by_advice) \
   M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) M(group_split) \
   /* rare, or only with one kind of program */ \
   M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history) \
-  M(failed_change_skipped)
+  M(failed_change_skipped) M(cut_change_unknown)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,

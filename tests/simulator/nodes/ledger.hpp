@@ -44,11 +44,20 @@ struct fragments {
   std::size_t rows = 0;
 };
 
+/// A table's .frm file.
+struct definition {
+  transaction_id last_alter = 0;
+  std::uint64_t written_at = 0;  ///< milliseconds since 1970
+};
+using definitions = std::array<definition, rows_max / rows_per_table>;
+
 /// What a server's tables have. Copying it is a backup.
 struct tables {
   recovered_position at;       ///< as they say themselves; nil: they do not
   wsrep::binlog_gtid counter;  ///< is written with it
   std::array<transaction_id, rows_max> writers{};
+  definitions altered{};
+  definitions in_files{};             ///< may lag, until the recovery of DDL at the next start
   std::uint32_t content = 0;          ///< names all that was committed, in its order: see `ledger::commit`
   wsrep::binlog_gtid logged;          ///< of the last of that
   std::uint64_t followed = 0;         ///< so many transactions of the source are in the rows

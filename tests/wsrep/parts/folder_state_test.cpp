@@ -5,7 +5,9 @@
 
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "support/certificates.hpp"
@@ -27,6 +29,10 @@ class FolderState : public testing::Test, protected folder_disk {
   }
   bool sync_tables() override {
     calls.emplace_back("sync tables");
+    return !refuses;
+  }
+  bool sync_changes() override {
+    calls.emplace_back("sync changes");
     return !refuses;
   }
   folder_state start(std::optional<position_t> tables) {
@@ -149,7 +155,7 @@ TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_
   EXPECT_TRUE(start(9).is_apart());
   calls.clear();
   ASSERT_TRUE(state.end_change());
-  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_THAT(calls, testing::ElementsAre("sync changes", "write"));
   EXPECT_FALSE(start(10).is_apart());
 }
 
@@ -166,6 +172,118 @@ TEST_F(FolderState, in_a_durable_group_a_crash_leaves_the_change_and_who_may_hav
   EXPECT_EQ(start(10).cut_in().value_or(cut_change()).servers, members) << "from the copy of that file";
   std::filesystem::remove(file.doubt_path());
   EXPECT_FALSE(start(10).cut_in()) << "a name is missing";
+}
+
+class CutChange : public FolderState {
+ protected:
+  folder_state begin() {
+    folder_state state = run();
+    EXPECT_TRUE(state.set_members({"a", "b"}) && state.begin_change(9, false, before));
+    return state;
+  }
+  table_before before{.at = 9,
+                      .tables = 7,
+                      .definition = ~std::uint64_t{0},
+                      .binary_log = 0,
+                      .milliseconds = 5,
+                      .path = "d/seqno"};
+};
+
+TEST_F(CutChange, without_an_effect_leaves_whole_data_but_the_file_doubts_until_that_is_sure) {
+  begin();
+  for (int crashes = 0; crashes < 2; ++crashes) {
+    folder_state again = start(7);
+    EXPECT_EQ(again.cut_table().value_or(table_before()).definition, before.definition);
+    again.presume(table_effect::none);
+    EXPECT_FALSE(again.is_apart());
+    ASSERT_TRUE(again.open());
+    EXPECT_THAT(text(), testing::HasSubstr("# in doubt"));
+  }
+  folder_state last = start(7);
+  last.presume(table_effect::none);
+  ASSERT_TRUE(last.open() && last.confirm(true));
+  EXPECT_FALSE(start(7).is_apart());
+}
+
+TEST_F(CutChange, that_the_recovery_completes_is_a_doubt_like_any_other) {
+  begin();
+  folder_state again = start(7);
+  again.presume(table_effect::none);
+  ASSERT_TRUE(again.open() && again.confirm(false));
+  const folder_state last = start(7);
+  EXPECT_FALSE(last.cut_table());
+  EXPECT_EQ(last.cut_in().value_or(cut_change()).at, 9U);
+}
+
+TEST_F(CutChange, that_has_taken_effect_gives_the_data_its_position) {
+  begin();
+  for (const position_t tables : {7U, 7U, 9U}) {
+    folder_state again = start(tables);
+    EXPECT_EQ(again.cut_table(), before);
+    again.presume(table_effect::whole);
+    EXPECT_FALSE(again.is_apart());
+    EXPECT_EQ(again.here(), at(9));
+    ASSERT_TRUE(again.open());
+  }
+}
+
+TEST_F(CutChange, that_the_recovery_may_have_logged_stays_in_doubt) {
+  before.binary_log = 3;
+  begin();
+  for (const position_t tables : {7U, 9U}) {
+    folder_state again = start(tables);
+    again.presume(table_effect::whole);
+    EXPECT_EQ(again.is_apart(), tables == 7);
+  }
+}
+
+TEST_F(CutChange, is_not_claimed_once_the_group_may_have_heard_that_it_is_lacking) {
+  begin();
+  start(7).presume(table_effect::none);
+  folder_state again = start(7);
+  again.presume(table_effect::whole);
+  EXPECT_TRUE(again.is_apart());
+  EXPECT_EQ(again.here(), at(7));
+}
+
+TEST_F(CutChange, is_judged_only_with_the_tables_that_it_began_with) {
+  begin();
+  for (const position_t other : {6U, 8U, 9U}) {
+    folder_state again = start(other);
+    again.presume(table_effect::none);
+    EXPECT_TRUE(again.is_apart()) << other;
+  }
+}
+
+TEST_F(CutChange, is_not_judged_once_the_doubt_has_another_cause) {
+  const std::vector<std::function<bool(folder_state&)>> causes{
+      [](folder_state& data) { return data.begin_vote(9); },
+      [&](folder_state& data) {
+        return data.note_abort({line, 1});
+      },
+      [](folder_state& data) { return data.set_apart(true); },
+      [](folder_state& data) { return data.distrust(); },
+      [&](folder_state& data) { return data.end_change() && data.begin_change(10, true, before); },
+      [&](folder_state& data) {
+        return data.end_change() && data.add_part_sender(line) && data.begin_change(10, false, before);
+      }};
+  for (const auto& cause : causes) {
+    folder_state state = begin();
+    ASSERT_TRUE(cause(state));
+    EXPECT_TRUE(start(7).is_apart());
+    EXPECT_FALSE(start(7).cut_table());
+  }
+}
+
+TEST_F(CutChange, keeps_the_sizes_of_both_files_for_the_next_one) {
+  folder_state state = begin();
+  const auto sizes = [&] { return std::pair(os::size_of(file.path()), os::size_of(file.doubt_path())); };
+  const auto in_change = sizes();
+  ASSERT_TRUE(state.end_change());
+  EXPECT_EQ(sizes(), in_change);
+  EXPECT_FALSE(start(9).is_apart());
+  ASSERT_TRUE(state.stop(9, 9, false));
+  EXPECT_THAT(text(), testing::EndsWith(".\n"));
 }
 
 TEST_F(FolderState, an_older_file_does_not_end_a_doubt) {

@@ -5,6 +5,7 @@
 
 #include "wsrep/os/http_port.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/os/table_sync.hpp"
 
 namespace hauberk::simulator::nodes {
 
@@ -23,7 +24,26 @@ void server::start_program(process& in, const start_order& how) {
   cannot_alter = how.cannot_alter;
   cannot_apply = how.cannot_apply;
   innodb.fails_a_sync = false;
+  show_definitions();
   databases_.emplace_back(in, how);
+}
+
+// Only DDL changes the size of this binary log.
+void server::show_definitions() {
+  std::size_t logged = 0;
+  for (std::size_t table = 0; table < innodb.now.in_files.size(); ++table) {
+    const definition& one = innodb.now.in_files.at(table);
+    disk.show("t" + std::to_string(table) + ".frm", std::to_string(one.last_alter), one.written_at);
+    disk.show("t" + std::to_string(table) + ".ibd", "");
+    logged += innodb.now.altered.at(table).last_alter;
+  }
+  disk.show("log.index", binary_log_name + ".1\n");
+  disk.show("log.1", std::string(logged, '\0'));
+}
+
+void server::complete_alters() {
+  innodb.now.in_files = innodb.now.altered;
+  show_definitions();
 }
 
 void server::cut_power() {
@@ -109,6 +129,16 @@ std::optional<bool> sync_redo_log() {
   process::current().sleep_below(this_server().sync_max);
   if (std::exchange(this_server().innodb.fails_a_sync, false)) return false;
   this_server().innodb.sync_redo_log();
+  return true;
+}
+
+// The real one goes by the times of files, which no seed repeats.
+table_sync::table_sync(std::string folder, bool includes_definitions)
+    : top_(std::move(folder)), includes_definitions_(includes_definitions) {}
+
+bool table_sync::run() {
+  process::current().sleep_below(this_server().sync_max);
+  ++count_;
   return true;
 }
 

@@ -44,6 +44,7 @@ class server final : public node {
 
   site& around;
   tablespace innodb;
+  const std::string binary_log_name = disk.path_of(volume::model_folder) + "/log";
   bool fails_recovery = false, cannot_alter = false, cannot_apply = false,
        cannot_open = false;        ///< see `start_order`
   bool was_outvoted = false;       ///< by the log of its last process
@@ -62,6 +63,10 @@ class server final : public node {
 
   /// Null unless it is up, and no arbitrator.
   [[nodiscard]] mariadb* database() { return is_up() && !is_arbitrator ? &databases_.back() : nullptr; }
+  /// Writes the files that the provider looks at, from `tables::in_files`.
+  void show_definitions();
+  /// The new definitions take the place of the old ones.
+  void complete_alters();
   /// After a regular stop. Galera would believe `seqno`, and then skip all that the tables seem to have.
   void check_for_galera() const;
 

@@ -292,6 +292,7 @@ class trial {
 
   void aim(moment what, std::size_t where) {
     if (site_.is_durable && site_.is_stormy) {
+      if (what == moment::change_begun && chance_.percent(50)) black_out(where);
       if (what == moment::change_half_done || what == moment::parts_outlive_change ||
           what == moment::copy_begun || what == moment::ended_for_restart)
         black_out(where);

@@ -103,6 +103,16 @@ void cached_file::damage(base::random& chance) {
 
 volume::volume(const std::string& folder) : folder_(std::filesystem::absolute(folder)) {
   std::filesystem::create_directories(path_of(other_folder));
+  std::filesystem::create_directories(path_of(model_folder));
+}
+
+void volume::show(std::string_view name, std::string_view content, std::uint64_t written_at_ms) const {
+  const process::outside real_calls;
+  const std::string path = path_of(model_folder) + "/" + std::string(name);
+  write_whole(path, content);
+  const timespec time{static_cast<time_t>(written_at_ms / 1000),
+                      static_cast<long>(written_at_ms % 1000 * 1'000'000)};
+  ::utimensat(AT_FDCWD, path.c_str(), std::array{time, time}.data(), 0);
 }
 
 std::shared_ptr<cached_file> volume::file_at(const std::string& path) {
@@ -118,7 +128,8 @@ std::shared_ptr<cached_file> volume::file_at(const std::string& path) {
 std::set<std::string> volume::names() const {
   std::set<std::string> all;
   for (const auto& one : std::filesystem::recursive_directory_iterator(folder_))
-    if (!one.is_directory()) all.insert(one.path().native().substr(folder_.size() + 1));
+    if (!one.is_directory() && one.path().parent_path().filename() != model_folder)
+      all.insert(one.path().native().substr(folder_.size() + 1));
   return all;
 }
 

@@ -55,6 +55,8 @@ class volume {
 
   /// Within it. The names of its files begin with this and a slash.
   static constexpr std::string_view other_folder = "other";
+  /// Within it. Its files only show the state of a model, so neither power cuts nor operators reach them.
+  static constexpr std::string_view model_folder = "db";
 
   /// Makes that folder.
   explicit volume(const std::string& folder);
@@ -67,6 +69,8 @@ class volume {
 
   /// For a process that has opened it.
   [[nodiscard]] std::shared_ptr<cached_file> file_at(const std::string& path);
+  /// A file in `model_folder`.
+  void show(std::string_view name, std::string_view content, std::uint64_t written_at_ms = 0) const;
   void sync_names();
   void sync_all();
   /// The names are those of now, or of the last sync of the folder.

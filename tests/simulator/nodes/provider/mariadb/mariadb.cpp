@@ -40,6 +40,7 @@ mariadb::mariadb(process& in, const start_order& how)
       source_(store_, around_.has_source && home_.index == 0),
       is_new_cluster_(how.bootstraps || how.forces),
       more_options_(how.option + (how.is_restored ? ";pc.restored=yes" : "")),
+      binary_log_name_(home_.binary_log_name.c_str()),
       tables_folder_(home_.disk.folder()),
       server_id_(home_.index + 1),
       gtid_domain_(static_cast<std::uint32_t>(100 + home_.index)) {
@@ -146,6 +147,7 @@ void mariadb::start_applier() {
 
 void mariadb::open_tables() {
   home_.cannot_open ? process_.sleep(1h) : process_.sleep_below(around_.opening_max);
+  home_.complete_alters();
   is_open_ = true;
   read_gtid();
   if (is_new_cluster_) choose_gtid();
@@ -195,6 +197,9 @@ void mariadb::log(abi::log_level level, const std::string& text) {
       {"half of the cluster goes on", moment::went_on_as_half},
       {"again, and the cluster has all up to", moment::source_repeated},
       {"rebuilt the certification index", moment::replayed},
+      {"It has had no effect, so", moment::cut_change_void},
+      {"It has taken effect, so", moment::cut_change_whole},
+      {", and its effect is not known", moment::cut_change_unknown},
       {"and the checkpoint at", moment::replayed_from_checkpoint},
   });
   home_.log(level <= abi::log_error     ? log_level::error
@@ -408,6 +413,7 @@ void mariadb::take_copy(copy_line& line) {
     return;
   }
   store_.data = *line.copy;
+  home_.complete_alters();
   source_.take_copy();
   home_.innodb.has_copy = !is_by_dump(around_);
   gtid_domain_ = store_.counter.origin.domain = line.gtid_domain;

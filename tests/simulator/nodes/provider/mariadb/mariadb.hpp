@@ -105,13 +105,13 @@ class mariadb {
   bool is_shutting_down_ = false, skips_grants_ = false, is_new_cluster_;
   const std::string more_options_;
   unsigned name_case_ = 0;
-  const char* binary_log_name_ = nullptr;                 // it has no files
+  const char *binary_log_name_, *binary_log_index_name_ = nullptr;
   unsigned long forced_format_ = 3, recovery_guess_ = 0;  // NONE and OFF
   void* binary_log_filter_ = nullptr;
   const std::string peers_ = "gcomm://" + around_.addresses();
   const char *address_ = peers_.c_str(), *start_position_ = "";
   std::string tables_folder_;
-  bool skips_errors_ = false;
+  bool skips_errors_ = false, syncs_definitions_ = true;
   unsigned long fragment_store_ = 1;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;

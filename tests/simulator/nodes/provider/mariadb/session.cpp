@@ -64,7 +64,7 @@ session::answer session::alter() {
   const event_bytes what = unsent_rows();
   std::string events(sizeof what, '\0');
   std::memcpy(events.data(), &what, sizeof what);
-  if (plan_.kind == statement::alter) events += query_event("ALTER TABLE " + table + " FORCE");
+  if (plan_.kind == statement::alter) events += query_event("ALTER TABLE db." + table + " FORCE");
   const abi::buffer data{events.data(), events.size()};
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "simulator/nodes/provider/server.hpp"
+#include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/server.hpp"
 #include "wsrep/server/statement.hpp"
@@ -150,6 +151,9 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
         std::ranges::count(one.rows, home.around.book[other].rows.front()) != 0)
       data.ended_elsewhere[other] = which;
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
+  const definition made{which, wsrep::os::milliseconds_since_1970()};
+  home.reach(moment::change_begun);
+  wait([] { return false; }, stalled_until);
   work();
   constexpr unsigned table_exists = 1050, no_room_to_sort = 1878;
   failure error;
@@ -164,8 +168,11 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
     home.reach(moment::failed_alone);
   } else {
     commit(which, about);
+    if (!one.rows.empty()) data.altered.at(one.rows.front() / rows_per_table) = made;
     home.innodb.sync_redo_log();
     home.reach(moment::change_half_done);
+    work();
+    home.complete_alters();
   }
   wait([] { return false; }, stalled_until);
   work();

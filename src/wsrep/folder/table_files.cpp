@@ -1,0 +1,105 @@
+#include "wsrep/folder/table_files.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <vector>
+
+#include "base/format.hpp"
+#include "wsrep/certify/key_path.hpp"
+#include "wsrep/os/files.hpp"
+#include "wsrep/os/process.hpp"
+#include "wsrep/server/binlog_events.hpp"
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+/// Of a name in ASCII, as the server spells it in the names of files.
+std::string file_name_of(const std::string& name, bool is_lower_case) {
+  std::string made;
+  for (const char one : name) {
+    const auto code = static_cast<unsigned char>(one);
+    if (std::isalnum(code) == 0 && one != '_')
+      made += fmt::format("@{:04x}", code);
+    else
+      made += is_lower_case ? static_cast<char>(std::tolower(code)) : one;
+  }
+  return made;
+}
+
+/// A file of the binary log by its name and its size, which any event changes.
+std::uint64_t hash_of_log(const std::string& path) {
+  const std::string text = path + " " + std::to_string(os::size_of(path));
+  return hash_part(0, text.data(), text.size());
+}
+
+}  // namespace
+
+bool table_files::has_own_file(const std::string& path) const {
+  return !os::is_missing(folder_ + "/" + path + ".ibd");
+}
+
+std::optional<std::string> table_files::path_of(const table_statement& statement) const {
+  const bool is_known = names_.name_case != nullptr && *names_.name_case <= 1;
+  if (!is_known) return std::nullopt;
+  const bool is_lower_case = *names_.name_case == 1;
+  const std::string database = file_name_of(statement.database, is_lower_case);
+  const std::string path = database + "/" + file_name_of(statement.table, is_lower_case);
+  return database != "mysql" && has_own_file(path) ? std::optional(path) : std::nullopt;
+}
+
+std::optional<std::uint64_t> table_files::hash_of_definition(const std::string& path) const {
+  const std::optional<std::string> bytes = os::read_file(folder_ + "/" + path + ".frm");
+  return bytes ? std::optional(hash_part(0, bytes->data(), bytes->size())) : std::nullopt;
+}
+
+bool table_files::has_temporary_definition_beside(const std::string& path) const {
+  return os::has_file_like(folder_ + "/" + path.substr(0, path.find('/')), "#sql-", ".frm");
+}
+
+bool table_files::is_truncation(const abi::buffer& events) const {
+  const auto statement = table_statement::of(last_statement(events), last_default_database(events));
+  return statement && statement->truncates && path_of(*statement);
+}
+
+// A definition that is left from an earlier crash would look like that of this statement.
+std::optional<table_before> table_files::look_before(const abi::buffer& events) const {
+  const auto statement = table_statement::of(last_statement(events), last_default_database(events));
+  if (!statement || statement->truncates || names_.position_in_tables == nullptr) return std::nullopt;
+  const std::optional<std::string> path = path_of(*statement);
+  if (!path || has_temporary_definition_beside(*path)) return std::nullopt;
+  const std::optional<std::uint64_t> definition = hash_of_definition(*path);
+  const std::optional<recovered_position> tables = from_abi(names_.position_in_tables());
+  const std::vector<std::string> logs = binary_logs(names_.binary_log_index());
+  const bool is_log_unknown = logs.empty() && (*names_.has_binary_log || *names_.gtids.is_on);
+  if (!definition || !tables || is_log_unknown) return std::nullopt;
+  return table_before{.tables = tables->position,
+                      .definition = *definition,
+                      .binary_log = logs.empty() ? 0 : hash_of_log(logs.back()),
+                      .milliseconds = os::milliseconds_since_1970(),
+                      .path = *path};
+}
+
+table_effect table_files::effect_since(const table_before& before, bool is_recovered) const {
+  const std::optional<std::uint64_t> definition = hash_of_definition(before.path);
+  if (!definition || !has_own_file(before.path)) return table_effect::unknown;
+  // A power cut can take back the renaming of the new definition, although InnoDB has the new table. The
+  // recovery removes that file if it undoes or completes the statement.
+  if (is_recovered && has_temporary_definition_beside(before.path)) return table_effect::unknown;
+  if (*definition == before.definition) {
+    // A statement that changes nothing must not be logged twice. Each start begins another file.
+    const auto is_as_before = [&](const std::string& log) { return hash_of_log(log) == before.binary_log; };
+    const bool is_unlogged =
+        before.binary_log == 0 || std::ranges::any_of(binary_logs(names_.binary_log_index()), is_as_before);
+    return is_unlogged ? table_effect::none : table_effect::unknown;
+  }
+  // A statement writes its definition first. A later one is an operator's, as by OPTIMIZE TABLE without
+  // wsrep.
+  constexpr std::uint64_t tick = 20, start_max = 2000;  // ms
+  const std::uint64_t written = os::milliseconds_of_last_write(folder_ + "/" + before.path + ".frm");
+  const bool is_of_statement =
+      written + tick >= before.milliseconds && written <= before.milliseconds + start_max;
+  return is_of_statement ? table_effect::whole : table_effect::unknown;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,41 @@
+// The files of the one InnoDB table that a statement changes. After a crash they show whether it has had an
+// effect: each ALTER writes a definition with a new version, and the server's start completes or undoes one
+// that was cut short.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/server/ddl_kind.hpp"
+#include "wsrep/server/exports.hpp"
+
+namespace hauberk::wsrep {
+
+class table_files {
+ public:
+  /// `folder`: the server's `datadir`.
+  table_files(const server_exports& names, std::string folder) : names_(names), folder_(std::move(folder)) {}
+
+  /// The statement in these events is a TRUNCATE that leaves all in InnoDB's redo log.
+  [[nodiscard]] bool is_truncation(const abi::buffer& events) const;
+  /// Before that statement runs; `at` is left 0. Nothing if the files would not show its effect.
+  [[nodiscard]] std::optional<table_before> look_before(const abi::buffer& events) const;
+
+  /// `is_recovered`: the server has opened its tables. Until then it may still complete the statement.
+  [[nodiscard]] table_effect effect_since(const table_before& before, bool is_recovered) const;
+
+ private:
+  /// As `table_before::path`. Nothing unless it is an InnoDB table with one file of its own.
+  [[nodiscard]] std::optional<std::string> path_of(const table_statement& statement) const;
+  [[nodiscard]] bool has_own_file(const std::string& path) const;
+  [[nodiscard]] std::optional<std::uint64_t> hash_of_definition(const std::string& path) const;
+  [[nodiscard]] bool has_temporary_definition_beside(const std::string& path) const;
+
+  const server_exports& names_;
+  std::string folder_;
+};
+
+}  // namespace hauberk::wsrep

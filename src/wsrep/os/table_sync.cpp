@@ -1,0 +1,113 @@
+#include "wsrep/os/table_sync.hpp"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace hauberk::wsrep::os {
+namespace {
+
+/// No other file is opened. The server has locks on some, which closing any descriptor would release.
+constexpr auto unsynced_endings = std::to_array<std::string_view>(
+    {".opt", ".TRG", ".TRN", ".par", ".isl", ".MYD", ".MYI", ".MAD", ".MAI", ".MRG", ".CSV", ".CSM", ".ARZ"});
+
+// A volume's clock moves in steps: of a tick of the kernel, or of seconds.
+bool is_within_one_step(const timespec& changed) {
+  using namespace std::chrono;
+  const auto age =
+      system_clock::now().time_since_epoch() - seconds(changed.tv_sec) - nanoseconds(changed.tv_nsec);
+  return abs(age) < (changed.tv_nsec == 0 ? milliseconds(2000) : milliseconds(20));
+}
+
+/// Nothing if it is gone.
+std::optional<std::string> stamp_at(const std::string& path) {
+  struct stat about {};
+  if (::stat(path.c_str(), &about) != 0) return std::nullopt;
+  if (is_within_one_step(about.st_ctim)) return "";
+  return std::to_string(about.st_ino) + " " + std::to_string(about.st_ctim.tv_sec) + "." +
+         std::to_string(about.st_ctim.tv_nsec);
+}
+
+/// Takes note of the stamp that it has now.
+bool has_changed(const std::string& path, std::string& known) {
+  std::optional<std::string> now = stamp_at(path);
+  const bool is_changed = now && (now->empty() || *now != known);
+  known = std::move(now).value_or("");
+  return is_changed;
+}
+
+/// Makes the keys of `known` the paths in that folder that are wanted. One that cannot be read has none.
+template <typename Value, typename Wanted>
+void list_into(const std::string& folder, std::map<std::string, Value>& known, Wanted is_wanted) {
+  std::map<std::string, Value> found;
+  const std::unique_ptr<DIR, int (*)(DIR*)> open(::opendir(folder.c_str()), ::closedir);
+  while (const dirent* const one = open ? ::readdir(open.get()) : nullptr) {  // NOLINT(*-mt-unsafe): its own
+    const std::string_view name = static_cast<const char*>(one->d_name);
+    if (!is_wanted(name, one->d_type)) continue;
+    const std::string path = folder + "/" + std::string(name);
+    found[path] = std::move(known[path]);
+  }
+  known = std::move(found);
+}
+
+// The name of a database's folder has no dot. It may be a link.
+bool may_be_database(std::string_view name, unsigned char type) {
+  return name.find('.') == std::string_view::npos && (type == DT_DIR || type == DT_LNK || type == DT_UNKNOWN);
+}
+
+}  // namespace
+
+table_sync::table_sync(std::string folder, bool includes_definitions)
+    : top_(std::move(folder)), includes_definitions_(includes_definitions) {
+  look_at_all(false);
+}
+
+bool table_sync::run() {
+  count_ = 0;
+  return look_at_all(true);
+}
+
+bool table_sync::look_at_all(bool syncs) {
+  const bool has_other_names = has_changed(top_, top_stamp_);
+  if (has_other_names) list_into(top_, databases_, may_be_database);
+  for (auto& [path, known] : databases_)
+    if (!look_at(path, known, syncs)) return false;
+  return !syncs || !has_other_names || sync(top_);
+}
+
+bool table_sync::look_at(const std::string& path, folder& known, bool syncs) {
+  const auto is_unsynced = [this](std::string_view name, unsigned char /*type*/) {
+    const auto is_ending = [&](std::string_view one) { return name.ends_with(one); };
+    return std::ranges::any_of(unsynced_endings, is_ending) || (includes_definitions_ && is_ending(".frm"));
+  };
+  const bool has_other_names = has_changed(path, known.own);
+  if (has_other_names) list_into(path, known.files, is_unsynced);
+  for (auto& [file, last] : known.files)
+    if (has_changed(file, last) && syncs && !sync(file)) return false;
+  return !syncs || !has_other_names || sync(path);
+}
+
+// What this process may not read, it has not written. O_DIRECTORY keeps a link from opening a locked file.
+bool table_sync::sync(const std::string& path) {
+  const bool is_folder = path == top_ || databases_.contains(path);
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | (is_folder ? O_DIRECTORY : 0));
+  if (file < 0) return errno == ENOENT || errno == EACCES || errno == ENOTDIR;
+  ++count_;
+  const bool is_synced = ::fsync(file) == 0;
+  const int why = errno;
+  ::close(file);
+  errno = why;
+  return is_synced;
+}
+
+}  // namespace hauberk::wsrep::os

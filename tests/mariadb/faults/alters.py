@@ -1,0 +1,197 @@
+# What a change of one table leaves after a crash and in a copy, and the ways of docs/schema-changes.md.
+import concurrent.futures
+import contextlib
+import os
+import pathlib
+import re
+import subprocess
+import threading
+import time
+
+from client import Lost, SqlError
+from faults import fault, load
+from faults.copying import fill
+from steps import demand, step, wait
+from writer import TABLE
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+# Each run adds one more index, so a second one would show.
+SLOW_ALTER = "ALTER TABLE hauberk.slow ADD INDEX (n), ALGORITHM=COPY"
+LOGGED = "log_bin=log\nlog_slave_updates=ON\nwsrep_gtid_mode=ON\nwsrep_gtid_domain_id=7\nserver_id=1"
+
+
+def make_slow_table(server):
+    """The sums stand for many rows."""
+    with server.connect(database="hauberk") as client:
+        client.query("CREATE TABLE slow (id INT PRIMARY KEY, n INT,"
+                     " CHECK (SHA2(REPEAT(LPAD(id, 10), 200000), 512) <> ''))")
+        client.query("SET check_constraint_checks = 0")
+        client.query("INSERT INTO slow SELECT seq, seq FROM seq_1_to_300")
+
+
+@contextlib.contextmanager
+def altering(server):
+    def alter():
+        with contextlib.suppress(Lost, SqlError):
+            server.query(SLOW_ALTER, timeout=120)
+
+    client = threading.Thread(target=alter)
+    client.start()
+    yield
+    client.join()
+
+
+def copies_rows(server):
+    return "copy to tmp table" in str(server.query("SHOW PROCESSLIST"))
+
+
+def indexes(server):
+    return server.value("SELECT COUNT(*) - 1 FROM information_schema.statistics WHERE table_name = 'slow'",
+                        sync=True)
+
+
+def kill_in_alter(cluster, victims, words):
+    known = [len(one.log()) for one in victims]
+    with altering(cluster.servers[0]):
+        wait("they copy the rows", lambda: all(map(copies_rows, victims)))
+        for one in victims:
+            one.freeze()
+        for one in victims:
+            one.kill()
+    for one in victims:
+        one.restart()
+    cluster.wait_synced(120)
+    demand("their logs say so", all(words in one.log()[begin:] for one, begin in zip(victims, known)))
+
+
+def cut_alters(cluster):
+    make_slow_table(cluster.servers[0])
+    copies = cluster.full_copies()
+    for count, victims in enumerate((cluster.servers[2:], cluster.servers[:1], cluster.servers), 1):
+        with step(f"{', '.join(one.name for one in victims)}: killed before it has an effect"):
+            kill_in_alter(cluster, victims, "It has had no effect")
+            demand("each has run it once", {indexes(one) for one in cluster.servers} == {str(count)})
+            cluster.check_equal()
+    demand("none has taken a copy", cluster.full_copies() == copies)
+
+
+@fault("alter-crash", "servers are killed in a long ALTER, and at its end: it happens once, without a copy",
+       options="pc.durable=yes")
+def alter_crash(cluster, _):
+    cut_alters(cluster)
+    first, _, third = cluster.servers
+    copies = cluster.full_copies()
+    for victim in (third, first):
+        with step(f"{victim.name}: killed as soon as the table has its new definition") as now:
+            path = victim.folder / "data/hauberk/slow.frm"
+            old, known, before = path.stat().st_ino, len(victim.log()), int(indexes(victim))
+
+            def is_replaced():
+                with contextlib.suppress(FileNotFoundError):
+                    return path.stat().st_ino != old
+
+            with altering(first):
+                wait("it has", is_replaced, 60, 0.0001)
+                victim.kill()
+            victim.restart()
+            cluster.wait_synced(120)
+            now.note("in time" if "It has taken effect" in victim.log()[known:] else "it had finished")
+            demand("each has run it once", {indexes(one) for one in cluster.servers} == {str(before + 1)})
+            cluster.check_equal()
+    demand("none has taken a copy", cluster.full_copies() == copies)
+    with step("a table that an operator has rebuilt since does not pass for altered"):
+        with altering(first):
+            wait("n3 copies the rows", lambda: copies_rows(third))
+            third.kill()
+        third.start("--wsrep-on=OFF")
+        wait("it runs", third.status)
+        third.query("ALTER TABLE hauberk.slow FORCE, ALGORITHM=COPY", timeout=120)
+        third.stop()
+        third.restart()
+        cluster.wait_synced(120)
+        cluster.check_equal()
+
+
+@fault("alter-crash-logged", "the same with a binary log: all have the same GTIDs", options="pc.durable=yes",
+       config=LOGGED)
+def alter_crash_logged(cluster, _):
+    cut_alters(cluster)
+    cluster.servers[0].query("INSERT INTO hauberk.slow VALUES (0, 0)")
+    last = {one.value("SELECT @@gtid_binlog_pos", sync=True) for one in cluster.servers}
+    demand(f"they are the same: {last}", len(last) == 1)
+
+
+@fault("backup-truncate", "tables are truncated all the time while mariabackup copies a server: that"
+       " goes on applying, and the joiner has the same", method="mariabackup")
+def backup_truncate(cluster, given):
+    first, second, third = cluster.servers
+    fill(first, 30)
+    is_over = threading.Event()
+    rounds = {first: 0, second: 0}
+
+    def refill(server):
+        with server.connect(database="hauberk", timeout=120) as client:
+            client.query(f"CREATE TABLE of_{server.name} (id INT AUTO_INCREMENT PRIMARY KEY, round INT)")
+            while not is_over.is_set():
+                client.query(f"TRUNCATE of_{server.name}")
+                rounds[server] += 1
+                client.query(f"INSERT INTO of_{server.name} (round) SELECT {rounds[server]} FROM seq_1_to_50")
+                time.sleep(0.05)
+
+    third.config = "wsrep_sst_donor=n2"
+    for _ in range(given.count or 3):
+        third.stop()
+        third.wipe()
+        is_over.clear()
+        known = len(second.log())
+        with step("n3 takes a copy from n2") as now, concurrent.futures.ThreadPoolExecutor() as pool:
+            clients = [pool.submit(refill, one) for one in rounds]
+            try:
+                third.start()
+                wait("it begins", lambda: "a copy of the state at position" in second.log()[known:])
+                before = rounds[second]
+                wait("it ends", lambda: " completed on donor" in second.log()[known:] or not third.runs())
+                now.note(f"{rounds[second] - before} times at the donor")
+                demand("the donor's client goes on", rounds[second] - before > 2)
+            finally:
+                is_over.set()  # a later TRUNCATE would hide a wrong copy
+            for one in clients:
+                one.result()
+            cluster.wait_synced(120)
+            cluster.check_equal()
+        first.query("DROP TABLE hauberk.of_n1, hauberk.of_n2")
+
+
+def blocks_of_page(language):
+    text = (ROOT / "docs/schema-changes.md").read_text()
+    return re.findall(rf"^```{language}\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
+
+
+@fault("schema-page", "the commands of docs/schema-changes.md work while clients write")
+def schema_page(cluster, _):
+    subprocess.run([ROOT / "tests/mariadb/install.sh", "percona-toolkit"], check=True)
+    first, second, _ = cluster.servers
+    first.query("CREATE DATABASE shop")
+    first.query("CREATE TABLE shop.orders (id INT PRIMARY KEY, customer INT, state CHAR(10) DEFAULT 'old')")
+    first.query("INSERT INTO shop.orders (id, customer) SELECT seq, seq % 100 FROM shop.seq_1_to_50000")
+    with load(cluster, second) as rows:
+        for block in blocks_of_page("sql"):
+            with step(block.splitlines()[0]), first.connect(database="shop", timeout=120) as client:
+                for statement in block.split(";\n")[:-1]:
+                    client.query(statement)
+        with step("a change that cannot be instant is refused, and removes nobody"):
+            try:
+                first.query(f"ALTER TABLE {TABLE} ADD INDEX (number), ALGORITHM=INSTANT")
+                demand("it is refused", False)
+            except SqlError as refusal:
+                demand(f"with the page's error, not {refusal}", refusal.code in (1845, 1846))
+        command, = blocks_of_page("sh")
+        with step(command.split()[1]) as now:
+            began = time.monotonic()
+            done = subprocess.run(command.removeprefix("sudo "), shell=True, capture_output=True, text=True,
+                                  env=os.environ | {"MYSQL_UNIX_PORT": str(first.folder / "sock")})
+            demand(f"it works:\n{done.stdout}{done.stderr}", done.returncode == 0)
+            now.note(f"no commits for {1000 * rows.gap(began)[0]:.0f} ms")
+        demand("all have the changes", all(one.query(
+            "SELECT COUNT(*), MAX(note) FROM shop.orders FORCE INDEX (by_customer) WHERE state = 'archived'",
+            sync=True)[0][0] == "50000" for one in cluster.servers))

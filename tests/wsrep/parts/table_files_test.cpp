@@ -1,0 +1,187 @@
+// What the provider reads from the files of tables, and which of them it syncs.
+#include "wsrep/folder/table_files.hpp"
+
+#include <gmock/gmock.h>
+
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <thread>
+
+#include "support/certificates.hpp"
+#include "wsrep/os/table_sync.hpp"
+#include "wsrep/server/server.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+TEST(TableStatement, NamesTheTableHoweverItIsWritten) {
+  for (const char* text : {"ALTER TABLE d.t ADD a INT", "alter online ignore table if exists `d` . `t` force",
+                           "/* x.y */ ALTER -- e.u\n TABLE \"t\" RENAME TO u",
+                           "CREATE OR REPLACE UNIQUE INDEX `on` USING BTREE ON t(a)",
+                           "DROP INDEX IF EXISTS i ON d.t", "OPTIMIZE TABLE t"})
+    EXPECT_EQ(table_statement::of(text, "d"), (table_statement{"d", "t"})) << text;
+  EXPECT_EQ(table_statement::of("TRUNCATE e.`a-b c`", ""), (table_statement{"e", "a-b c", true}));
+  EXPECT_EQ(table_statement::of("truncate table T", "d"), (table_statement{"d", "T", true}));
+}
+
+TEST(TableStatement, IsNothingWhereTheServerMightReadItOtherwise) {
+  for (const char* text :
+       {"", "ALTER", "ALTER TABLE", "ALTER TABLE d.", "ALTER TABLE .t FORCE", "ALTER TABLE `t",
+        "ALTER TABLE 't' FORCE", "ALTER TABLE `a``b` FORCE", "ALTER TABLE \"a\\\" FORCE",
+        "ALTER TABLE t\xc3\xa4 FORCE", "ALTER TABLE /*!999999 e.*/t FORCE",
+        "ALTER TABLE /*m!999999 e.*/t FORCE", "ALTER TABLE t import tablespace",
+        "SET STATEMENT sql_mode='' FOR ALTER TABLE t FORCE", "OPTIMIZE TABLE t, u",
+        "ALTER VIEW t AS SELECT 1", "CREATE TABLE t (a INT)", "DROP TABLE t",
+        "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1"})
+    EXPECT_FALSE(table_statement::of(text, "d")) << text;
+  EXPECT_FALSE(table_statement::of("ALTER TABLE t FORCE", ""));
+}
+
+class DataFolder : public testing::Test {
+ protected:
+  void put(const std::string& name, const std::string& text = "") const {
+    std::filesystem::create_directories(at(name).parent_path());
+    std::ofstream(at(name), std::ios::app) << text;
+  }
+  [[nodiscard]] std::filesystem::path at(const std::string& name) const { return folder.path() + "/" + name; }
+
+  test::temp_dir folder;
+};
+
+class TableFiles : public DataFolder {
+ protected:
+  TableFiles() {
+    names.name_case = &name_case;
+    names.has_binary_log = names.gtids.is_on = &has_log;
+    names.binary_log_name = &log_name;
+    names.binary_log_index_name = &index_name;
+    names.position_in_tables = [] { return to_abi(recovered_position{uuid{{1}}, 7}); };
+    for (const char* name : {"d/t", "a@002db/t", "mysql/t"}) {
+      put(std::string(name) + ".frm", "first");
+      put(std::string(name) + ".ibd");
+    }
+  }
+  /// With the default database `d`.
+  abi::buffer events(const std::string& statement) {
+    constexpr std::size_t head_bytes = 19, fixed_bytes = 13;
+    bytes = std::string(head_bytes + fixed_bytes, '\0') + "d" + '\0' + statement;
+    bytes[4] = 2;
+    bytes[9] = static_cast<char>(bytes.size());
+    bytes[head_bytes + 8] = 1;
+    return {bytes.data(), bytes.size()};
+  }
+  table_before before(const std::string& statement = "ALTER TABLE t FORCE") {
+    return files.look_before(events(statement)).value_or(table_before());
+  }
+
+  unsigned name_case = 0;
+  bool has_log = false;
+  std::string bytes, log_path = at("log");
+  const char *log_name = log_path.c_str(), *index_name = nullptr;
+  server_exports names{[](const char* /*name*/) { return nullptr; }};
+  table_files files{names, folder.path()};
+};
+
+TEST_F(TableFiles, AreFoundByTheServersSpelling) {
+  EXPECT_EQ(before().path, "d/t");
+  EXPECT_EQ(before().tables, 7U);
+  EXPECT_EQ(before("ALTER TABLE `a-b`.t FORCE").path, "a@002db/t");
+  EXPECT_EQ(before("ALTER TABLE D.T FORCE").path, "");
+  name_case = 1;
+  EXPECT_EQ(before("ALTER TABLE D.T FORCE").path, "d/t");
+}
+
+TEST_F(TableFiles, CountOnlyForInnodbOutsideTheSystemsDatabase) {
+  put("d/aria.frm");
+  EXPECT_EQ(before("ALTER TABLE aria FORCE").path, "");
+  EXPECT_EQ(before("ALTER TABLE mysql.t FORCE").path, "");
+  EXPECT_EQ(before("TRUNCATE t").path, "") << "it keeps the definition";
+  EXPECT_TRUE(files.is_truncation(events("TRUNCATE t")));
+  EXPECT_FALSE(files.is_truncation(events("TRUNCATE aria")));
+  EXPECT_FALSE(files.is_truncation(events("ALTER TABLE t FORCE")));
+}
+
+TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
+  const table_before noted = before();
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::none);
+  put("d/#sql-alter-1-2.frm");
+  EXPECT_EQ(files.effect_since(noted, false), table_effect::none);
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
+  EXPECT_EQ(before().path, "");
+  std::filesystem::rename(at("d/#sql-alter-1-2.frm"), at("d/t.frm"));
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::whole);
+  std::filesystem::remove(at("d/t.ibd"));
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
+}
+
+TEST_F(TableFiles, TakeNoEarlierOrLaterDefinitionForThatOfTheStatement) {
+  const table_before noted = before();
+  put("d/t.frm", "more");
+  const auto written = std::filesystem::last_write_time(at("d/t.frm"));
+  for (const int minutes : {-1, 1}) {
+    std::filesystem::last_write_time(at("d/t.frm"), written + std::chrono::minutes(minutes));
+    EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
+  }
+}
+
+TEST_F(TableFiles, ShowAStatementThatWasLogged) {
+  has_log = true;
+  EXPECT_EQ(before().path, "") << "the log cannot be found";
+  put("log.index", at("log.1").native() + "\n");
+  put("log.1", "event");
+  const table_before noted = before();
+  put("log.index", at("log.2").native() + "\n");
+  put("log.2", "event");
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::none);
+  put("log.1", "event");
+  EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
+}
+
+class TableSync : public DataFolder {
+ protected:
+  /// What has changed just now is synced again until the volume's clock has moved on.
+  static void settle(os::table_sync& syncs) {
+    const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+    while (syncs.run() && syncs.count() != 0 && std::chrono::steady_clock::now() < until)
+      std::this_thread::yield();
+    ASSERT_EQ(syncs.count(), 0U);
+  }
+  static std::size_t count_of(os::table_sync& syncs) {
+    EXPECT_TRUE(syncs.run());
+    const std::size_t count = syncs.count();
+    settle(syncs);
+    return count;
+  }
+};
+
+TEST_F(TableSync, TakesWhatHasChangedAndNothingOfInnodb) {
+  for (const char* name : {"ibdata1", "aria_log_control", "d/t.ibd", "d/t.frm", "d/m.MYD", "e/db.opt"})
+    put(name);
+  os::table_sync syncs(folder.path(), false);
+  settle(syncs);
+  for (const char* name : {"ibdata1", "aria_log_control", "d/t.ibd", "d/t.frm"}) put(name, "more");
+  EXPECT_EQ(count_of(syncs), 0U);
+  put("d/m.MYD", "more");
+  EXPECT_EQ(count_of(syncs), 1U);
+  std::filesystem::rename(at("d/t.frm"), at("e/t.frm"));
+  EXPECT_EQ(count_of(syncs), 2U) << "both folders";
+  put("f/db.opt");
+  EXPECT_EQ(count_of(syncs), 3U) << "the file, its folder, and the data folder";
+  std::filesystem::remove_all(at("e"));
+  EXPECT_EQ(count_of(syncs), 1U);
+}
+
+TEST_F(TableSync, FollowsALinkedDatabaseAndTakesDefinitionsIfTheServerDoesNot) {
+  put("else.where/t.frm");
+  std::filesystem::create_directory_symlink(at("else.where"), at("d"));
+  std::filesystem::create_symlink(at("else.where/t.frm"), at("ibdata1"));
+  os::table_sync syncs(folder.path(), true);
+  settle(syncs);
+  put("d/t.frm", "more");
+  EXPECT_EQ(count_of(syncs), 1U) << "the link to a file is not opened";
+}
+
+}  // namespace
+}  // namespace hauberk::wsrep
