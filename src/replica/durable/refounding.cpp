@@ -60,8 +60,7 @@ std::string words_for_rivals(const std::vector<assembly::one>& theirs,
          base::join(names, ", ") + compare_lines(theirs, all) +
          ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
          "data, or name the option for that. If the right line then waits for them, go on as if they were "
-         "gone "
-         "for good";
+         "gone for good";
 }
 
 std::vector<assembly::one> launched_with(const record& mine, std::vector<assembly::one> all) {

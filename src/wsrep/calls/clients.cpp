@@ -368,7 +368,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
   for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
   seal(*one, of_.host, of_.counted);
-  if (!of_.folder.files_of_tables.is_truncation(one->content.data())) of_.schema.await_copies();
+  of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
   if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed ||

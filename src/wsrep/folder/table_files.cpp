@@ -57,15 +57,10 @@ bool table_files::has_temporary_definition_beside(const std::string& path) const
   return os::has_file_like(folder_ + "/" + path.substr(0, path.find('/')), "#sql-", ".frm");
 }
 
-bool table_files::is_truncation(const abi::buffer& events) const {
-  const auto statement = table_statement::of(last_statement(events), last_default_database(events));
-  return statement && statement->truncates && path_of(*statement);
-}
-
 // A definition that is left from an earlier crash would look like that of this statement.
 std::optional<table_before> table_files::look_before(const abi::buffer& events) const {
   const auto statement = table_statement::of(last_statement(events), last_default_database(events));
-  if (!statement || statement->truncates || names_.position_in_tables == nullptr) return std::nullopt;
+  if (!statement || names_.position_in_tables == nullptr) return std::nullopt;
   const std::optional<std::string> path = path_of(*statement);
   if (!path || has_temporary_definition_beside(*path)) return std::nullopt;
   const std::optional<std::uint64_t> definition = hash_of_definition(*path);

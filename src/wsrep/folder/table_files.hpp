@@ -19,9 +19,8 @@ class table_files {
   /// `folder`: the server's `datadir`.
   table_files(const server_exports& names, std::string folder) : names_(names), folder_(std::move(folder)) {}
 
-  /// The statement in these events is a TRUNCATE that leaves all in InnoDB's redo log.
-  [[nodiscard]] bool is_truncation(const abi::buffer& events) const;
-  /// Before that statement runs; `at` is left 0. Nothing if the files would not show its effect.
+  /// Before the statement in these events runs; `at` is left 0. Nothing if the files would not show its
+  /// effect.
   [[nodiscard]] std::optional<table_before> look_before(const abi::buffer& events) const;
 
   /// `is_recovered`: the server has opened its tables. Until then it may still complete the statement.

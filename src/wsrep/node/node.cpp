@@ -237,7 +237,7 @@ bool node::await_vote(position_t at, os::instant until) {
 }
 
 bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source) {
-  schema.begin_change(folder.files_of_tables.is_truncation(events));
+  schema.begin_change();
   schema.keep_turn(at);
   const std::optional<table_before> before = folder.files_of_tables.look_before(events);
   const auto note = [&, void_parts = voided.unapplied()](folder_state& data) {

@@ -162,10 +162,7 @@ bool take_up_to_table(sql_words& words) {
     }
     return words.take({"INDEX"}) && words.take_through("ON");
   }
-  if (words.take({"OPTIMIZE"})) return words.take({"TABLE", "TABLES"}) && !has_list(words);
-  if (!words.take({"TRUNCATE"})) return false;
-  words.take({"TABLE"});
-  return true;
+  return words.take({"OPTIMIZE"}) && words.take({"TABLE", "TABLES"}) && !has_list(words);
 }
 
 /// Other letters depend on the session's character set.
@@ -187,12 +184,10 @@ bool mentions(std::string_view statement, std::string_view capitals) {
 std::optional<table_statement> table_statement::of(std::string_view statement,
                                                    std::string_view default_database) {
   sql_words words(statement);
-  table_statement made{
-      .database = std::string(default_database), .table = {}, .truncates = words.is({"TRUNCATE"})};
   if (!take_up_to_table(words)) return std::nullopt;
   if (mentions(statement, "/*!") || mentions(statement, "/*M!") || mentions(statement, "TABLESPACE"))
     return std::nullopt;
-  made.table = words.take_identifier();
+  table_statement made{std::string(default_database), words.take_identifier()};
   if (words.take({"."})) made.database = std::exchange(made.table, words.take_identifier());
   if (!is_ascii_name(made.database) || !is_ascii_name(made.table)) return std::nullopt;
   return made;

@@ -23,10 +23,10 @@ struct ddl_kind {
   bool operator==(const ddl_kind&) const = default;
 };
 
-/// ALTER TABLE, CREATE INDEX, DROP INDEX, OPTIMIZE or TRUNCATE of one table.
+/// ALTER TABLE, CREATE INDEX, DROP INDEX or OPTIMIZE of one table. It writes a new definition if it changes
+/// anything.
 struct table_statement {
   std::string database, table;  ///< in ASCII
-  bool truncates = false;       ///< else it writes a new definition if it changes anything
 
   /// Nothing for any other statement, and wherever the server might read another name.
   [[nodiscard]] static std::optional<table_statement> of(std::string_view statement,

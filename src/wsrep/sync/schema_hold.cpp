@@ -19,9 +19,9 @@ void schema_hold::await_copies() {
   changed_.wait(hold, [this] { return copies_ == 0; });
 }
 
-void schema_hold::begin_change(bool is_in_redo_log) {
+void schema_hold::begin_change() {
   std::unique_lock hold(mutex_);
-  changed_.wait(hold, [&] { return is_in_redo_log || copies_ == 0 || pauses_ != 0; });
+  changed_.wait(hold, [this] { return copies_ == 0 || pauses_ != 0; });
   ++changes_;
 }
 

@@ -1,5 +1,6 @@
 // Keeps changes of the schema away from a donor while mariabackup copies it. MariaDB lets replicated ones
 // pass the backup's lock, and the copy may then lack a table's definition, or have one without its rows.
+// A TRUNCATE is no exception: if it passes that lock, mariabackup gives up with "Backup is inconsistent".
 #pragma once
 
 #include "hauberk/types.hpp"
@@ -18,8 +19,7 @@ class schema_hold {
 
   /// For a client here, before its change is sent: so it alone waits, and not all that is ordered behind it.
   void await_copies();
-  /// `is_in_redo_log`: mariabackup follows all that it does, so it does not wait.
-  void begin_change(bool is_in_redo_log = false);
+  void begin_change();
   void end_change();
   [[nodiscard]] bool is_changing();
 

@@ -1,7 +1,5 @@
-# What a change of one table leaves after a crash and in a copy, and the ways of docs/schema-changes.md.
-import concurrent.futures
+# What a change of one table leaves after a crash, and the ways of docs/schema-changes.md.
 import contextlib
-import os
 import pathlib
 import re
 import subprocess
@@ -10,7 +8,6 @@ import time
 
 from client import Lost, SqlError
 from faults import fault, load
-from faults.copying import fill
 from steps import demand, step, wait
 from writer import TABLE
 
@@ -121,47 +118,6 @@ def alter_crash_logged(cluster, _):
     demand(f"they are the same: {last}", len(last) == 1)
 
 
-@fault("backup-truncate", "tables are truncated all the time while mariabackup copies a server: that"
-       " goes on applying, and the joiner has the same", method="mariabackup")
-def backup_truncate(cluster, given):
-    first, second, third = cluster.servers
-    fill(first, 30)
-    is_over = threading.Event()
-    rounds = {first: 0, second: 0}
-
-    def refill(server):
-        with server.connect(database="hauberk", timeout=120) as client:
-            client.query(f"CREATE TABLE of_{server.name} (id INT AUTO_INCREMENT PRIMARY KEY, round INT)")
-            while not is_over.is_set():
-                client.query(f"TRUNCATE of_{server.name}")
-                rounds[server] += 1
-                client.query(f"INSERT INTO of_{server.name} (round) SELECT {rounds[server]} FROM seq_1_to_50")
-                time.sleep(0.05)
-
-    third.config = "wsrep_sst_donor=n2"
-    for _ in range(given.count or 3):
-        third.stop()
-        third.wipe()
-        is_over.clear()
-        known = len(second.log())
-        with step("n3 takes a copy from n2") as now, concurrent.futures.ThreadPoolExecutor() as pool:
-            clients = [pool.submit(refill, one) for one in rounds]
-            try:
-                third.start()
-                wait("it begins", lambda: "a copy of the state at position" in second.log()[known:])
-                before = rounds[second]
-                wait("it ends", lambda: " completed on donor" in second.log()[known:] or not third.runs())
-                now.note(f"{rounds[second] - before} times at the donor")
-                demand("the donor's client goes on", rounds[second] - before > 2)
-            finally:
-                is_over.set()  # a later TRUNCATE would hide a wrong copy
-            for one in clients:
-                one.result()
-            cluster.wait_synced(120)
-            cluster.check_equal()
-        first.query("DROP TABLE hauberk.of_n1, hauberk.of_n2")
-
-
 def blocks_of_page(language):
     text = (ROOT / "docs/schema-changes.md").read_text()
     return re.findall(rf"^```{language}\n(.*?)^```", text, re.MULTILINE | re.DOTALL)
@@ -188,8 +144,8 @@ def schema_page(cluster, _):
         command, = blocks_of_page("sh")
         with step(command.split()[1]) as now:
             began = time.monotonic()
-            done = subprocess.run(command.removeprefix("sudo "), shell=True, capture_output=True, text=True,
-                                  env=os.environ | {"MYSQL_UNIX_PORT": str(first.folder / "sock")})
+            at_first = f"{command.removeprefix('sudo ').rstrip()},u=root,S={first.folder}/sock,F=/dev/null"
+            done = subprocess.run(at_first, shell=True, capture_output=True, text=True)
             demand(f"it works:\n{done.stdout}{done.stderr}", done.returncode == 0)
             now.note(f"no commits for {1000 * rows.gap(began)[0]:.0f} ms")
         demand("all have the changes", all(one.query(

@@ -359,6 +359,7 @@ def backup_ddl(cluster, given):
             number = 0
             while not is_over.is_set():
                 client.query(f"CREATE TABLE {server.name}_{number} (id INT PRIMARY KEY)")
+                client.query(f"TRUNCATE {server.name}_{number}")
                 client.query(f"DROP TABLE IF EXISTS {server.name}_{max(number - 20, 0)}")
                 number += 1
 

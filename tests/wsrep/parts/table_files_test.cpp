@@ -22,8 +22,7 @@ TEST(TableStatement, NamesTheTableHoweverItIsWritten) {
                            "CREATE OR REPLACE UNIQUE INDEX `on` USING BTREE ON t(a)",
                            "DROP INDEX IF EXISTS i ON d.t", "OPTIMIZE TABLE t"})
     EXPECT_EQ(table_statement::of(text, "d"), (table_statement{"d", "t"})) << text;
-  EXPECT_EQ(table_statement::of("TRUNCATE e.`a-b c`", ""), (table_statement{"e", "a-b c", true}));
-  EXPECT_EQ(table_statement::of("truncate table T", "d"), (table_statement{"d", "T", true}));
+  EXPECT_EQ(table_statement::of("OPTIMIZE TABLE e.`A-b c`", ""), (table_statement{"e", "A-b c"}));
 }
 
 TEST(TableStatement, IsNothingWhereTheServerMightReadItOtherwise) {
@@ -98,9 +97,6 @@ TEST_F(TableFiles, CountOnlyForInnodbOutsideTheSystemsDatabase) {
   EXPECT_EQ(before("ALTER TABLE aria FORCE").path, "");
   EXPECT_EQ(before("ALTER TABLE mysql.t FORCE").path, "");
   EXPECT_EQ(before("TRUNCATE t").path, "") << "it keeps the definition";
-  EXPECT_TRUE(files.is_truncation(events("TRUNCATE t")));
-  EXPECT_FALSE(files.is_truncation(events("TRUNCATE aria")));
-  EXPECT_FALSE(files.is_truncation(events("ALTER TABLE t FORCE")));
 }
 
 TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
