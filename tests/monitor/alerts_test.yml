@@ -223,4 +223,4 @@ tests:
           - exp_labels: {severity: warning, group: ledger, member: db3}
             exp_annotations:
               summary: db3 is not in the primary view of ledger.
-              description: Start it. If it is running, read its log and check the network.
+              description: Start it. If it runs already or does not start, read its log and check the network.

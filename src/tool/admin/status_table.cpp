@@ -129,7 +129,7 @@ class group_report {
     return lines;
   }
   [[nodiscard]] std::string primary_words() const {
-    if (is_in_no_view()) return "not primary";
+    if (is_in_no_view()) return all_.primaries() == 0 ? "not primary" : "primary without this node";
     if (!said_.last.group) return "primary or not is not known";
     return said_.last.group->is_primary ? "primary" : "not primary";
   }

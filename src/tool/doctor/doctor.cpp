@@ -80,8 +80,11 @@ class report {
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) policy_ += "           " + line + '\n';
   }
-  /// For people: it is neither good nor a fault.
-  void add_remark(const std::string& text) { remarks_ += "         " + text + '\n'; }
+  /// A check that could not be made is neither good nor a fault.
+  void add_remark(const std::string& text) {
+    if (json_) return print({{"event", "not_checked"}, {"text", text}});
+    remarks_ += "         " + text + '\n';
+  }
   /// What the last line says of the group. The first one counts.
   void note_trouble_of_group(const std::string& title) {
     if (trouble_of_group_.empty()) trouble_of_group_ = title;
@@ -341,7 +344,9 @@ void ask_configured(const config::values& node, visitor who, report& into) {
 /// They are warnings, since the exit code says whether this node can join.
 void add_findings(const monitor::snapshot& group, const std::string& absent_self, report& into) {
   for (const monitor::finding& one : group.findings) {
-    if (one.level == monitor::severity::notice || (!absent_self.empty() && one.subject == absent_self))
+    const bool is_said_already = one.kind == "peer_unreachable";
+    if (one.level == monitor::severity::notice || is_said_already ||
+        (!absent_self.empty() && one.subject == absent_self))
       continue;
     const bool is_lag = one.kind == "member_lagging" || one.kind == "member_slow";
     into.add(
@@ -351,7 +356,8 @@ void add_findings(const monitor::snapshot& group, const std::string& absent_self
   }
 }
 
-/// Begins at the first member that answers, and whose version tells the state of its group.
+/// Begins at the first member that answers, and whose version tells the state of its group. One that
+/// waits knows no members, so then the configured peers are asked.
 void examine_group(const config::values& node, bool is_running, visitor who,
                    const engine::group_timing& timing, report& into) {
   who.mine.is_visitor = true;
@@ -363,14 +369,17 @@ void examine_group(const config::values& node, bool is_running, visitor who,
   if (is_running) addresses.push_back(address_of(node));
   for (const std::string& address : addresses) {
     const auto said = ask({who, address}, wish, who.patience);
-    if (!said || !said->last.group) continue;
+    if (!said || (!said->last.group && reason_of(said->last) != errc::not_primary)) continue;
     const absent_peers absent = find_absent_peers(node, address, *said);
     const monitor::expectations expected{.group = node.group,
                                          .is_mariadb = node.is_server,
                                          .members = absent.count == 0 ? said->members.size() : 0,
                                          .warn_days = monitor::usual_warn_days,
                                          .absent_peers = absent.count};
-    add_findings(monitor::look_once({who, address}, *said, {}, expected), is_running ? "" : node.name, into);
+    const bool lacks_members = absent.count != 0 || said->members.empty();
+    const std::vector<std::string> peers = lacks_members ? node.peers : std::vector<std::string>();
+    add_findings(monitor::look_once({who, address}, *said, peers, expected), is_running ? "" : node.name,
+                 into);
     const auto has_segment = [](const mesh::member_report& member) {
       return member.links.segment.has_value();
     };

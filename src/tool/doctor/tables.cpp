@@ -61,6 +61,13 @@ std::string list_of_tables(std::vector<std::string> tables) {
 
 result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
   const auto output = ask_for_tables(socket);
+  const bool is_full = !output && output.error().text.find("Too many connections") != std::string::npos;
+  if (is_full)
+    return std::vector<tls::finding>{{tls::grade::warning,
+                                      "clients",
+                                      {},
+                                      "this server refuses new clients: " + output.error().text,
+                                      "end idle connections, or raise max_connections"}};
   if (!output) return output.error();
   std::vector<std::string> of_other_engines, without_key;
   std::istringstream lines(*output);

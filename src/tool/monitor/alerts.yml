@@ -89,7 +89,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.member }} is not in the primary view of {{ $labels.group }}."
-          description: "Start it. If it is running, read its log and check the network."
+          description: "Start it. If it runs already or does not start, read its log and check the network."
 
       - alert: HauberkMemberUnreachable
         expr: hauberk_member_up == 0 and hauberk_member_primary == 1

@@ -74,6 +74,9 @@ class data_folder final : private folder_disk {
   void dismiss_orphaned_script() const;
   /// By a copy, which brings its own position.
   void expect_other_tables();
+  /// The tables are still as a grastate.dat of an operator has found them. If a change of the schema is next,
+  /// a crash may have cut it, and the files that said so are gone.
+  [[nodiscard]] bool are_tables_as_typed();
   /// In a cluster that is not durable: these tables are older than those with which the server last ran.
   [[nodiscard]] bool are_restored(const recovered_position& tables);
   /// The server has joined with these, so a later checkpoint is of another line.
@@ -103,8 +106,9 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
-  os::table_sync changed_files_;      // under `mutex_`, too
-  std::optional<std::string> stamp_;  // of the tables, from the start until they are opened or copied
+  os::table_sync changed_files_;             // under `mutex_`, too
+  std::optional<std::string> stamp_;         // of the tables, from the start until they are opened or copied
+  std::optional<recovered_position> typed_;  // their position, if neither provider had written that file
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves
   os::mutex doubts_mutex_;

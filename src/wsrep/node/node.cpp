@@ -172,7 +172,8 @@ std::uint64_t node::waiting(const metrics& now) const {
 }
 
 application_progress node::progress() const noexcept {
-  const bool is_port_open = !is_starting(host) && !is_shutting_down(host);
+  const bool is_port_open =
+      !is_starting(host) && !is_shutting_down(host) && !host.names.is_closed_to_clients();
   return {applied.passed(), life().state() == local_state::synced && is_port_open, true};
 }
 

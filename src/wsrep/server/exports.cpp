@@ -83,6 +83,8 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(forced_format, "wsrep_forced_binlog_format", "it cannot warn of replication by statements");
   want(skips_grants, "opt_noacl", "it cannot warn of skip_grant_tables");
   want(syncs_definitions, "opt_sync_frm", "it syncs each new definition of a table twice");
+  want(rejects_queries, "wsrep_reject_queries", "hauberk status does not notice that setting");
+  want(replicates, "WSREP_ON_", "hauberk status does not notice SET GLOBAL wsrep_on=OFF");
   want(recovery_guess, "tc_heuristic_recover", "it cannot refuse tc_heuristic_recover=COMMIT");
   want(tables_folder, "mysql_real_data_home", "wsrep_data_home_dir has to be on the volume of its tables");
   want(binary_log_sync_period, "sync_binlog_period",
@@ -144,6 +146,10 @@ std::optional<bool> server_exports::has_replication_filter() const {
     return std::nullopt;
   void* const filter = filter_of_appliers();
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
+}
+
+bool server_exports::is_closed_to_clients() const noexcept {
+  return (rejects_queries != nullptr && *rejects_queries != 0) || (replicates != nullptr && !*replicates);
 }
 
 std::string server_exports::binary_log_index() const {

@@ -112,11 +112,13 @@ struct server_exports {
   bool (*renames_no_database)(void* filter) = nullptr;  ///< `replicate_rewrite_db`
   void* const* binary_log_filter = nullptr;             ///< `binlog_do_db` and `binlog_ignore_db`
   unsigned long (*schema_method)(const void* session) =
-      nullptr;                                    ///< `wsrep_OSU_method`; null: the global one
-  const unsigned long* forced_format = nullptr;   ///< `wsrep_forced_binlog_format`
-  const unsigned long* recovery_guess = nullptr;  ///< `tc_heuristic_recover`
-  const bool* skips_grants = nullptr;             ///< `skip_grant_tables`
-  const bool* syncs_definitions = nullptr;        ///< `sync_frm`
+      nullptr;                                              ///< `wsrep_OSU_method`; null: the global one
+  const unsigned long* forced_format = nullptr;             ///< `wsrep_forced_binlog_format`
+  const unsigned long* recovery_guess = nullptr;            ///< `tc_heuristic_recover`
+  const bool* skips_grants = nullptr;                       ///< `skip_grant_tables`
+  const bool* syncs_definitions = nullptr;                  ///< `sync_frm`
+  const volatile unsigned long* rejects_queries = nullptr;  ///< `wsrep_reject_queries`
+  const volatile bool* replicates = nullptr;                ///< the global `wsrep_on`
   gtid_exports gtids;
   replication_exports replication;
 
@@ -124,6 +126,8 @@ struct server_exports {
   [[nodiscard]] void* filter_of_appliers() const;
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
+  /// An operator has shut clients out, or their writes would stay at this server.
+  [[nodiscard]] bool is_closed_to_clients() const noexcept;
   /// The file that lists its binary logs, also before it has opened them. Empty if it has none.
   [[nodiscard]] std::string binary_log_index() const;
   /// For its log: a line for each setting by which clients' writes do not reach the others as they are.

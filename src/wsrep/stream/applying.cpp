@@ -70,6 +70,17 @@ bool stops_at_lost_stream(node& at, const remote_set& set) {
   return true;
 }
 
+bool stops_at_unnoted_change(node& at, const remote_set& set) {
+  if (!at.folder.are_tables_as_typed()) return false;
+  at.lose(set.at);
+  at.keep(&folder_state::distrust);
+  at.decide(
+      &failures::fail_and_restart,
+      "grastate.dat was written by hand, and a change of the schema follows its position. These tables "
+      "may have that change already. This server ends, and takes a copy of the state at its next start");
+  return true;
+}
+
 }  // namespace
 
 // The source's position is written before its transaction, which the stream brings again after a crash in
@@ -82,6 +93,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
+  if (is_change && stops_at_unnoted_change(at, set)) return;
   if (stops_at_lost_stream(at, set)) return;
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   const std::string skipped = is_ddl && at.has_failed_in_vain(set.at) ? without_last_statement(data) : "";

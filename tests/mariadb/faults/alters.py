@@ -96,6 +96,19 @@ def alter_crash(cluster, _):
             demand("each has run it once", {indexes(one) for one in cluster.servers} == {str(before + 1)})
             cluster.check_equal()
     demand("none has taken a copy", cluster.full_copies() == copies)
+    with step("an operator who removes all that tells of the crash gets a copy"):
+        with altering(first):
+            wait("n3 copies the rows", lambda: copies_rows(third))
+            third.kill()
+        history, position = third.recover().split(",")[0].split(":")
+        for one in third.folder.glob("data/hauberk.*"):
+            one.unlink()
+        (third.folder / "data/grastate.dat").write_text(f"version: 2.1\nuuid: {history}\nseqno: {position}\n")
+        third.restart()
+        third.wait_end()
+        third.restart()
+        cluster.wait_synced(120)
+        demand("it has taken one", cluster.full_copies() == copies + 1)
     with step("a table that an operator has rebuilt since does not pass for altered"):
         with altering(first):
             wait("n3 copies the rows", lambda: copies_rows(third))

@@ -1,4 +1,5 @@
 # What the tool and the logs tell an administrator whose clients cannot work.
+import contextlib
 import json
 import os
 import pathlib
@@ -61,6 +62,18 @@ def verdict(cluster, given):
         expect(cluster, 0, ["Donor/Desynced", "Donor/Desynced", "Synced"], [])
         for one in cluster.servers[:2]:
             one.query("SET GLOBAL wsrep_desync=OFF")
+    with step("all reject queries"), contextlib.ExitStack() as open_clients:
+        clients = [open_clients.enter_context(one.connect()) for one in cluster.servers]
+        for one in clients:
+            one.query("SET GLOBAL wsrep_reject_queries=ALL")
+        expect(cluster, 8, ["Joined"] * 3, ["no_clients"] + ["server_not_synced"] * 3)
+        for one in clients:
+            one.query("SET GLOBAL wsrep_reject_queries=NONE")
+    with step("one does not replicate"), third.connect() as client:
+        client.query("SET GLOBAL wsrep_on=OFF")
+        expect(cluster, 8, ["Synced", "Synced", "Joined"], ["server_not_synced"])
+        client.query("SET GLOBAL wsrep_on=ON")
+        expect(cluster, 0, ["Synced"] * 3, [])
     with step("the doctor names tables, before all that is good"):
         demand("all tables are good", "all have InnoDB and a primary key" in tool(cluster, "doctor")[1])
         first.query("CREATE TABLE hauberk.`old one` (id INT PRIMARY KEY) ENGINE=MyISAM")
@@ -74,6 +87,16 @@ def verdict(cluster, given):
     with step("a server that has stopped keeps its row, and is one finding"):
         third.stop()
         expect(cluster, 8, ["Synced", "Synced", "missing"], ["member_missing"])
+    with step("the doctor knows a server that waits for its donor"):
+        third.wipe()
+        third.config = "wsrep_sst_donor=nobody"
+        third.start()
+        wait("it says so", lambda: "n3 runs, but has not joined" in tool(cluster, "doctor")[1], 30, 0.2)
+    with step("and a cluster that waits after a crash"):
+        for one in cluster.servers:
+            one.kill()
+        first.restart()
+        wait("it says so", lambda: "has a quorum" in tool(cluster, "doctor")[1].splitlines()[-1], 30, 0.2)
 
 
 @fault("failed-sst", "a joiner's own log says why its SST has failed at the donor", method="mariabackup")

@@ -253,8 +253,10 @@ void administrator::rewrite_position_after_crash() {
   if (has_crashed) first.disk.write("grastate.dat", older.value_or(written_by_hand(first.data().at)));
   const bool tidies_up =
       has_crashed && !older && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);
+  const bool removes_all = tidies_up && chance_.percent(50);
   for (const auto& [name, content] : tidies_up ? first.disk.back_up() : volume::image())
-    if (name.ends_with("gvwstate.dat")) first.disk.remove(name);
+    if (name.ends_with("gvwstate.dat") || (removes_all && name.starts_with("hauberk.")))
+      first.disk.remove(name);
   bring_up(force::needless);
   judge(false, false);
 }

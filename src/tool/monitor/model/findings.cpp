@@ -201,12 +201,17 @@ class examination {
     const bool is_evicted = last != now_.changes.end() && last->kind == wire::change_kind::evicted;
     const std::string why = last == now_.changes.end() ? "" : explanation_of(*last);
     const std::string advice =
-        is_evicted
-            ? "Remove the cause, lift the ban with `hauberk member allow`, and start it."
-            : fmt::format("Start it. If it is running, read its {} and check the network.", log_name());
+        is_evicted ? "Remove the cause, lift the ban with `hauberk member allow`, and start it."
+                   : fmt::format(
+                         "Start it. If it runs already or does not start, read its {} and check the network.",
+                         log_name());
+    const std::string no_longer_expected =
+        now_.expected.members == 0
+            ? "remove its address from the configuration"
+            : fmt::format("pass `--members {}`", std::max<std::size_t>(now_.size(), 1));
     const std::string for_good =
         is_keeper(member.name) ? "evict it with `hauberk member evict`, or add another node in its place"
-                               : fmt::format("pass `--members {}`", std::max<std::size_t>(now_.size(), 1));
+                               : no_longer_expected;
     add_absence(member, "member_missing", " is missing",
                 why.empty() ? "It has gone from the group, and does not answer." : why,
                 advice + " If it is gone for good, " + for_good + ".");
@@ -243,9 +248,9 @@ class examination {
       if (trouble.what == kind::lagging)
         add_outage(severity::warning, "member_lagging", name, name + " " + trouble.words,
                    "Reads there are out of date by more than `gcs.max_lag`.",
-                   is_mariadb_
-                       ? "Look for a long statement, a lock, a backup or a table without a primary key there."
-                       : "Find out what holds up its application.");
+                   is_mariadb_ ? "Look for a long statement, a lock, a backup, a slow disk or a table "
+                                 "without a primary key there."
+                               : "Find out what holds up its application.");
       if (trouble.what == kind::stalled)
         add_outage(severity::warning, "commits_stalled", name, "Nothing commits at " + name,
                    "At " + name + ", " + trouble.words + ".", "Look at the other findings, and at its log.");
@@ -255,9 +260,10 @@ class examination {
                  link::printable(member.numbers()->problem, base::limits::reason_bytes_max) + ".",
                  fmt::format("Its {} says more.", log_name()));
     if (is_mariadb_ && member.server_state() == "Joined" && findings_.size() == findings_before)
-      add_outage(severity::warning, "server_not_synced", name, name + " is not Synced",
-                 "It takes no clients while it starts, catches up or stops.",
-                 "Wait, and do not stop another server meanwhile. If this lasts, read its error log.");
+      add_outage(severity::warning, "server_not_synced", name, name + " takes no clients",
+                 "It starts, catches up or stops, or it has `wsrep_reject_queries` or `wsrep_on=OFF`.",
+                 "Wait, and do not stop another server meanwhile. If this lasts, check those two variables "
+                 "there, and read its error log.");
     if (member.is_desynced())
       add(severity::notice, "member_desynced", name, name + " is desynced",
           "It keeps its vote, but may not apply new commits, so reads there may be out of date.",

@@ -33,6 +33,8 @@ void* mariadb::find_symbol(const std::string& name) {
       {"wsrep_forced_binlog_format", &forced_format_},
       {"opt_noacl", &skips_grants_},
       {"opt_sync_frm", &syncs_definitions_},
+      {"wsrep_reject_queries", &rejects_queries_},
+      {"WSREP_ON_", &replicates_},
       {"tc_heuristic_recover", &recovery_guess_},
       {"opt_bin_logname", static_cast<void*>(&binary_log_name_)},
       {"opt_binlog_index_name", static_cast<void*>(&binary_log_index_name_)},

@@ -111,7 +111,8 @@ class mariadb {
   const std::string peers_ = "gcomm://" + around_.addresses();
   const char *address_ = peers_.c_str(), *start_position_ = "";
   std::string tables_folder_;
-  bool skips_errors_ = false, syncs_definitions_ = true;
+  bool skips_errors_ = false, syncs_definitions_ = true, replicates_ = true;
+  unsigned long rejects_queries_ = 0;
   unsigned long fragment_store_ = 1;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;
