@@ -370,6 +370,7 @@
   M(start_gives_up_stored_data, "a durable node joins a group that has gone on from an old copy")           \
   M(start_force_outlasts_stop, "a forced group that has resumed by itself still overrules newer data")      \
   M(start_repeats_failed_ddl, "a server that catches up runs DDL that has failed at all others")            \
+  M(start_trusts_typed_change, "runs the DDL that follows a typed position without a copy")                 \
   M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \
