@@ -175,7 +175,8 @@ bool mentions(std::string_view statement, std::string_view capitals) {
   const auto is_same = [](char one, char capital) {
     return std::toupper(static_cast<unsigned char>(one)) == capital;
   };
-  return !std::ranges::search(statement, capitals, is_same).empty();
+  return std::search(statement.begin(), statement.end(), capitals.begin(), capitals.end(), is_same) !=
+         statement.end();
 }
 
 }  // namespace
