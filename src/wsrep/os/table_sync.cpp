@@ -23,10 +23,10 @@ constexpr auto unsynced_endings = std::to_array<std::string_view>(
 
 // A volume's clock moves in steps: of a tick of the kernel, or of seconds.
 bool is_within_one_step(const timespec& changed) {
-  using namespace std::chrono;
+  using std::chrono::milliseconds, std::chrono::nanoseconds, std::chrono::seconds, std::chrono::system_clock;
   const auto age =
       system_clock::now().time_since_epoch() - seconds(changed.tv_sec) - nanoseconds(changed.tv_nsec);
-  return abs(age) < (changed.tv_nsec == 0 ? milliseconds(2000) : milliseconds(20));
+  return std::chrono::abs(age) < (changed.tv_nsec == 0 ? milliseconds(2000) : milliseconds(20));
 }
 
 /// Nothing if it is gone.
