@@ -113,11 +113,11 @@ TEST(StatusTable, ShowsEachServersOwnStateAndNoServerForClientsIsTheWorst) {
   EXPECT_TRUE(status_for(all).is_well) << "as during a backup";
   all[1].report->takes_clients = false;
   EXPECT_THAT(status_for(all).text, AllOf(HasSubstr("  Donor/Desynced\n"), HasSubstr("  Joined, leads\n"),
-                                          EndsWith("\ndb1 is not Synced\n")));
+                                          EndsWith("\ndb1 takes no clients\n")));
   all[2].report->is_desynced = true;
   EXPECT_FALSE(status_for(all).is_well);
   EXPECT_THAT(status_for(all).text, AllOf(HasSubstr("wsrep_desync=OFF"),
-                                          EndsWith("\nno server takes clients; db1 is not Synced\n")));
+                                          EndsWith("\nno server takes clients; db1 takes no clients\n")));
   EXPECT_THAT(status_for(all, 0, true).text,
               AllOf(HasSubstr(R"("server_state":"Joined")"), HasSubstr(R"("kind":"no_clients")")));
 }
