@@ -51,10 +51,14 @@ class Database(Service, Server):
         return log.rfind("--role 'joiner'") > log.rfind("SST succeeded")
 
     def is_in_doubt(self) -> bool:
-        """Its folder says so, as it does during DDL."""
-        with contextlib.suppress(FileNotFoundError):
-            saved = (self.disk.folder / "grastate.dat").read_text()
-            return "# in doubt" in saved
+        """Its folder says so, as it does during DDL.
+
+        The copy is written first and emptied last, and counts by itself.
+        """
+        for name in ("grastate.dat", "hauberk.doubt.gvwstate.dat"):
+            with contextlib.suppress(FileNotFoundError):
+                if "# in doubt" in (self.disk.folder / name).read_text():
+                    return True
         return False
 
     def takes_write(self) -> bool:
