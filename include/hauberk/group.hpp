@@ -258,6 +258,12 @@ class HAUBERK_API group {
   /// and the monitor show the text as a problem, until a call with an empty one. Errors: closed.
   result<void> report_problem(std::string_view text);
 
+  /// Tells operators of a long piece of work that each member does by itself, until a call with an empty
+  /// text. `hauberk status` and the monitor show each text once, with the members that still run it and those
+  /// that have finished. It is no problem. They show the first 1024 bytes, with `?` for a control character
+  /// such as a line feed. A member has one task, which the next call replaces. Never waits. Errors: closed.
+  result<void> report_task(std::string_view text, bool is_finished = false);
+
   /// For an application that leaves out all messages from `first` on. The node copies
   /// them from its history file into a file `lost-…`, and logs an error that names it. Errors: closed.
   result<void> save_left_out(position_t first);

@@ -50,7 +50,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 13
+#define HAUBERK_ABI 14
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.3.0". Do not free it. */
@@ -157,6 +157,10 @@ HAUBERK_C_API int hauberk_set_desynced(hauberk_group* group, int is_desynced, ha
 /** Tells operators why this program cannot work although it is a member. `hauberk status` at this node and
    the monitor show the text as a problem, until a call with an empty one. Since HAUBERK_ABI 13. */
 HAUBERK_C_API int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_error* error);
+/** Tells operators of a long piece of work that each member does by itself, until a call with an empty text.
+   `hauberk status` and the monitor show who still runs it, and who has finished. Since HAUBERK_ABI 14. */
+HAUBERK_C_API int hauberk_report_task(hauberk_group* group, const char* task, int is_finished,
+                                      hauberk_error* error);
 /** For a program that leaves out all messages from `first` on. The node copies them from
    its history file into a file `lost-…`, and logs an error that names it. Since HAUBERK_ABI 13. */
 HAUBERK_C_API int hauberk_save_left_out(hauberk_group* group, uint64_t first, hauberk_error* error);

@@ -377,6 +377,11 @@ result<void> group::report_problem(std::string_view text) {
   return guarded([&] { return impl_->inside().report_problem(std::string(text)); });
 }
 
+result<void> group::report_task(std::string_view text, bool is_finished) {
+  if (!is_usable(impl_)) return closed_handle(impl_);
+  return guarded([&] { return impl_->inside().report_task(text, is_finished); });
+}
+
 result<void> group::set_desynced(bool is_desynced) {
   if (!is_usable(impl_)) return closed_handle(impl_);
   return guarded([&] { return impl_->inside().set_desynced(is_desynced); });

@@ -133,6 +133,11 @@ int hauberk_report_problem(hauberk_group* group, const char* problem, hauberk_er
   return on_group(group, error, [&](stay& here) { return here->report_problem(text(problem, "problem")); });
 }
 
+int hauberk_report_task(hauberk_group* group, const char* task, int is_finished, hauberk_error* error) {
+  return on_group(group, error,
+                  [&](stay& here) { return here->report_task(text(task, "task"), is_finished != 0); });
+}
+
 int hauberk_close(hauberk_group* group) {
   return guarded(nullptr, [&] {
     stay::close(ledger::here().take(group)).wait();

@@ -95,6 +95,7 @@ class core final : private net::handler {
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
   void report_problem(std::string text);
+  void report_task(wire::task_report task);
   void save_left_out(position_t first, position_t last) {
     strand_.post([this, first, last] { past_.own.save_left_out(first, last); });
   }

@@ -247,6 +247,14 @@ result<void> engine::report_problem(std::string text) {
   return {};
 }
 
+result<void> engine::report_task(std::string_view text, bool is_finished) {
+  if (submissions_.is_closed()) return left_group();
+  // A statement can have megabytes, and no more than this is ever sent.
+  core_.report_task({.text = std::string(text.substr(0, base::limits::reason_bytes_max)),
+                     .is_finished = is_finished && !text.empty()});
+  return {};
+}
+
 snapshot engine::counted() const {
   snapshot made = numbers_.published();
   made.reloads = core_.files().loads();

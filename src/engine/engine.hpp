@@ -132,6 +132,8 @@ class engine {
   result<void> save_left_out(position_t first, position_t last);
   /// See `group::report_problem`.
   result<void> report_problem(std::string text);
+  /// See `group::report_task`.
+  result<void> report_task(std::string_view text, bool is_finished);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }
   /// What the group's policy says, with this node's own files.
   [[nodiscard]] common_settings common() const { return guard_.in_force(); }

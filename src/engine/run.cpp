@@ -60,6 +60,10 @@ void core::report_problem(std::string text) {
   strand_.post([this, text = std::move(text)] { report_.note_problem(text); });
 }
 
+void core::report_task(wire::task_report task) {
+  strand_.post([this, task = std::move(task)] { report_.note_task(task); });
+}
+
 void core::set_desynced(bool is_desynced) {
   strand_.post([this, is_desynced] { spool_.set_desynced(is_desynced); });
 }

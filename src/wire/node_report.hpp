@@ -66,6 +66,14 @@ struct setting {
   bool operator==(const setting&) const = default;
 };
 
+/// See `group::report_task`.
+struct task_report {
+  std::string text;  ///< empty = there is none, or the node's version does not tell
+  bool is_finished = false;
+
+  bool operator==(const task_report&) const = default;
+};
+
 /// Counters start at 0 with the process.
 struct node_report {
   position_t committed = 0, delivered = 0;
@@ -86,6 +94,7 @@ struct node_report {
   /// By its application, unless that leaves them to a member that does not lag. Older versions do not tell.
   std::optional<bool> takes_clients{};
   bool is_mariadb = false;  ///< it has the options of such a server
+  task_report task{};
 
   bool operator==(const node_report&) const = default;
 };

@@ -59,6 +59,8 @@ void put(Frame& frame, const node_report& report) {
   if (!report.problem.empty()) put_text(into.mutable_problem(), report.problem);
   if (report.takes_clients) into.set_takes_clients(*report.takes_clients);
   into.set_is_mariadb(report.is_mariadb);
+  if (!report.task.text.empty()) put_text(into.mutable_task(), report.task.text);
+  into.set_is_task_finished(report.task.is_finished);
   into.set_is_durable(report.is_durable);
   for (const keeper_report& keeper : report.keepers) {
     KeeperReport& added = *into.add_keepers();
@@ -102,7 +104,8 @@ node_report take(taker& with, const NodeReport& from) {
                     }),
           with.reason(from.problem()),
           from.has_takes_clients() ? std::optional(from.takes_clients()) : std::nullopt,
-          from.is_mariadb()};
+          from.is_mariadb(),
+          {with.reason(from.task()), from.is_task_finished()}};
 }
 
 }  // namespace hauberk::wire

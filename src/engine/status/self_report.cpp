@@ -43,6 +43,7 @@ wire::node_report self_report::make() const {
   report.anchors_end = counted.anchors_end;
   report.is_desynced = spool_.is_desynced();
   report.problem = problem_;
+  report.task = task_;
   const replica::status& status = counted.group;
   report.takes_clients = !settings_.arbitrator && !status.delays.takes_no_clients && !status.steps_back;
   report.is_mariadb = settings_.reader == replica::reader::mariadb;

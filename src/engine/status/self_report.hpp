@@ -23,6 +23,8 @@ class self_report {
   void note(const replica::view_event& event);
   /// See `group::report_problem`.
   void note_problem(const std::string& text) { problem_ = text; }
+  /// See `group::report_task`.
+  void note_task(const wire::task_report& task) { task_ = task; }
   [[nodiscard]] wire::node_report make() const;
 
  private:
@@ -33,6 +35,7 @@ class self_report {
   const delivery_spool& spool_;
   std::deque<wire::membership_change> changes_;
   std::string problem_;
+  wire::task_report task_;
 };
 
 }  // namespace hauberk::engine

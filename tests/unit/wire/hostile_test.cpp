@@ -251,6 +251,8 @@ TEST(hostile, every_list_and_text_has_its_bound) {
               HasSubstr("latency buckets is at most 64, got 65"));
   EXPECT_THAT(refusal([&](Frame& f) { times(65, [&] { f.mutable_node_report()->add_settings(); }); }),
               HasSubstr("settings is at most 64, got 65"));
+  EXPECT_THAT(refusal([&](Frame& f) { f.mutable_node_report()->set_task(std::string(1025, 't')); }),
+              HasSubstr("at most 1024, got 1025"));
   const auto told = [](auto change) {
     return refusal([&](Frame& f) { change(*f.mutable_link_report()->add_mine()); });
   };

@@ -371,7 +371,8 @@ class message_maker {
                  }),
             text(999),
             flag() ? std::optional(flag()) : std::nullopt,
-            flag()};
+            flag(),
+            {text(999), flag()}};
   }
   /// Without the characters that only names may have.
   std::string word() {
