@@ -113,6 +113,7 @@
   <elf-symbol name='hauberk_reconnect_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_reload_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_report_problem_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_report_task_in_HAUBERK_1_10' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_save_left_out_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_save_left_out_range_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_saved_in_HAUBERK_1_7' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -1167,8 +1168,9 @@
   <pointer-type-def type-id='c89c1617' size-in-bits='64' id='7b10462b' />
   <pointer-type-def type-id='88da2432' size-in-bits='64' id='257e14ec' />
   <pointer-type-def type-id='04b7be2b' size-in-bits='64' id='02770ebf' />
-  <pointer-type-def type-id='2405b4aa' size-in-bits='64' id='fd2346cc' />
   <pointer-type-def type-id='84a8f232' size-in-bits='64' id='757b7d44' />
+  <pointer-type-def type-id='2405b4aa' size-in-bits='64' id='fd2346cc' />
+  <pointer-type-def type-id='84a8f233' size-in-bits='64' id='757b7d45' />
   <pointer-type-def type-id='5cfc7e24' size-in-bits='64' id='ab9bf67e' />
   <pointer-type-def type-id='5232e944' size-in-bits='64' id='c3b7c80e' />
   <pointer-type-def type-id='bca7928e' size-in-bits='64' id='0f561558' />
@@ -1625,7 +1627,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_allow_in_HAUBERK_1' mangled-name='hauberk_allow_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_allow_in_HAUBERK_1'>
-   <parameter type-id='757b7d44' />
+   <parameter type-id='757b7d45' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_begin_leaving_in_HAUBERK_1_2' mangled-name='hauberk_begin_leaving_in_HAUBERK_1_2' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_begin_leaving_in_HAUBERK_1_2'>
@@ -1824,6 +1826,10 @@
    <parameter type-id='02770ebf' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_report_task_in_HAUBERK_1_10' mangled-name='hauberk_report_task_in_HAUBERK_1_10' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_report_task_in_HAUBERK_1_10'>
+   <parameter type-id='757b7d44' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_save_left_out_in_HAUBERK_1_9' mangled-name='hauberk_save_left_out_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_save_left_out_in_HAUBERK_1_9'>
    <parameter type-id='8609aaec' />
    <return type-id='48b5725f' />
@@ -1909,7 +1915,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_set_options_in_HAUBERK_1_4' mangled-name='hauberk_set_options_in_HAUBERK_1_4' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_options_in_HAUBERK_1_4'>
-   <parameter type-id='757b7d44' />
+   <parameter type-id='757b7d45' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_set_weight_in_HAUBERK_1' mangled-name='hauberk_set_weight_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_weight_in_HAUBERK_1'>
@@ -1953,7 +1959,7 @@
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_transfer_leadership_in_HAUBERK_1_8' mangled-name='hauberk_transfer_leadership_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_transfer_leadership_in_HAUBERK_1_8'>
-   <parameter type-id='757b7d44' />
+   <parameter type-id='757b7d45' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_version_in_HAUBERK_1' mangled-name='hauberk_version_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_version_in_HAUBERK_1'>
@@ -2077,6 +2083,13 @@
    <return type-id='95e97e5e' />
   </function-type>
   <function-type size-in-bits='64' id='84a8f232'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='84a8f233'>
    <parameter type-id='1c954643' />
    <parameter type-id='80f4b756' />
    <parameter type-id='9da381c4' />

@@ -122,6 +122,28 @@ TEST(StatusTable, ShowsEachServersOwnStateAndNoServerForClientsIsTheWorst) {
               AllOf(HasSubstr(R"("server_state":"Joined")"), HasSubstr(R"("kind":"no_clients")")));
 }
 
+TEST(StatusTable, ShowsEachTaskOnceWithThoseThatRunItAndThoseThatHaveFinished) {
+  std::vector<answer> all = answers_of_servers();
+  for (answer& one : all) one.report->task.text = "ALTER TABLE t FORCE";
+  all[2].report->task.is_finished = true;
+  EXPECT_TRUE(status_for(all).is_well);
+  EXPECT_THAT(status_for(all).text,
+              EndsWith("\n\nALTER TABLE t FORCE: running at db1, db2; finished at dé3\n\nall well\n"));
+  EXPECT_THAT(
+      status_for(all, 0, true).text,
+      AllOf(HasSubstr(R"("task":"ALTER TABLE t FORCE","task_finished":false)"),
+            HasSubstr(R"("task":"ALTER TABLE t FORCE","task_finished":true)"),
+            HasSubstr(
+                R"("tasks":[{"text":"ALTER TABLE t FORCE","running":["db1","db2"],"finished":["dé3"]}])")));
+
+  all[0].report->task = {};  // as from an older version
+  all[1].report->task.text = "OPTIMIZE TABLE u";
+  EXPECT_THAT(
+      status_for(all).text,
+      EndsWith("\n\nOPTIMIZE TABLE u: running at db1\nALTER TABLE t FORCE: finished at dé3\n\nall well\n"));
+  EXPECT_THAT(status_for(all, 0, true).text, HasSubstr(R"("task":null,"task_finished":null)"));
+}
+
 TEST(StatusTable, AServerThatIsNotAskedDoesNotCountAsSynced) {
   std::vector<answer> all = answers_of_servers();
   all.resize(1);

@@ -48,6 +48,31 @@ TEST_F(Status, ShowsTheProblemOfAProgramUntilThatTakesItBack) {
   EXPECT_TRUE(eventually([&] { return !is_shown(); }));
 }
 
+TEST_F(Status, ShowsTheTaskOfAProgramAsPlainTextAndStaysWell) {
+  more_ = "pc.bootstrap=yes\n";
+  write_config(0);
+  const auto options = hauberk::config::load(config(0));
+  ASSERT_TRUE(options) << options.error().text;
+  auto program = group::join(*options);
+  ASSERT_TRUE(program) << program.error().text;
+  const auto shows = [&](const std::string& text, const std::vector<std::string>& more = {}) {
+    return eventually([&] { return status(0, more).out.find(text) != std::string::npos; });
+  };
+
+  // An escape, a line feed, U+009B, a byte that is no UTF-8, and U+00A7, which is harmless.
+  ASSERT_TRUE(program->report_task("ALTER\x1b[2J\n\xC2\x9B \xFF \xC2\xA7 \"t\""));
+  EXPECT_TRUE(shows("\nALTER?[2J?? \uFFFD \u00A7 \"t\": running at n1\n"));
+  EXPECT_TRUE(shows("\"task\":\"ALTER?[2J?? \uFFFD \u00A7 \\\"t\\\"\",\"task_finished\":false", {"--json"}));
+  EXPECT_THAT(status_once(0, 0, {"--members", "1"}).out, HasSubstr("\nall well\n"));
+
+  ASSERT_TRUE(program->report_task(std::string(100'000, 'x'), true));
+  EXPECT_TRUE(shows('\n' + std::string(1024, 'x') + ": finished at n1\n"));
+
+  ASSERT_TRUE(program->report_task("", true));
+  EXPECT_TRUE(shows(R"("task":null,"task_finished":null)", {"--json"}));
+  EXPECT_THAT(status(0).out, testing::Not(HasSubstr("finished at")));
+}
+
 TEST_F(Status, AllIsWell) {
   start_all();
   nodes_[0]->write("one\ntwo\nthree\n");

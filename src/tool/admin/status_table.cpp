@@ -14,6 +14,7 @@
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
+#include "tool/monitor/model/tasks.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -42,6 +43,14 @@ const char* words_of(monitor::standing is) {
       static_cast<std::size_t>(is));
 }
 
+std::string task_line(const monitor::shared_task& task) {
+  std::string made = task.text + ": ";
+  if (!task.running.empty()) made += "running at " + base::join(task.running, ", ", fit);
+  if (!task.running.empty() && !task.finished.empty()) made += "; ";
+  if (!task.finished.empty()) made += "finished at " + base::join(task.finished, ", ", fit);
+  return made;
+}
+
 class group_report {
  public:
   group_report(answer said, const monitor::snapshot& all, absent_peers absent)
@@ -67,6 +76,8 @@ class group_report {
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     made += '\n' + aligned() + '\n';
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
+    if (const auto tasks = monitor::tasks_of(all_); !tasks.empty())
+      made += base::join(tasks, "\n", task_line) + "\n\n";
     for (const monitor::finding& one : problems_)
       made += fmt::format("{}: {}\n  {}\n  {}\n\n", name_of(one.level), one.title, one.detail, one.advice);
     return made + words() + '\n';
@@ -95,6 +106,7 @@ class group_report {
          {"keepers", keeper_objects()},
          {"between_segments", line_objects()},
          {"absent_peers", absent_.addresses},
+         {"tasks", task_objects()},
          {"findings", finding_objects()},
          {"well", is_well()},
          {"words", words()}});
@@ -127,6 +139,12 @@ class group_report {
            {"sent_bytes", line.sent_bytes},
            {"returned_bytes", line.returned_bytes}});
     return lines;
+  }
+  [[nodiscard]] json task_objects() const {
+    json made = json::array();
+    for (const monitor::shared_task& task : monitor::tasks_of(all_))
+      made.push_back({{"text", task.text}, {"running", task.running}, {"finished", task.finished}});
+    return made;
   }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return all_.primaries() == 0 ? "not primary" : "primary without this node";
@@ -234,6 +252,10 @@ class group_report {
     put("lagging", [](const state& is) { return is.is_lagging; });
     const std::string server_state = server_state_of(one);
     made["server_state"] = server_state.empty() ? json() : json(server_state);
+    const monitor::member_status* own = own_word_of(one);
+    const wire::task_report* task = own == nullptr ? nullptr : own->task();
+    made["task"] = task == nullptr ? json() : json(task->text);
+    made["task_finished"] = task == nullptr ? json() : json(task->is_finished);
     made["segment"] = one.links.segment ? json(*one.links.segment) : json();
     made["not_after"] = one.fingerprint.empty() ? json() : json(one.not_after);
     return made;

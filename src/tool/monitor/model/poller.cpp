@@ -23,6 +23,11 @@ void clean(std::string& text) { text = base::as_utf8(link::printable(text)); }
 
 void clean_reason(std::string& text) {
   text = base::as_utf8(link::printable(text, base::limits::reason_bytes_max));
+  // The text can come from a database's users, and some terminals also obey U+0080 to U+009F.
+  for (std::size_t i = 0; i + 1 < text.size(); ++i) {
+    const bool is_control = text[i] == '\xC2' && static_cast<unsigned char>(text[i + 1]) < 0xA0U;
+    if (is_control) text.replace(i, 2, "?");
+  }
 }
 
 /// From here on, every text of a member is UTF-8 without control characters.
@@ -34,6 +39,7 @@ void clean(answer& said) {
   if (!said.report) return;
   clean(said.report->waits_for);
   clean_reason(said.report->problem);
+  clean_reason(said.report->task.text);
   for (wire::keeper_report& keeper : said.report->keepers) clean(keeper.name);
   for (wire::membership_change& change : said.report->changes)
     for (std::string* text : {&change.member, &change.reason}) clean(*text);

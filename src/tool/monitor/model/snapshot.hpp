@@ -75,6 +75,10 @@ struct member_status {
     return own && own->said.report ? &*own->said.report : nullptr;
   }
   [[nodiscard]] bool is_desynced() const { return numbers() != nullptr && numbers()->is_desynced; }
+  /// Null if it reports none.
+  [[nodiscard]] const wire::task_report* task() const {
+    return numbers() == nullptr || numbers()->task.text.empty() ? nullptr : &numbers()->task;
+  }
   [[nodiscard]] bool is_arbitrator() const { return report.state && report.state->is_arbitrator; }
   /// Nothing if that is not known: it is a member, and does not tell.
   [[nodiscard]] std::optional<bool> takes_clients() const {

@@ -4,7 +4,7 @@ import { badge, byId, show } from "./dom.js";
 import * as format from "./format.js";
 import { linkPicture, linkTable, segmentTable } from "./links.js";
 import { memberTable, sideList } from "./members.js";
-import { changeList, figureList, findingList, verdictOf } from "./summary.js";
+import { changeList, figureList, findingList, taskList, verdictOf } from "./summary.js";
 
 const REQUEST_TIMEOUT_MS = 5000;
 const CHARTS = {
@@ -33,12 +33,14 @@ function showStatus() {
   if (!status) return;
   document.querySelector("main").hidden = false;
   byId("sides-card").hidden = status.sides.length < 2;
+  byId("tasks-card").hidden = status.tasks.length === 0;
   byId("segments-card").hidden = status.between_segments.length === 0;
   show("group", status.group);
   show("version", `hauberk monitor ${status.version}`);
   show("findings", findingList(status));
   show("figures", figureList(status));
   show("sides", sideList(status));
+  show("tasks", taskList(status));
   show("members", memberTable(status));
   show("segments", segmentTable(status));
   show("picture", linkPicture(status, byId("picture").clientWidth));

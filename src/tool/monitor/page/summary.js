@@ -1,4 +1,4 @@
-// The top of the page, with the verdict, the findings and the main figures, and the list of changes.
+// The top of the page, with the verdict, the findings, the main figures and the long tasks, and the list of changes.
 import { badge, html, muted } from "./dom.js";
 import * as format from "./format.js";
 import { expiry } from "./members.js";
@@ -55,6 +55,14 @@ export function figureList(status) {
       : figure("Commit latency", format.latency(median), `median; 99% within ${format.latency(last.latency_99_seconds)}`),
     certificateFigure(status),
   ];
+}
+
+// <bdi> keeps a right-to-left mark in a user's statement from turning the rest of the line around.
+export function taskList(status) {
+  const at = (state, names) => (names.length === 0 ? [] : [`${state} at ${names.join(", ")}`]);
+  return status.tasks.map((task) => html("p", {},
+    html("code", {}, html("bdi", {}, task.text)), ": ",
+    [...at("running", task.running), ...at("finished", task.finished)].join("; ")));
 }
 
 const CHANGES = {

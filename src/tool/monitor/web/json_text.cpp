@@ -5,6 +5,7 @@
 
 #include "tool/admin/troubles.hpp"
 #include "tool/monitor/model/findings.hpp"
+#include "tool/monitor/model/tasks.hpp"
 #include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {
@@ -69,6 +70,7 @@ object member_object(const member_status& member, const snapshot& from) {
   const json certificate = certificate_object(member.report.subject, member.report.not_after, from)
                                .text("sha256", member.report.fingerprint)
                                .fields;
+  const wire::task_report* task = member.task();
   return object()
       .text("name", member.name)
       .text("address", member.address)
@@ -87,6 +89,8 @@ object member_object(const member_status& member, const snapshot& from) {
       .set("lag_ms", state.lag_ms, is_known)
       .set("desynced", member.is_desynced(), member.numbers() != nullptr)
       .text("server_state", from.is_mariadb() ? member.server_state() : "")
+      .text("task", task != nullptr ? task->text : "")
+      .set("task_finished", task != nullptr && task->is_finished, task != nullptr)
       .set("position", state.position, state.position != 0)
       .set("behind", member.behind)
       .set("backlog_bytes", state.backlog_bytes, is_known)
@@ -142,6 +146,10 @@ object finding_object(const finding& found) {
       .text("advice", found.advice);
 }
 
+object task_object(const shared_task& task) {
+  return object().text("text", task.text).set("running", task.running).set("finished", task.finished);
+}
+
 object sample_object(const sample& taken) {
   return object()
       .set("time_ms", taken.time_ms)
@@ -170,6 +178,7 @@ std::string json_of(const snapshot& from, std::int64_t now_ms) {
              .set("position", from.position)
              .set("ca", certificate_object("", from.ca_ends, from).fields, from.ca_ends != 0)
              .set("findings", array_of(from.findings, finding_object))
+             .set("tasks", array_of(tasks_of(from), task_object))
              .set("sides", array_of(from.sides, side_object))
              .set("members",
                   array_of(from.members, [&](const auto& each) { return member_object(each, from); }))
