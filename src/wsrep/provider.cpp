@@ -51,7 +51,7 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
     : sizes_(sizes), cache_(settled_cache(from)), node_(with_position(from)), options_(node_.host.options) {
   const std::optional<saved_position> saved = node_.folder.file.load();
   // A process that was killed may not have synced it, and what this server tells others rests on it.
-  if (saved && saved->is_own && (saved->is_in_doubt || saved->history.is_nil()) &&
+  if (saved && saved->is_own && (saved->says_doubt() || saved->history.is_nil()) &&
       !node_.folder.file.save(*saved))
     throw std::runtime_error("grastate.dat in " + node_.host.folder +
                              " cannot be written: " + os::last_cause());
@@ -73,6 +73,16 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
         log_level::warning,
         "the binary log has later transactions than the tables, as after a restore of a disk snapshot. "
         "Recovery may have left a gap, so this server takes a copy unless no other has more");
+    if (!node_.folder.with(&folder_state::distrust))
+      throw std::runtime_error("grastate.dat in " + node_.host.folder +
+                               " cannot be written: " + os::last_cause());
+  }
+  const std::optional<open_change> open = node_.folder.with(&folder_state::change_to_finish);
+  if (open && !node_.folder.statements.load(open->at) && !node_.folder.with(&folder_state::is_apart)) {
+    node_.host.log(log_level::warning,
+                   node_.folder.statements.path() +
+                       " is missing or damaged, and these tables may lack the DDL that it had. "
+                       "This server takes a copy unless no other has more");
     if (!node_.folder.with(&folder_state::distrust))
       throw std::runtime_error("grastate.dat in " + node_.host.folder +
                                " cannot be written: " + os::last_cause());
@@ -111,6 +121,12 @@ abi::start provider::with_position(abi::start from) {
     found_.position = to_abi(recovered_position{saved->history, *saved->position});
   if (found_.position) from.recovered = &*found_.position;
   if (found_.has_none) from.recovered = &nowhere;
+  const auto tables = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
+  const auto noted = position_file(folder).load_or_copy();
+  if (tables && noted && noted->open && noted->history == tables->history) {
+    found_.position = to_abi(recovered_position{tables->history, noted->open->correct(tables->position)});
+    from.recovered = &*found_.position;
+  }
   // The file keeps its UUID, since the right tables may come back. Only this provider erases their position
   // while the file names one, and it writes `tables` then.
   if (found_.has_none && saved && saved->position && (saved->has_stopped || !saved->tables)) {
@@ -165,6 +181,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   show_options();
   at_start_ = *how;
   options_.set_optimistic(is_true(*how->get("cert.optimistic_pa")));
+  work.set_option(ddl_option_of(*how->get("repl.nonblocking_ddl")));
   node_.joining = std::stop_source();
   state.resume();
   node_.queue.open();
@@ -340,7 +357,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   // Tables that are open have a position again once the appliers are done. And the port has to be free.
   const auto is_done = std::make_shared<std::atomic<bool>>(false);
   node_.queue_alone([is_done](void* /*applier*/, bool& /*is_last*/) { *is_done = true; });
-  while (in.use_count() > 1 || !(*is_done || appliers_ == 0 || node_.has_failed())) os::sleep(1ms);
+  while (in.use_count() > 1 || !(*is_done || node_.appliers == 0 || node_.has_failed())) os::sleep(1ms);
+  node_.commits.await_rest();
   return true;
 }
 
@@ -378,7 +396,7 @@ abi::status provider::disconnect() {
   while (!node_.out.to() && !reader_->is_done()) os::sleep(1ms);  // it may be too late to stop joining
   // Perhaps the server never got as far as to have appliers. But a spool does not fit into memory.
   const auto is_spooling = [](const auto& in) { return in && in->metrics().spooled_bytes != 0; };
-  if (appliers_ == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);
+  if (node_.appliers == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);
   if (const auto group = node_.out.to()) {
     // Without a quorum nobody can let it go: waiting for that would only hold the server up.
     const auto view = group->current_view();
@@ -393,7 +411,7 @@ abi::status provider::disconnect() {
 
 bool provider::end(std::chrono::milliseconds patience) {
   static_cast<void>(disconnect());
-  for (const auto until = os::now() + patience; appliers_ != 0; os::sleep(1ms))
+  for (const auto until = os::now() + patience; node_.appliers != 0; os::sleep(1ms))
     if (os::now() > until) {
       end_if_not_started(node_.host);
       return false;
@@ -402,8 +420,9 @@ bool provider::end(std::chrono::milliseconds patience) {
 }
 
 abi::status provider::serve(void* applier) {
-  ++appliers_;
-  const std::unique_ptr<void, std::function<void(void*)>> leaving(this, [this](void*) { --appliers_; });
+  ++node_.appliers;
+  ++node_.appliers_begun;
+  const std::unique_ptr<void, std::function<void(void*)>> leaving(this, [this](void*) { --node_.appliers; });
   if (!has_had_applier_.exchange(true)) await_main_thread(node_.host);
   while (auto one = node_.queue.take(node_.duty)) {
     if (one->bytes != 0 && node_.applied.passed() < one->after) ++node_.counted.apply_waits;
@@ -421,6 +440,7 @@ abi::status provider::set_options(std::string_view assignments) {
   if (!group) return abi::connection_failed;
   const auto done = options_.set(assignments, *group);
   options_.set_optimistic(is_true(option("cert.optimistic_pa")));
+  work.set_option(ddl_option_of(option("repl.nonblocking_ddl")));
   if (done) return abi::ok;
   node_.host.log(log_level::warning, done.error().text);
   return abi::node_failed;
@@ -446,7 +466,8 @@ abi::status provider::wait_for(const abi::gtid* upto, int seconds, abi::gtid* at
 }
 
 // An applier that waits for ballots needs the reader: then this waits in its place. So may the aftermath of a
-// change, and data that would be in doubt after a crash are no copy.
+// change, and data that would be in doubt after a crash are no copy. Neither are those that need a line of
+// grastate.dat: within non-blocking DDL, or with void parts.
 abi::seqno provider::pause() {
   for (;;) {
     node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
@@ -457,14 +478,20 @@ abi::seqno provider::pause() {
       end = node_.applied.wait(last, nullptr, os::now() + 100ms);
     if (end == gate::end::passed && !node_.folder.await_aftermath())
       end = node_.has_failed() ? gate::end::lost : gate::end::timed_out;
-    node_.schema.end_pause();
+    if (end == gate::end::passed && (node_.out.changes.unended() != 0 || node_.has_void_parts())) {
+      const server_life life = node_.life();
+      const bool goes_on = life.counts_on_quorum() && !life.is_leaving() && !life.has_failed();
+      end = goes_on ? gate::end::timed_out : gate::end::lost;
+    }
     if (end == gate::end::passed) {
+      node_.schema.end_pause();
       paused_by_ = &os::wake_word::mine();
       return static_cast<abi::seqno>(last);
     }
     node_.turn.release();
+    if (end == gate::end::timed_out) os::sleep(node_.out.changes.has_any() ? 20ms : 1ms);
+    node_.schema.end_pause();
     if (end == gate::end::lost) return abi::no_seqno;
-    os::sleep(1ms);
   }
 }
 

@@ -95,7 +95,6 @@ class provider {
   std::string exposed_history_;     // see `exposed_history_file`
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
-  std::atomic<int> appliers_{0};
   std::atomic<bool> has_had_applier_{false}, is_connecting_{false};
   std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
   std::shared_ptr<void> health_port_;

@@ -62,6 +62,10 @@ verdict check_boolean(draft&, const std::string& text) {
   return grammar::parse_boolean(text) ? good() : not_allowed();
 }
 
+verdict check_nonblocking_ddl(draft& to, const std::string& text) {
+  return grammar::lower(text) == "with_binlog" ? good() : check_boolean(to, text);
+}
+
 verdict set_compression(draft& to, const std::string& text) {
   std::string name = grammar::lower(text);
   int level = 0;
@@ -286,6 +290,16 @@ section flow_options() {
        .meaning = "at a MariaDB server: no applies a transaction after all that its sender had",
        .manual = "With `no`, a MariaDB server applies a transaction only after everything that the "
                  "originating server had committed before it."},
+      {.key = "repl.nonblocking_ddl",
+       .type = option_type::text,
+       .fallback = "no",
+       .allowed = "no, yes or with_binlog",
+       .change = change_kind::node,
+       .apply = check_nonblocking_ddl,
+       .meaning = "at a MariaDB server: other tables commit during an ALTER TABLE",
+       .manual =
+           "Whether [other tables commit](../schema-changes.md#non-blocking-ddl) during an `ALTER TABLE` "
+           "that a client of this MariaDB server sends."},
       {.key = "io.threads",
        .type = option_type::integer,
        .fallback = "",

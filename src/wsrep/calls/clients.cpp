@@ -26,9 +26,11 @@ bool may_use_files(const group& in) {
          option_of(in, "gcache.spool_size") != "0";
 }
 
-void seal(transaction& one, const server& host, counters& counted) {
+void seal(transaction& one, const server& host, counters& counted,
+          const std::optional<wire::Nonblocking>& nonblocking = std::nullopt) {
   const uuid& id = host.card.server;
   wire::Message about;
+  if (nonblocking) *about.mutable_nonblocking() = *nonblocking;
   if (is_part(one.flags)) about.set_server(id.bytes.data(), id.bytes.size());
   about.set_flags(one.flags);
   about.set_creates_table(one.creates_table);
@@ -158,6 +160,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
     one->is_last_part = (flags & abi::ends) != 0;
     one->has_parts = true;
   }
+  if (ddl_option_ != ddl_option::no) add_mapped_tables(one->content);
   seal(*one, of_.host, of_.counted);
   pace_.wait(one->is_aborted);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
@@ -199,7 +202,8 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
 bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted) {
   of_.schema.begin_pause();
   const bool is_in_turn = of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
-                          of_.applied.wait(at - 1) == gate::end::passed;
+                          of_.applied.wait(at - 1) == gate::end::passed &&
+                          of_.commits.await_statement(is_aborted);
   of_.schema.end_pause();
   if (!is_in_turn) return false;
   of_.schema.keep_turn(at);
@@ -214,11 +218,15 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   of_.counted.commit_window.add(at - std::min(at, of_.committed.passed()));
   transaction* one = own(handle);
   if (one == nullptr || one->is_replayed) {
-    return of_.committed.wait(at - 1) == gate::end::passed ? abi::ok : abi::node_failed;
+    const bool is_admitted = of_.committed.wait(at - 1) == gate::end::passed && of_.commits.admit(at);
+    return is_admitted ? abi::ok : abi::node_failed;
   }
+  const std::atomic<bool>* const is_aborted = &one->is_aborted;
   const bool is_in_turn = one->creates_table
-                              ? begin_creation(at, &one->is_aborted)
-                              : of_.committed.wait(at - 1, &one->is_aborted) == gate::end::passed;
+                              ? begin_creation(at, is_aborted)
+                              : of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
+                                    (!one->needs_statement || of_.commits.await_statement(is_aborted)) &&
+                                    of_.commits.admit(at, is_aborted);
   if (is_in_turn && one->source && (one->flags & abi::ends) != 0)
     of_.keep(&folder_state::pass_change_of_source);
   const std::lock_guard hold(one->mutex);
@@ -254,6 +262,7 @@ void clients::release(abi::handle& handle) {
   const auto one = of_.running.find(handle.transaction);
   if (!one) return;
   const bool goes_on = (one->flags & abi::ends) == 0 && one->is_committing;
+  const bool is_later_part = is_part(one->flags) && (one->flags & (abi::begins | abi::ends)) == 0;
   if (goes_on)
     handle.ours = of_.running.renew(handle.transaction).get();
   else
@@ -271,6 +280,8 @@ void clients::release(abi::handle& handle) {
   if (one->creates_table) {  // its client hears nothing before the tables have its position
     one->released.put(true);
     of_.applied.wait(one->at);
+  } else if (is_later_part && !goes_on && !of_.note_void_part(one->id)) {
+    of_.lose(one->at);
   } else {
     of_.pass(one->at);
   }
@@ -300,6 +311,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   describe(*one, about);
   if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
   if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
+  if (one->needs_statement) static_cast<void>(of_.commits.await_statement());
   if (one->source) of_.source.record_for_replay(*one->source);
   bool is_last = false;
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
@@ -331,8 +343,8 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
     has_passed = ends && one->end == fate::passed;
     one->is_aborted = true;
   }
-  if (one->has_parts && !has_passed && (one->is_last_part || of_.schema.is_changing()))
-    of_.voided.add(victim, false);
+  const bool may_be_by_ddl = one->has_parts && (of_.schema.is_changing() || of_.commits.is_running());
+  if (one->has_parts && !has_passed && (one->is_last_part || may_be_by_ddl)) of_.voided.add(victim, false);
   // The others drop its parts within the change. Here its own thread does, once it knows the fate of a last
   // one.
   if (one->has_parts && of_.schema.is_changing()) {
@@ -367,49 +379,72 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   one->is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
   for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
   for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
-  seal(*one, of_.host, of_.counted);
+  // What it finds out about its table must not be overtaken by DDL that is open now.
+  if (const abi::status waited = of_.out.await_open_tables(*one); waited != abi::ok) return waited;
+  seal(*one, of_.host, of_.counted, choose_nonblocking(of_, ddl_option_, *one));
   of_.schema.await_copies();
   if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
-  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed ||
-      !of_.begin_change(one->at, one->content.data(), one->source.has_value())) {
+  auto beside = one->nonblocking ? std::make_unique<nonblocking_ddl>(of_, false) : nullptr;
+  const auto begin = [&] {
+    if (one->needs_statement) static_cast<void>(of_.commits.await_statement());
+    if (!beside) return of_.begin_change(one->at, one->content.data(), one->source.has_value());
+    one->nonblocking->may_meet_parts = one->is_ended_by_applier;
+    return beside->begin(one->at, one->content.data(), *one->nonblocking);
+  };
+  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !begin()) {
     if (one->end == fate::passed) of_.lose(one->at);
     if (await_closing()) return abi::connection_failed;
     os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end
   }
   describe(*one, about);
   of_.ddl.begin_for_client(one->at, one->content.data(), one->is_compared);
+  if (beside) of_.ddl.compare_later();
   const std::lock_guard hold(mutex_);
-  alone_[client] = one;
+  alone_[client] = {one, std::move(beside)};
   of_.counted.open_changes = alone_.size();
   return abi::ok;
 }
 
 abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
-  std::shared_ptr<transaction> one;
+  open_statement statement;
   {
     const std::lock_guard hold(mutex_);
     auto found = alone_.extract(client);
-    if (!found.empty()) one = std::move(found.mapped());
+    if (!found.empty()) statement = std::move(found.mapped());
     of_.counted.open_changes = alone_.size();
   }
+  const auto& [one, beside] = statement;
   if (!one) return abi::ok;
   const bool is_applied = of_.is_shared(one->at, error);
-  of_.ddl.end();
-  if (is_applied && one->source) of_.folder.doubt_for_a_while();  // its replica notes the position next
-  if (is_applied && one->is_ended_by_applier) {
+  const std::optional<ddl_outcome> outcome = of_.ddl.end();
+  if (beside) beside->end(outcome);
+  if (!beside || !beside->has_passed()) end_turn(*one, is_applied);
+  if (beside) await_barrier(one->at);
+  return abi::ok;  // the statement is over. If this server is out of the group, it has said why
+}
+
+void clients::await_barrier(position_t change) {
+  std::optional<position_t> barrier = 0;
+  while (barrier == 0 && !of_.life().is_leaving() && !of_.has_failed())
+    barrier = of_.out.changes.await_barrier(change, os::now() + 100ms);
+  if (barrier.value_or(0) != 0 && of_.applied.wait(*barrier) == gate::end::passed) return;
+  if (!await_closing()) os::end_with(EXIT_FAILURE);
+}
+
+void clients::end_turn(transaction& one, bool is_applied) {
+  if (is_applied && one.source) of_.folder.doubt_for_a_while();  // its replica notes the position next
+  if (is_applied && one.is_ended_by_applier) {
     of_.host.rest(of_.position());
     of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
-    one->released.put(true);
-    of_.applied.wait(one->at);
+    one.released.put(true);
+    of_.applied.wait(one.at);
   } else if (of_.end_change(is_applied)) {
-    of_.pass(one->at);
+    of_.pass(one.at);
   } else {
-    of_.lose(one->at);
-    return abi::ok;  // the statement is over, and why this server is out of the group has been said
+    return of_.lose(one.at);
   }
   of_.pay_ballots();  // others may have told already that it failed there
-  return abi::ok;
 }
 
 // ---- reads ----

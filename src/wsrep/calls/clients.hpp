@@ -10,8 +10,10 @@
 #include <span>
 #include <unordered_map>
 
+#include "wsrep/calls/ddl_choice.hpp"
 #include "wsrep/commit/pacing.hpp"
 #include "wsrep/node/node.hpp"
+#include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
@@ -19,6 +21,8 @@ namespace hauberk::wsrep {
 class clients {
  public:
   explicit clients(node& of) : of_(of) {}
+
+  void set_option(ddl_option now) noexcept { ddl_option_ = now; }
 
   void add_key(abi::handle& handle, std::span<const abi::buffer> parts, abi::key_type how);
   void add_data(abi::handle& handle, const abi::buffer& data);
@@ -55,14 +59,24 @@ class clients {
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
   /// Unless the call `may_fail`, the process ends in the first case, too.
   [[nodiscard]] bool await_closing(bool may_fail = true);
+  /// Of DDL that no commit has passed.
+  void end_turn(transaction& one, bool is_applied);
+  /// Until every server is sure to end that non-blocking DDL before it serves a fresh read.
+  void await_barrier(position_t change);
+
+  struct open_statement {
+    std::shared_ptr<transaction> one;
+    std::unique_ptr<nonblocking_ddl> beside;  ///< null for plain DDL
+  };
 
   node& of_;
+  std::atomic<ddl_option> ddl_option_{ddl_option::no};
   pacing pace_{of_.host, of_.out, of_.counted.waited};
   // Transactions of a source that have ended with an unknown fate, and how many of them are applied or void
   // by now.
   std::atomic<std::uint64_t> lost_of_source_{0}, settled_of_source_{0};
   os::mutex mutex_;
-  std::unordered_map<std::uint64_t, std::shared_ptr<transaction>> alone_;  // by client
+  std::unordered_map<std::uint64_t, open_statement> alone_;  // by client
 };
 
 }  // namespace hauberk::wsrep

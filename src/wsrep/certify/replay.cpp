@@ -28,8 +28,9 @@ class index_replay {
       // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
       if (is_read && !set_.is_note()) look_ahead(set_.said);
+      const bool ends_change = set_.said.progress().stage() == wire::Progress::END;
       const bool is_change =
-          is_read && ((set_.said.flags() & abi::isolated) != 0 || set_.said.creates_table());
+          is_read && ((set_.said.flags() & abi::isolated) != 0 || set_.said.creates_table() || ends_change);
       if (at == made_.first_possible_change && !is_change) ++made_.first_possible_change;
       return;
     }

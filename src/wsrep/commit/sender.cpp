@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "wsrep/core/hiccup.hpp"
+#include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/statement.hpp"
 
 namespace hauberk::wsrep {
@@ -49,18 +50,18 @@ void sender::leave() const {
 }
 
 // What it has seen is read first, and then whether it was aborted. So the change that aborts it is either
-// later than that, and certification finds it, or it is noticed here. What has no `stop` is no transaction,
-// and appliers may be waiting for it.
-result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t number,
-                                   const std::atomic<bool>* stop) {
+// later than that, and certification finds it, or it is noticed here. The same holds for DDL that closes its
+// table. Appliers may be waiting for what is `of` no transaction.
+result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t number, transaction* of) {
   wire::Message last;
   last.set_seen(committed_.passed());
-  if (stop != nullptr && *stop) return error(errc::interrupted, "it was aborted");
+  if (of != nullptr && of->is_aborted) return error(errc::interrupted, "it was aborted");
+  if (of != nullptr && blocker_of(*of) != 0) return error(errc::window_full, "its table is closed");
   last.set_lapses(lapses_);
   refusals.tell(last);
   streams.tell(last);
   const auto payload = content.payload(last);
-  auto ticket = stop != nullptr ? to.broadcast(payload, number) : to.broadcast_urgent(payload, number);
+  auto ticket = of != nullptr ? to.broadcast(payload, number) : to.broadcast_urgent(payload, number);
   if (ticket) refusals.told(last);
   return ticket;
 }
@@ -72,10 +73,28 @@ bool sender::await_link(group& in) const {
   return true;
 }
 
+// An applier before the END may need the locks of LOCK TABLES, and does not take them away from DDL.
+position_t sender::blocker_of(transaction& one) const {
+  const position_t change = changes.blocker_of(one);
+  return change != 0 && (one.flags & abi::isolated) != 0 && has_table_locks(names_) ? 0 : change;
+}
+
+abi::status sender::await_open_tables(transaction& one) {
+  while (const position_t change = blocker_of(one)) {
+    while (!changes.await_closing(change, os::now() + 10ms)) {
+      const server_life life = life_;
+      if (one.is_aborted || is_statement_killed(names_)) return abi::transaction_failed;
+      if (!life.counts_on_quorum() || life.is_leaving() || life.has_failed()) return abi::connection_failed;
+    }
+  }
+  return abi::ok;
+}
+
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
   std::optional<os::instant> refused_since;
   for (const os::instant since = os::now();;) {
+    if (const abi::status waited = await_open_tables(*one); waited != abi::ok) return waited;
     const std::shared_ptr<group> group = to();
     if (!group) return abi::connection_failed;
     if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
@@ -91,7 +110,7 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
         waiting_[number] = {one, os::now()};
       }
       const bool is_echo = one->flags == 0 && !one->has_parts;  // a part in the middle has no flags either
-      const auto ticket = broadcast(*group, one->content, number, is_echo ? nullptr : &one->is_aborted);
+      const auto ticket = broadcast(*group, one->content, number, is_echo ? nullptr : one.get());
       if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile

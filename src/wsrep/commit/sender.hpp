@@ -12,6 +12,7 @@
 #include "hauberk/group.hpp"
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/commit/counters.hpp"
+#include "wsrep/commit/open_changes.hpp"
 #include "wsrep/commit/open_streams.hpp"
 #include "wsrep/commit/transaction.hpp"
 #include "wsrep/core/reach.hpp"
@@ -38,6 +39,7 @@ class sender {
 
   refusals_to_tell refusals;
   open_streams streams;
+  open_changes changes;
 
   /// From here on messages go to this group; to none with null.
   void use(std::shared_ptr<group> to);
@@ -45,9 +47,11 @@ class sender {
   /// Leaves the group, without waiting for that.
   void leave() const;
 
-  /// Sends it, and waits only while too much is under way, and in a hiccup. Its fate comes through `take` or
-  /// `lose`.
+  /// Sends it, and waits only while too much is under way, in a hiccup, and for closed tables. Its fate comes
+  /// through `take` or `lose`.
   abi::status send(const std::shared_ptr<transaction>& one);
+  /// The part of that which waits for non-blocking DDL.
+  [[nodiscard]] abi::status await_open_tables(transaction& one);
   /// Sends what nobody waits for.
   abi::status send(write_set& content);
 
@@ -85,10 +89,11 @@ class sender {
     os::instant since;
   };
   [[nodiscard]] bool await_link(group& in) const;
+  [[nodiscard]] position_t blocker_of(transaction& one) const;
   void refuse_parts();
   template <typename Settle>
   void settle_waiting(Settle has_settled);
-  result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, const std::atomic<bool>* stop);
+  result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, transaction* of);
 
   const server_exports& names_;
   const gate& committed_;

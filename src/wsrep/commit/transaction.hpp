@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <unordered_map>
+#include <vector>
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/write_set.hpp"
@@ -32,6 +33,15 @@ constexpr bool is_part(std::uint32_t flags) noexcept {
   return (flags & whole) != whole && (flags & (abi::isolated | abi::rolls_back)) == 0;
 }
 
+/// What the reader knows of non-blocking DDL, for the thread that runs it.
+struct nonblocking_terms {
+  std::vector<std::uint64_t> closed{};  ///< see `closed_tables`
+  bool with_binlog = false;
+  bool may_lack_relatives = false;  ///< other DDL may have come since its server has looked for them
+  bool may_meet_parts = false;      ///< of this server, which an applier drops behind it
+  bool is_past = false;             ///< this server catches up
+};
+
 struct transaction {
   explicit transaction(std::uint64_t its_id) : id(its_id) {}
 
@@ -51,7 +61,10 @@ struct transaction {
   std::atomic<bool> has_parts{false};  ///< other servers may have some
   std::atomic<bool> is_last_part{false};
 
-  bool is_ended_by_applier = false;  ///< see `ending_task`. The reader says so before it settles it
+  // The reader says these before it settles it.
+  std::optional<nonblocking_terms> nonblocking;
+  bool needs_statement = false;      ///< see `open_changes::is_needed_by`
+  bool is_ended_by_applier = false;  ///< see `ending_task`
   os::mailbox<bool> released;        ///< then: its client is done
 
   os::mutex mutex;

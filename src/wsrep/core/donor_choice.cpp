@@ -104,6 +104,7 @@ std::optional<std::string> refusal_to_donate(const donor_state& donor, std::stri
       return "it is in another gmcast.segment";
   }
   if (donor.is_stateless) return "it has gcs.stateless set";
+  if (donor.has_open_change) return "it runs non-blocking DDL";
   if (!donor.is_synced) return "it is not Synced: it is desynced, gives another copy, or catches up";
   return std::nullopt;
 }

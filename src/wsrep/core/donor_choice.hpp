@@ -42,7 +42,8 @@ struct donor_state {
   bool is_synced = false;
   bool has_failed = false;  ///< its last copy, not long ago
   unsigned segment = 0;
-  bool is_stateless = false;  ///< `gcs.stateless`: never a donor
+  bool is_stateless = false;     ///< `gcs.stateless`: never a donor
+  bool has_open_change = false;  ///< non-blocking DDL, within which the tables are no copy
 };
 
 /// Why a server in this state refuses a request with this purpose. Nothing: it gives the copy.

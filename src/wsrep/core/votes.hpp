@@ -48,9 +48,11 @@ class votes {
   [[nodiscard]] bool shows_end(position_t at) const;
   /// False beside `shows_end`: the stream has ended first.
   [[nodiscard]] bool has_read_ballots(position_t at) const;
+  void end_look_ahead() { end_wait(); }
   /// Ends that wait. True: the group has gone on without that change, so this server must not run it.
   bool skips(position_t at);
 
+  [[nodiscard]] bool is_stopping() const { return is_stopping_; }
   [[nodiscard]] bool is_waited_for() const { return waiting_ != 0; }
   /// `pay` may have something to do.
   [[nodiscard]] bool is_open() const { return !is_quiet_; }

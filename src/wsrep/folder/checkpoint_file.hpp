@@ -1,29 +1,29 @@
-// The file with the newest checkpoint of the certifier. It has a line that names its format, a hash, and the
-// protobuf message `Checkpoint`.
+// The file with the newest checkpoint of the certifier: the protobuf message `Checkpoint`.
 #pragma once
 
 #include <optional>
 #include <string>
 
 #include "proto/wsrep.pb.h"
+#include "wsrep/folder/hashed_file.hpp"
 
 namespace hauberk::wsrep {
 
+/// See `hashed_file`.
 class checkpoint_file {
  public:
-  /// Copying scripts leave files with this ending where they are.
-  explicit checkpoint_file(const std::string& folder)
-      : folder_(folder), path_(folder + "/hauberk.checkpoint.gvwstate.dat") {}
+  explicit checkpoint_file(const std::string& folder) : file_(folder, "checkpoint") {}
 
-  /// Nothing if there is no such file, or if it is damaged or of another format.
-  [[nodiscard]] std::optional<wire::Checkpoint> load() const;
-  /// Returns once it is on the disk. A power cut leaves this one or the one before. False if the disk
-  /// refuses: errno says why.
-  [[nodiscard]] bool save(const wire::Checkpoint& checkpoint) const;
-  [[nodiscard]] const std::string& path() const noexcept { return path_; }
+  [[nodiscard]] std::optional<wire::Checkpoint> load() const {
+    const std::optional<std::string> content = file_.load();
+    wire::Checkpoint made;
+    return content && made.ParseFromString(*content) ? std::optional(made) : std::nullopt;
+  }
+  [[nodiscard]] bool save(const wire::Checkpoint& one) const { return file_.save(one.SerializeAsString()); }
+  [[nodiscard]] const std::string& path() const noexcept { return file_.path(); }
 
  private:
-  std::string folder_, path_;
+  hashed_file file_;
 };
 
 }  // namespace hauberk::wsrep

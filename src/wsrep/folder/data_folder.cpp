@@ -21,10 +21,12 @@ std::string tables_folder_of(const server& host) {
 data_folder::data_folder(const server& host, std::function<void()> fail)
     : file(host.folder, host.recovered),
       checkpoints(host.folder),
+      statements(host.folder),
       files_of_tables(host.names, tables_folder_of(host)),
       host_(host),
       fail_(std::move(fail)),
-      state_(*this, file.load(), host.recovered, file.load_of_stop()),
+      state_(*this, file.load(), host.recovered, file.load_of_stop(),
+             file.load_or_copy().value_or(saved_position()).open),
       changed_files_(begin_table_sync()) {
   if (const std::optional<table_before>& cut = state_.cut_table())
     state_.presume(files_of_tables.effect_since(*cut, false));
@@ -67,6 +69,47 @@ bool data_folder::settle_cut_change(const std::function<bool()>& write_position)
                   "next start unless no other has more");
   if (!with([&](folder_state& data) { return data.confirm(is_known); })) fail_();
   return is_known;
+}
+
+// An outcome that is noted is not believed if older tables have been restored beside it.
+bool data_folder::settle_open_change(const std::function<bool()>& write_position) {
+  const std::optional<open_change> open = with(&folder_state::open_one);
+  if (!open) return true;
+  if (!write_position()) return false;
+  if (open->is_over) return close_change();
+  const bool was_passed = open->reached != 0;
+  std::optional<table_before> table = statements.load(open->at).value_or(saved_statement()).table;
+  if (table && was_passed) table->binary_log = 0;  // it has those commits
+  const table_effect effect = table ? files_of_tables.effect_since(*table, true) : table_effect::unknown;
+  std::optional<ddl_outcome> outcome = open->outcome;
+  if (was_passed && outcome == ddl_outcome() && effect == table_effect::none) outcome.reset();
+  if (!outcome && effect != table_effect::none) outcome.emplace();
+
+  // Data that are apart have come so far only if the cluster goes on from them, whatever they are.
+  const bool is_unknown = !open->outcome && effect == table_effect::unknown && !with(&folder_state::is_apart);
+  if (is_unknown)
+    host_.log(
+        log_level::error,
+        "a crash has interrupted the change of a table at position " + std::to_string(open->at) +
+            ", and its effect is not known. This server ends, and takes a copy at its next start unless "
+            "no other has more");
+  if (!with(
+          [&](folder_state& data) { return is_unknown ? data.set_apart(true) : data.set_outcome(outcome); }))
+    fail_();
+  return !is_unknown;
+}
+
+bool data_folder::save_statement(const saved_statement& one) {
+  if (statements.save(one)) return true;
+  host_.log(log_level::error, statements.path() + " cannot be written: " + os::last_cause());
+  fail_();
+  return false;
+}
+
+bool data_folder::close_change() {
+  const bool is_closed = with(&folder_state::end_closing);
+  is_closed ? void(os::remove_file(statements.path())) : fail_();
+  return is_closed;
 }
 
 // It looks for the file that tells of a failed flush. Each later script removes that first.

@@ -10,6 +10,7 @@
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/position_file.hpp"
+#include "wsrep/folder/statement_file.hpp"
 #include "wsrep/folder/table_files.hpp"
 #include "wsrep/os/table_sync.hpp"
 #include "wsrep/os/threads.hpp"
@@ -69,8 +70,14 @@ class data_folder final : private folder_disk {
   /// Once it has opened them. False: a change that a crash has cut short has not ended as was presumed.
   /// `write_position`: has the server write `folder_state::here` to its tables.
   [[nodiscard]] bool settle_cut_change(const std::function<bool()>& write_position);
-  /// Likewise. The donor's script of a server that was killed may still wait for that, and block the next
-  /// SST.
+  /// Then the same for non-blocking DDL. Afterwards that has an outcome, unless it is still to run.
+  [[nodiscard]] bool settle_open_change(const std::function<bool()>& write_position);
+  /// False, after `fail`, where the disk refuses.
+  [[nodiscard]] bool save_statement(const saved_statement& one);
+  /// Behind the barrier at its END. The same.
+  [[nodiscard]] bool close_change();
+  /// Once the server has opened its tables. The donor's script of a server that was killed may still wait for
+  /// that, and block the next SST.
   void dismiss_orphaned_script() const;
   /// By a copy, which brings its own position.
   void expect_other_tables();
@@ -84,6 +91,7 @@ class data_folder final : private folder_disk {
 
   const position_file file;
   const checkpoint_file checkpoints;
+  const statement_file statements;
   const table_files files_of_tables;
 
  private:

@@ -24,8 +24,10 @@ bool has_most(const weights& present, const weights& whole) {
 
 folder_state::folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
                            const std::optional<recovered_position>& recovered,
-                           const std::optional<saved_position>& at_stop)
+                           const std::optional<saved_position>& at_stop,
+                           const std::optional<open_change>& open)
     : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
+  if (!saved) now_.open = open;
   if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
     here_.reset();
   } else if (saved && (recovered ? saved->before.has_value() : saved->is_typed)) {
@@ -41,6 +43,7 @@ folder_state::folder_state(folder_disk& disk, const std::optional<saved_position
     here_ = recovered_position{recovered->history, at_stop->position.value_or(recovered->position)};
     is_as_stopped_ = !at_stop->is_in_doubt;
   }
+  if (!here_) now_.open.reset();
   is_unplaced_ = !here_ && !now_.history.is_nil();
   has_older_tables_ =
       here_ && now_.joined_at != 0 && (here_->history != now_.history || here_->position < now_.joined_at);
@@ -169,6 +172,8 @@ void folder_state::end_copy(const recovered_position& at) {
 // still be in the system's cache.
 bool folder_state::open() {
   now_.has_stopped = false;
+  // The stream brings that statement again, unless the group has given its position to something else.
+  if (now_.open && here_ && here_->position < now_.open->at) now_.open.reset();
   if (!here_ || now_.position) return save();
   now_.tables = now_.position = here_->position;
   return disk_.sync() && save();
@@ -230,6 +235,13 @@ bool folder_state::has_dropped_part(const uuid& server, position_t at) const {
   return at <= opened_at_ && std::ranges::count(kept_senders_, server) == 0;
 }
 
+bool folder_state::set_void_streams(std::vector<aborted_stream> all) {
+  const auto is_kept = [&](const aborted_stream& one) { return std::ranges::find(all, one) != all.end(); };
+  if (!std::ranges::all_of(now_.void_streams, is_kept) && !disk_.sync_tables()) return false;
+  now_.void_streams = std::move(all);
+  return save();
+}
+
 bool folder_state::forget_earlier_parts() {
   may_have_earlier_parts_ = false;
   return save();
@@ -250,6 +262,10 @@ bool folder_state::set_members(std::vector<std::string> servers) {
 // the table's files show if it aborts streamed transactions, or moves the position of a replica.
 bool folder_state::begin_change(position_t at, bool is_of_source, std::optional<table_before> before) {
   if (is_of_source || !servers_with_parts().empty()) before.reset();
+  return enter_change(at, is_of_source, std::move(before));
+}
+
+bool folder_state::enter_change(position_t at, bool is_of_source, std::optional<table_before> before) {
   if ((!now_.members.empty() || before) && !disk_.sync_tables()) return false;
   if (before) before->at = at;
   now_.before = std::move(before);
@@ -303,9 +319,59 @@ bool folder_state::note_abort(const aborted_stream& one) {
   return save();
 }
 
+std::vector<aborted_stream> folder_state::take_aborted() {
+  dropped_ = now_.aborted;
+  dropped_.insert(dropped_.end(), now_.void_streams.begin(), now_.void_streams.end());
+  return dropped_;
+}
+
 bool folder_state::spare(const aborted_stream& one) {
   std::erase(now_.aborted, one);
   return std::ranges::find(dropped_, one) == dropped_.end();
+}
+
+std::optional<open_change> folder_state::change_to_finish() const {
+  const bool is_within = now_.open && here_ && here_->position >= now_.open->at && !now_.open->is_over;
+  return is_within ? now_.open : std::nullopt;
+}
+
+bool folder_state::begin_open_change(position_t at, std::optional<table_before> before) {
+  now_.open = open_change{.at = at, .tables = before ? before->tables : at};
+  return enter_change(at, false, std::move(before));
+}
+
+// The statement may have replaced the table's files by now.
+bool folder_state::reach(position_t at) {
+  if (!now_.open || !disk_.sync_changes()) return false;
+  if (std::exchange(now_.open->reached, at) == 0) is_changing_ = false;
+  return save();
+}
+
+bool folder_state::set_outcome(std::optional<ddl_outcome> how) {
+  if (!now_.open || !disk_.sync_changes()) return false;
+  now_.open->outcome = how;
+  return save();
+}
+
+// Older tables that are restored then no longer pass for these.
+bool folder_state::trust_position() {
+  if (!now_.open || now_.open->reached <= now_.open->at) return true;
+  if (!disk_.sync_tables()) return false;
+  now_.open->reached = now_.open->at;
+  return save();
+}
+
+bool folder_state::begin_closing(position_t end) {
+  if (!now_.open || !disk_.sync_tables()) return false;
+  now_.open->reached = end;
+  now_.open->is_over = true;
+  return save();
+}
+
+bool folder_state::end_closing() {
+  if (!disk_.sync_tables()) return false;
+  now_.open.reset();
+  return save();
 }
 
 bool folder_state::set_apart(bool is_so) {

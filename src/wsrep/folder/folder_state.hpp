@@ -2,6 +2,8 @@
 // to be known after a crash. No thread, file or clock: the simulator runs it.
 #pragma once
 
+#include <algorithm>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -36,6 +38,35 @@ struct table_before {
   std::string path;                ///< of the table's files within the data folder, without their endings
 
   bool operator==(const table_before&) const = default;
+};
+
+/// How non-blocking DDL has ended at a server. One that fails has no effect.
+struct ddl_outcome {
+  bool has_failed = false;
+  std::uint32_t error = 0;  ///< without `has_failed`, a harmless one
+
+  /// One error can be harmless at one server and not at another, by `wsrep_ignore_apply_errors`.
+  [[nodiscard]] bool agrees_with(const ddl_outcome& other) const noexcept {
+    return has_failed == other.has_failed || (error != 0 && error == other.error);
+  }
+  bool operator==(const ddl_outcome&) const = default;
+};
+
+/// Non-blocking DDL, from its position until the tables have that of its END (../ddl.md).
+struct open_change {
+  position_t at = 0;
+  position_t tables = 0;  ///< what they said themselves before it
+  /// The tables on the disk have all up to here, although the end of the statement writes an earlier
+  /// position. 0: no commit has passed it.
+  position_t reached = 0;
+  std::optional<ddl_outcome> outcome{};  ///< nothing: it may not have ended here
+  bool is_over = false;                  ///< `reached` is its END
+
+  /// The true position of tables that say this.
+  [[nodiscard]] position_t correct(position_t said) const noexcept {
+    return said >= tables ? std::max(said, reached) : said;
+  }
+  bool operator==(const open_change&) const = default;
 };
 
 /// What that statement has done, by the files.
@@ -78,7 +109,12 @@ struct saved_position {
   position_t joined_at = 0;
   /// The doubt has no other cause than a change of that table.
   std::optional<table_before> before{};
+  /// The file then says "in doubt" to those that do not know this line, whatever `is_in_doubt` is.
+  std::optional<open_change> open{};
+  /// Of this server. The tables may have their first parts, and lack a later one that the others have.
+  std::vector<aborted_stream> void_streams{};
 
+  [[nodiscard]] bool says_doubt() const noexcept { return is_in_doubt || open; }
   bool operator==(const saved_position&) const = default;
 };
 
@@ -104,10 +140,11 @@ class folder_disk {
 class folder_state {
  public:
   /// `recovered`: what the server has read out of its tables, if it was asked to. `at_stop`: what the file
-  /// said at a regular stop, if that was the last it said.
+  /// said at a regular stop, if that was the last it said. `open`: what its copy says, if it is gone.
   folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
                const std::optional<recovered_position>& recovered,
-               const std::optional<saved_position>& at_stop = std::nullopt);
+               const std::optional<saved_position>& at_stop = std::nullopt,
+               const std::optional<open_change>& open = std::nullopt);
 
   /// What the server joins with. Nothing: it needs a copy, or begins a group.
   [[nodiscard]] const std::optional<recovered_position>& here() const noexcept { return here_; }
@@ -180,6 +217,9 @@ class folder_state {
   /// Whether it has dropped a part that this server had sent at that position. Then grastate.dat was not that
   /// of its tables.
   [[nodiscard]] bool has_dropped_part(const uuid& server, position_t at) const;
+  /// See `saved_position::void_streams`. The server has dropped those that are left out.
+  [[nodiscard]] bool set_void_streams(std::vector<aborted_stream> all);
+  [[nodiscard]] const std::vector<aborted_stream>& void_streams() const noexcept { return now_.void_streams; }
   /// The tables have no parts but those of `part_senders`.
   [[nodiscard]] bool forget_earlier_parts();
 
@@ -206,8 +246,28 @@ class folder_state {
   /// Its last part has passed all the same, so it needs the others. False: they were dropped.
   [[nodiscard]] bool spare(const aborted_stream& one);
   /// At the start: those whose parts the server is to drop now.
-  [[nodiscard]] std::vector<aborted_stream> take_aborted() { return dropped_ = now_.aborted; }
+  [[nodiscard]] std::vector<aborted_stream> take_aborted();
   [[nodiscard]] bool has_aftermath() const noexcept { return aftermaths_ != 0; }
+
+  // Non-blocking DDL.
+  [[nodiscard]] const std::optional<open_change>& open_one() const noexcept { return now_.open; }
+  /// Before the server joins. Nothing if the data end before it, or have its END.
+  [[nodiscard]] std::optional<open_change> change_to_finish() const;
+  /// In place of `begin_change`. `before` only if the tables have no parts.
+  [[nodiscard]] bool begin_open_change(position_t at, std::optional<table_before> before);
+  /// Nothing but the files of its table is needed to go on after a crash.
+  [[nodiscard]] bool may_be_passed() const noexcept { return now_.before.has_value(); }
+  /// All up to there is committed, and nothing else is until the statement has ended, or cannot end. The
+  /// first call takes the place of `end_change`.
+  [[nodiscard]] bool reach(position_t at);
+  /// Nothing: it has to run again.
+  [[nodiscard]] bool set_outcome(std::optional<ddl_outcome> how);
+  /// The server has written its position again since the statement's end.
+  [[nodiscard]] bool trust_position();
+  /// Around the barrier at its END.
+  [[nodiscard]] bool begin_closing(position_t end);
+  [[nodiscard]] bool end_closing();
+
   /// The group goes on from other data. These stay what they are, and may be needed if those are lost.
   [[nodiscard]] bool set_apart(bool is_so);
   /// The disk may have lost any part of them.
@@ -235,6 +295,7 @@ class folder_state {
   void compare(const recovered_position& recovered);
   [[nodiscard]] bool counts_on_history() const { return !now_.members.empty() || tries_again(); }
   [[nodiscard]] bool is_in_change() const { return is_changing_ || aftermaths_ != 0 || cut_table_; }
+  bool enter_change(position_t at, bool is_of_source, std::optional<table_before> before);
   bool save();
 
   folder_disk& disk_;

@@ -26,7 +26,8 @@ constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            whole_key = "# before the split:", change_key = "# in the change at:",
                            members_key = "# members:", aborted_key = "# aborted:",
                            message_key = "# last message:", joined_key = "# joined at:",
-                           before_key = "# before the change:";
+                           before_key = "# before the change:", open_key = "# open change:",
+                           void_key = "# void:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view stop_mark = "# stopped";
 constexpr std::string_view source_mark = "# the change came from a source";
@@ -85,6 +86,30 @@ std::optional<table_before> table_before_of(std::string_view text) {
   return made;
 }
 
+// The last word says whether the doubt has another cause. Its full stop shows that the line is whole.
+std::string line_of(const std::optional<open_change>& open, bool is_in_doubt) {
+  if (!open) return {};
+  const char* const state = open->is_over               ? "over"
+                            : !open->outcome            ? "begun"
+                            : open->outcome->has_failed ? "failed"
+                                                        : "done";
+  return fmt::format("{} {} {} {} {} {} {}.\n", open_key, open->at, open->tables, open->reached, state,
+                     open->outcome ? open->outcome->error : 0, is_in_doubt ? "doubted" : "sound");
+}
+
+void add_open_change(std::string_view text, saved_position& to) {
+  std::istringstream words{std::string(text)};
+  open_change made;
+  std::string state, doubt;
+  std::uint32_t error = 0;
+  words >> made.at >> made.tables >> made.reached >> state >> error >> doubt;
+  if (doubt != "doubted." && doubt != "sound.") return;
+  made.is_over = state == "over";
+  if (state == "failed" || state == "done") made.outcome = {state == "failed", error};
+  to.open = made;
+  to.is_in_doubt = doubt == "doubted.";
+}
+
 // Galera believes `seqno`, and its joiners pass over all that is not behind the position of their tables. So
 // with a lower number here they would skip the next transactions.
 std::string text_of(const saved_position& from) {
@@ -94,14 +119,16 @@ std::string text_of(const saved_position& from) {
     whole += std::string(whole_key) + " " + std::to_string(weight) + " " + name + "\n";
   for (const aborted_stream& one : from.aborted)
     whole += fmt::format("{} {} {}\n", aborted_key, one.transaction, to_string(one.server));
+  for (const aborted_stream& one : from.void_streams)
+    whole += fmt::format("{} {} {}\n", void_key, one.transaction, to_string(one.server));
   std::string servers = base::join(from.servers, ",", [](const uuid& id) { return to_string(id); });
   if (!servers.empty()) servers = std::string(servers_key) + " " + servers + "\n";
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (seqno ? std::to_string(*seqno) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
          (from.has_stopped ? std::string(stop_mark) + "\n" : "") +
-         (from.is_in_doubt ? std::string(doubt_mark) + "\n" : "") + whole +
-         (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
+         (from.says_doubt() ? std::string(doubt_mark) + "\n" : "") + line_of(from.open, from.is_in_doubt) +
+         whole + (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
          (seqno != from.position ? fmt::format("{} {}\n", message_key, from.position.value_or(0)) : "") +
          (from.joined_at != 0 ? fmt::format("{} {}\n", joined_key, from.joined_at) : "") +
@@ -167,18 +194,20 @@ std::optional<saved_position> position_file::load() const {
     return saved_position{
         .history = {}, .position = {}, .may_found = found && found->may_found, .is_half_copy = true};
   // A power cut may leave a longer text with the former size. The copy was written before it.
-  const bool may_be_torn = found && found->is_own && found->is_in_doubt && found->members.empty();
+  const bool may_be_torn = found && found->is_own && found->says_doubt() && found->members.empty();
   // An older file of this server, or that of another one, knows nothing of a doubt.
-  const bool may_be_replaced = found && found->is_own && !found->is_in_doubt && !found->history.is_nil();
+  const bool may_be_replaced = found && found->is_own && !found->says_doubt() && !found->history.is_nil();
   const bool has_lost_doubt = may_be_replaced && is_copy_in_doubt();
   std::optional<saved_position> own =
       is_by_hand || may_be_torn || has_lost_doubt ? load(doubt_path_) : std::nullopt;
-  if (!own || !(own->is_in_doubt || own->has_stopped)) return found;
-  if (may_be_torn && (!own->is_in_doubt || own->members.empty() || own->history != found->history))
+  if (!own || !(own->says_doubt() || own->has_stopped)) return found;
+  if (may_be_torn && (!own->says_doubt() || own->members.empty() || own->history != found->history))
     return found;
   own->is_own = true;  // also if damage has taken that line
   own->may_found = found->may_found;
   own->is_typed = own->has_stopped;
+  // Whoever has written that file may have replaced the tables, too.
+  if (is_by_hand) own->is_in_doubt = own->says_doubt();
   return own;
 }
 
@@ -198,6 +227,9 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       add_weight(trimmed(std::string_view(line).substr(whole_key.size())), made.whole);
     if (line.starts_with(aborted_key))
       add_aborted(trimmed(std::string_view(line).substr(aborted_key.size())), made.aborted);
+    if (line.starts_with(void_key))
+      add_aborted(trimmed(std::string_view(line).substr(void_key.size())), made.void_streams);
+    if (line.starts_with(open_key)) add_open_change(line.substr(open_key.size()), made);
     if (line.starts_with(tables_key))
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(message_key))
@@ -247,6 +279,11 @@ std::optional<saved_position> position_file::load_of_stop() const {
   return copy && copy->has_stopped ? copy : std::nullopt;
 }
 
+std::optional<saved_position> position_file::load_or_copy() const {
+  const std::optional<saved_position> found = load();
+  return found ? found : load(doubt_path_);
+}
+
 bool position_file::has_only_consent() const {
   std::string text = os::read_file(path_).value_or("");
   std::erase_if(text, [](char one) { return one == ' ' || one == '\t'; });
@@ -263,10 +300,10 @@ bool position_file::save(const saved_position& now) const {
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
   const bool is_running = !now.position && !now.history.is_nil();
-  const bool lacks_copy = now.is_in_doubt && !overwrite(doubt_path_, text);
+  const bool lacks_copy = now.says_doubt() && !overwrite(doubt_path_, text);
   const bool is_written = is_running ? overwrite(path_, text) : os::write_file(path_, text);
   if (!is_written || lacks_mark || lacks_copy) return false;
-  if (now.is_in_doubt) return true;
+  if (now.says_doubt()) return true;
   // A full disk does not spoil a regular stop. A doubt counts as long as its copy does, so that is emptied
   // with a sync first.
   if (now.has_stopped && os::write_file(doubt_path_, text)) return true;

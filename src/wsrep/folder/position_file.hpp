@@ -25,6 +25,8 @@ class position_file {
   [[nodiscard]] std::optional<saved_position> load() const;
   /// What it said at a regular stop, unless the server has run since.
   [[nodiscard]] std::optional<saved_position> load_of_stop() const;
+  /// Its copy serves if it is gone.
+  [[nodiscard]] std::optional<saved_position> load_or_copy() const;
   /// It names no history, as after a full disk, and an operator has written `safe_to_bootstrap: 1` into it.
   [[nodiscard]] bool has_only_consent() const;
   /// False where the disk refuses: errno says why.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <charconv>
 #include <vector>
 
 #include "base/format.hpp"
@@ -34,6 +35,30 @@ std::uint64_t hash_of_log(const std::string& path) {
 }
 
 }  // namespace
+
+std::optional<table_statement> names_in(std::string_view path) {
+  constexpr std::size_t escape_bytes = 5;  // as @002d
+  table_statement made;
+  std::string* name = &made.database;
+  while (!path.empty()) {
+    std::size_t length = 1;
+    if (path.front() == '/') {
+      name = &made.table;
+    } else if (path.front() != '@') {
+      *name += path.front();
+    } else {
+      length = escape_bytes;
+      std::int8_t code = 0;
+      const bool is_ascii =
+          path.size() >= length && path.starts_with("@00") &&
+          std::from_chars(&path[3], path.data() + length, code, 16).ptr == path.data() + length;
+      if (!is_ascii || code <= 0) return std::nullopt;
+      *name += static_cast<char>(code);
+    }
+    path.remove_prefix(length);
+  }
+  return made;
+}
 
 bool table_files::has_own_file(const std::string& path) const {
   return !os::is_missing(folder_ + "/" + path + ".ibd");

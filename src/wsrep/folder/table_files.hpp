@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "wsrep/folder/folder_state.hpp"
@@ -13,6 +14,9 @@
 #include "wsrep/server/exports.hpp"
 
 namespace hauberk::wsrep {
+
+/// The names in a `table_before::path`. Nothing unless they are in ASCII.
+[[nodiscard]] std::optional<table_statement> names_in(std::string_view path);
 
 class table_files {
  public:
@@ -26,12 +30,14 @@ class table_files {
   /// `is_recovered`: the server has opened its tables. Until then it may still complete the statement.
   [[nodiscard]] table_effect effect_since(const table_before& before, bool is_recovered) const;
 
- private:
   /// As `table_before::path`. Nothing unless it is an InnoDB table with one file of its own.
   [[nodiscard]] std::optional<std::string> path_of(const table_statement& statement) const;
+  /// An ALTER has it from before its long work until shortly before its end.
+  [[nodiscard]] bool has_temporary_definition_beside(const std::string& path) const;
+
+ private:
   [[nodiscard]] bool has_own_file(const std::string& path) const;
   [[nodiscard]] std::optional<std::uint64_t> hash_of_definition(const std::string& path) const;
-  [[nodiscard]] bool has_temporary_definition_beside(const std::string& path) const;
 
   const server_exports& names_;
   std::string folder_;

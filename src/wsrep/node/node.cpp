@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
 #include "base/format.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
@@ -181,7 +183,9 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   std::optional<apply_error> failed = ddl.error_at(at, words);
   if (!failed) return true;
   failed->may_overlook_tables = failed->may_overlook_tables || folder.has_unreadable_tables();
-  if (const auto meaning = failed->weigh(); meaning != apply_error::meaning::voted) {
+  const apply_error::meaning meaning = failed->weigh();
+  if (ddl.keeps_outcome(at, {meaning == apply_error::meaning::voted, failed->error.code})) return true;
+  if (meaning != apply_error::meaning::voted) {
     const bool is_harmless = meaning == apply_error::meaning::harmless;
     if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
     host.log(is_harmless ? log_level::info : log_level::warning,
@@ -238,19 +242,70 @@ bool node::await_vote(position_t at, os::instant until) {
 }
 
 bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source) {
+  return begin_change(at, events, [&](const std::optional<table_before>& before) {
+    return keep([&](folder_state& data) { return data.begin_change(at, is_of_source, before); });
+  });
+}
+
+bool node::begin_change(position_t at, const abi::buffer& events,
+                        const std::function<bool(std::optional<table_before>)>& note) {
   schema.begin_change();
   schema.keep_turn(at);
-  const std::optional<table_before> before = folder.files_of_tables.look_before(events);
-  const auto note = [&, void_parts = voided.unapplied()](folder_state& data) {
-    return data.begin_change(at, is_of_source, before) &&
-           std::ranges::all_of(void_parts, [&](std::uint64_t one) {
-             return data.note_abort({host.card.server, one});
-           });
+  const auto note_aborts = [&, void_parts = voided.unapplied()](folder_state& data) {
+    return std::ranges::all_of(void_parts, [&](std::uint64_t one) {
+      return data.note_abort({host.card.server, one});
+    });
   };
-  if (!has_failed() && keep(note)) return true;
+  if (!has_failed() && note(folder.files_of_tables.look_before(events)) && keep(note_aborts)) return true;
   schema.end_change();
   return false;
 }
+
+// The position is read first, so it lies before an END that ends the change meanwhile. One thread sends at a
+// time: DONE must not overtake RUNNING.
+bool node::tell_progress() {
+  if (!out.changes.may_owe()) return true;
+  const std::lock_guard hold(progress_mutex_);
+  const position_t read = ask(&views::last);
+  while (std::optional<wire::Progress> owed = out.changes.take_owed()) {
+    owed->set_read(read);
+    write_set nothing;
+    wire::Message rest;
+    *rest.mutable_progress() = std::move(*owed);
+    nothing.seal(rest);
+    if (out.send(nothing) == abi::ok) continue;
+    out.changes.repeat();
+    return false;
+  }
+  return true;
+}
+
+void node::report_statement(const abi::buffer& events, bool is_finished) const {
+  constexpr std::size_t shown_bytes_max = 4096;  // the library cuts it further
+  std::istringstream words{std::string(last_statement(events).substr(0, shown_bytes_max))};
+  std::string line;
+  for (std::string word; words >> word;) line += (line.empty() ? "" : " ") + word;
+  if (const auto group = out.to())
+    static_cast<void>(group->report_task(line, is_finished));  // it may have left
+}
+
+// The server has none of its parts left once it has released it, and no rollback is on its way here.
+std::vector<aborted_stream> node::undropped_void_streams() {
+  std::vector<aborted_stream> all = folder.with(&folder_state::void_streams);
+  std::erase_if(all, [this](const aborted_stream& one) {
+    return !running.find(one.transaction) && !voided.unapplied().contains(one.transaction);
+  });
+  return all;
+}
+
+bool node::note_void_part(std::uint64_t transaction) {
+  const std::lock_guard hold(void_mutex_);
+  std::vector<aborted_stream> all = undropped_void_streams();
+  all.push_back({host.card.server, transaction});
+  return keep([&](folder_state& data) { return data.set_void_streams(all); });
+}
+
+bool node::has_void_parts() { return !undropped_void_streams().empty(); }
 
 bool node::end_change(bool is_applied) {
   host.rest(position());

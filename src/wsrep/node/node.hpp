@@ -5,11 +5,13 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <set>
 #include <stop_token>
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <vector>
 
 #include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/rollbacks.hpp"
@@ -24,6 +26,7 @@
 #include "wsrep/server/source_position.hpp"
 #include "wsrep/sync/apply_queue.hpp"
 #include "wsrep/sync/baton.hpp"
+#include "wsrep/sync/commit_hold.hpp"
 #include "wsrep/sync/gate.hpp"
 #include "wsrep/sync/schema_hold.hpp"
 
@@ -52,7 +55,10 @@ class node {
   transactions running;
   reading_duty duty;
   apply_queue queue;
+  std::atomic<int> appliers{0};  ///< threads of the server that serve the queue
+  std::atomic<std::uint64_t> appliers_begun{0};
   schema_hold schema;
+  commit_hold commits;
   running_ddl ddl{host.names};
   baton turn;  ///< taken for each event, and for as long as the server wants all to hold still
   os::mailbox<abi::status> connected;  ///< what `connect` returns
@@ -125,7 +131,20 @@ class node {
   }
   /// Around a change of the schema, which runs alone. False: it must not run; it must not count as applied.
   [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events, bool is_of_source);
+  /// The same, and `note` writes it to the folder.
+  [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events,
+                                  const std::function<bool(std::optional<table_before>)>& note);
   [[nodiscard]] bool end_change(bool is_applied);
+  /// Sends what `open_changes` owes. False: there was no room, or no quorum.
+  bool tell_progress();
+  /// For `hauberk status`: non-blocking DDL. No events: it is over.
+  void report_statement(const abi::buffer& events, bool is_finished) const;
+
+  /// A later part of that transaction of this server has passed, and the tables here do not get it. DDL may
+  /// end the transaction at the others by that part alone, so a crash must not bring back the earlier ones.
+  [[nodiscard]] bool note_void_part(std::uint64_t transaction);
+  /// The tables may still have the earlier parts of such a one.
+  [[nodiscard]] bool has_void_parts();
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
@@ -139,6 +158,7 @@ class node {
 
  private:
   void fail_for_disk();
+  [[nodiscard]] std::vector<aborted_stream> undropped_void_streams();
   /// False: it is still open at that time.
   bool await_vote(position_t at, os::instant until);
   /// Publishes the state, and frees the lock first.
@@ -169,7 +189,7 @@ class node {
   std::atomic<bool> has_votes_{false};
   std::atomic<position_t> unapplied_{0};  // see `votes::tally`
   std::set<position_t> later_parts_;      // that appliers work on; under `mutex_`
-  os::mutex holders_mutex_;
+  os::mutex holders_mutex_, progress_mutex_, void_mutex_;
   static_assert(sizeof(server_life) == 8, "else it is read under a lock");
   static_assert(alignof(server_life) == 8, "else clang needs libatomic");
 };

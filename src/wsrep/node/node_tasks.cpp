@@ -5,6 +5,7 @@
 #include <chrono>
 #include <vector>
 
+#include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
@@ -45,13 +46,14 @@ void node::introduce(const recovered_position& here, void* applier) {
         "the server did not accept the position that it was recovered to. If its start has failed, an "
         "earlier error has the cause");
   bool is_last = false;
-  if (!folder.settle_cut_change([&] { return write_position(here, applier, is_last); }))
-    os::end_for_restart();
+  const auto write_here = [&] { return write_position(here, applier, is_last); };
+  if (!folder.settle_cut_change(write_here) || !folder.settle_open_change(write_here)) os::end_for_restart();
   folder.dismiss_orphaned_script();
   for (const aborted_stream& one : folder.with(&folder_state::take_aborted))
     if (!drop_parts(one, here, applier, is_last))
       return fail(
           "the server could not roll back a streamed transaction that a change of the schema had aborted");
+  keep([](folder_state& data) { return data.set_void_streams({}); });
 }
 
 void node::carry_out(const effect::show& what) {
@@ -69,6 +71,11 @@ void node::carry_out(const effect::show& what) {
 bool node::show(const effect::show& what, void* applier, bool& is_last) {
   const view_image& image = what.image;
   const recovered_position before{folder.with(&folder_state::history), what.behind};
+  if (image.status == abi::primary) {
+    // The end of non-blocking DDL writes the history in which it has begun.
+    if (before.history != image.at.history) commits.await_rest();
+    static_cast<void>(commits.admit(image.at.position));
+  }
   if (image.status == abi::primary && !before.history.is_nil() && before.history != image.at.history &&
       write_position(before, applier, is_last)) {
     if (!keep([&](folder_state& data) { return data.rest(before.position); })) return false;
@@ -92,6 +99,10 @@ void node::carry_out(const effect::show_last& what) {
 }
 
 void node::show_last(const effect::show_last& what, void* applier, bool& is_last) {
+  // Until its last view the server takes clients, unless it is stopped.
+  if (commits.is_running() && (has_failed() || what.is_failure || life().must_restart()))
+    end_within_statement(host);
+  commits.await_rest();
   decide(&server_life::show_last_view);
   folder.await_threads();
   const recovered_position at{folder.with(&folder_state::history), what.at};

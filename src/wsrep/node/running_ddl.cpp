@@ -1,5 +1,7 @@
 #include "wsrep/node/running_ddl.hpp"
 
+#include <utility>
+
 #include "wsrep/server/binlog_events.hpp"
 
 namespace hauberk::wsrep {
@@ -17,10 +19,17 @@ void running_ddl::begin_for_applier(position_t at, const abi::buffer& events, bo
   begin_for_client(at, events, is_compared);
 }
 
-void running_ddl::end() {
+bool running_ddl::keeps_outcome(position_t at, const ddl_outcome& failure) {
+  const bool is_kept = at == at_ && outcome_;
+  if (is_kept) outcome_ = failure;
+  return is_kept;
+}
+
+std::optional<ddl_outcome> running_ddl::end() {
   reported_.reset();
   has_other_name_case_ = false;
   at_ = 0;
+  return std::exchange(outcome_, std::nullopt);
 }
 
 std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffer* words) const {

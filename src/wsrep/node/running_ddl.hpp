@@ -7,6 +7,7 @@
 
 #include "hauberk/events.hpp"
 #include "wsrep/core/apply_error.hpp"
+#include "wsrep/folder/folder_state.hpp"
 #include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
@@ -20,7 +21,12 @@ class running_ddl {
   /// `has_other_name_case`: the client's server has another `lower_case_table_names`.
   void begin_for_applier(position_t at, const abi::buffer& events, bool is_compared,
                          bool has_other_name_case);
-  void end();
+  /// It is non-blocking: its outcome is compared at its END, and not by a vote.
+  void compare_later() { outcome_.emplace(); }
+  /// False: the error at that position is not of such a statement.
+  [[nodiscard]] bool keeps_outcome(position_t at, const ddl_outcome& failure);
+  /// Returns the outcome of such a one.
+  std::optional<ddl_outcome> end();
 
   /// At the end of any change, with what the server says of it. Nothing if it has succeeded.
   [[nodiscard]] std::optional<apply_error> error_at(position_t at, const abi::buffer* words) const;
@@ -31,6 +37,7 @@ class running_ddl {
   abi::buffer events_{nullptr, 0};
   bool is_compared_ = false, has_other_name_case_ = false;
   std::optional<reported_errors> reported_;
+  std::optional<ddl_outcome> outcome_;
 };
 
 }  // namespace hauberk::wsrep

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -100,6 +101,16 @@ bool main_thread_waits_for(const void* condition) {
   std::ifstream file("/proc/self/stat");
   return !std::getline(file, line) || line.find(") S ") != std::string::npos;
 }
+
+bool try_lock(void* mutex) { return ::pthread_mutex_trylock(static_cast<pthread_mutex_t*>(mutex)) == 0; }
+
+// glibc's lock word is 1 while it is held, and 2 once another thread sleeps on it.
+bool has_waiter(void* mutex) {
+  return std::atomic_ref(static_cast<pthread_mutex_t*>(mutex)->__data.__lock).load() >
+         1;  // NOLINT(*-union-*)
+}
+
+void unlock(void* mutex) { ::pthread_mutex_unlock(static_cast<pthread_mutex_t*>(mutex)); }
 
 std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments) {
   constexpr std::size_t output_bytes_max = 1U << 20U;

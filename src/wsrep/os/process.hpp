@@ -20,6 +20,12 @@ namespace hauberk::wsrep::os {
 /// The main thread is blocked on this `pthread_cond_t`. A process that has changed its user may not learn
 /// from the kernel what blocks a thread, and then any blocking counts.
 [[nodiscard]] bool main_thread_waits_for(const void* condition);
+// Of a `pthread_mutex_t` of the program.
+[[nodiscard]] bool try_lock(void* mutex);
+/// For the thread that holds it.
+[[nodiscard]] bool has_waiter(void* mutex);
+void unlock(void* mutex);
+
 /// Runs this program again with these arguments after its own, and returns the end of what that has printed.
 /// Nothing if a stop signal has come meanwhile.
 [[nodiscard]] std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments);

@@ -114,6 +114,25 @@ std::string_view last_default_database(const abi::buffer& events) {
   return last.body.substr(text_at - size - 1, size);
 }
 
+// Behind an id and flags are the two names, each with its length before it and a zero behind it.
+std::vector<mapped_table> mapped_tables(const abi::buffer& events) {
+  constexpr std::size_t table_map_event = 19, fixed_bytes = 8;
+  std::vector<mapped_table> all;
+  each_event(events, [&](std::size_t type, std::string_view body) {
+    if (type != table_map_event || body.size() < fixed_bytes) return;
+    body.remove_prefix(fixed_bytes);
+    const auto take_name = [&body]() -> std::string_view {
+      if (body.empty()) return {};
+      const std::string_view name = body.substr(1, little_endian(body.substr(0, 1)));
+      body.remove_prefix(std::min(name.size() + 2, body.size()));
+      return name;
+    };
+    const std::string_view database = take_name();
+    all.push_back({database, take_name()});
+  });
+  return all;
+}
+
 std::string without_last_statement(const abi::buffer& events) {
   constexpr std::string_view nothing = "DO 0";
   const std::string_view all(static_cast<const char*>(events.bytes), events.size);

@@ -21,6 +21,12 @@ namespace hauberk::wsrep {
 /// That of its session; empty if it had none.
 [[nodiscard]] std::string_view last_default_database(const abi::buffer& events);
 
+struct mapped_table {
+  std::string_view database, name;
+};
+/// The tables that an applier locks for these events. It may change no row of some, as for an idle trigger.
+[[nodiscard]] std::vector<mapped_table> mapped_tables(const abi::buffer& events);
+
 /// A copy in which that statement does nothing. The server still takes a GTID for it, as for one that fails.
 [[nodiscard]] std::string without_last_statement(const abi::buffer& events);
 

@@ -194,6 +194,31 @@ std::optional<table_statement> table_statement::of(std::string_view statement,
   return made;
 }
 
+bool may_rebuild_table(std::string_view statement) {
+  sql_words words(statement);
+  if (words.take({"SET"})) words.take_through("FOR");
+  return words.is({"OPTIMIZE"}) || take_up_to_table(words);
+}
+
+std::string_view far_reaching_clause(std::string_view statement) {
+  for (sql_words words(statement); !words.is_at_end();) {
+    if (words.is({"PARTITION", "PARTITIONING"})) return "PARTITION";
+    if (words.is({"REFERENCES"})) return "REFERENCES";
+    if (words.is({"NEXTVAL", "LASTVAL", "SETVAL"})) return "a sequence";
+    if (words.take({"NEXT", "PREVIOUS"})) {
+      if (words.is({"VALUE"})) return "a sequence";
+    } else if (words.take({"RENAME"})) {
+      if (!words.is({"COLUMN", "INDEX", "KEY"})) return "RENAME";
+    } else if (words.take({"ENGINE"})) {
+      words.take({"="});
+      if (!words.is({"INNODB", "'INNODB'", "`INNODB`", "\"INNODB\""})) return "ENGINE";
+    } else {
+      words.advance();
+    }
+  }
+  return {};
+}
+
 // A statement for several accounts, tables or views deals with one after the other, and so does DROP
 // DATABASE. CREATE OR REPLACE drops first.
 ddl_kind ddl_kind::of(std::string_view statement) {

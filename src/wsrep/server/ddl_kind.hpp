@@ -34,4 +34,11 @@ struct table_statement {
   bool operator==(const table_statement&) const = default;
 };
 
+/// It is of one of those four kinds, whether or not it is a `table_statement`.
+[[nodiscard]] bool may_rebuild_table(std::string_view statement);
+
+/// The first clause by which that statement concerns more than its table and the present relatives of that,
+/// or leaves other files than an InnoDB table's. Empty if it has none.
+[[nodiscard]] std::string_view far_reaching_clause(std::string_view statement);
+
 }  // namespace hauberk::wsrep

@@ -133,6 +133,13 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_replicas(replication.next_row, "server_mysql_fetch_row");
   want_for_replicas(replication.free_rows, "server_mysql_free_result");
   want_for_replicas(replication.close, "server_mysql_close");
+
+  // The log names a lack of these only where the option is on.
+  has(ddl.log_mutex, "LOCK_gdl");
+  has(ddl.create_appliers, "_Z21wsrep_create_applierslb");
+  has(ddl.session_options, "thd_test_options");
+  has(ddl.version, "server_version");
+  ddl.is_debug_build = find("safe_mutex_lock") != nullptr;
 }
 
 // Appliers get the filter of the connection without a name.

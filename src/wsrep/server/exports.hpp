@@ -35,7 +35,7 @@ struct gtid_exports {
 
 /// For a server that is the replica of one outside the cluster.
 struct replication_exports {
-  int (*is_replica)(const void* session) = nullptr;
+  bool (*is_replica)(const void* session) = nullptr;
   bool* skips_start = nullptr;
   const volatile int* has_started = nullptr;
   const void* const volatile* connections = nullptr;  ///< set once the position is read from the tables
@@ -65,6 +65,15 @@ struct replication_exports {
   void (*close)(void* client) = nullptr;
 
   bool is_whole = true;  ///< false: one is missing, and none may be used
+};
+
+/// For `repl.nonblocking_ddl`.
+struct ddl_exports {
+  void* log_mutex = nullptr;  ///< of the DDL log: an ALTER takes it at its end, whether it has failed or not
+  bool (*create_appliers)(long count, bool has_their_lock) = nullptr;
+  long long (*session_options)(const void* session, long long mask) = nullptr;
+  const char* version = nullptr;
+  bool is_debug_build = false;  ///< its mutexes have another layout
 };
 
 /// A pointer is null where the server lacks that name.
@@ -121,6 +130,7 @@ struct server_exports {
   const volatile bool* replicates = nullptr;                ///< the global `wsrep_on`
   gtid_exports gtids;
   replication_exports replication;
+  ddl_exports ddl;
 
   /// Null if the server does not tell.
   [[nodiscard]] void* filter_of_appliers() const;

@@ -6,6 +6,7 @@
 #include <stdexcept>
 
 #include "wsrep/server/capabilities.hpp"
+#include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/server_words.hpp"
 #include "wsrep/server/statement.hpp"
 
@@ -88,6 +89,9 @@ server::server(const abi::start& from)
              [this](log_level level, const std::string& text) { log(level, text); }) {
   card.founds_with = gtids_.founds_with();
   card.compares_ddl = can_compare_ddl(names);
+  card.lets_commits_pass = !obstacle_to_passing(names).empty() ? passing::never
+                           : *names.has_binary_log             ? passing::with_binlog
+                                                               : passing::always;
   for (const std::string& line : names.bypasses()) log(log_level::warning, line);
   constexpr unsigned long in_table = 1;
   if (names.fragment_store != nullptr && std::exchange(*names.fragment_store, in_table) != in_table)

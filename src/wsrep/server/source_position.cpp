@@ -62,7 +62,7 @@ source_position::source_position(const server& host)
 
 std::optional<binlog_gtid> source_position::of_this_session() {
   void* const session = names_.is_whole ? host_.names.own_session() : nullptr;
-  if (session == nullptr || names_.is_replica(session) == 0) return std::nullopt;
+  if (session == nullptr || !names_.is_replica(session)) return std::nullopt;
   end_doubt();
   std::call_once(has_looked_, [this] {
     has_followed_ = true;

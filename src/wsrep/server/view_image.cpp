@@ -15,6 +15,7 @@ std::string server_card::text() const {
   made.set_started(started);
   made.set_has_arbitrators_last(has_arbitrators_last);
   made.set_compares_ddl(compares_ddl);
+  made.set_passing(static_cast<wire::Card::Passing>(lets_commits_pass));
   if (founds_with) {
     made.set_gtid_domain(founds_with->domain);
     made.set_gtid_server(founds_with->server);
@@ -38,6 +39,9 @@ server_card server_card::of(const member& one) {
     made.name = one.name;
   }
   made.compares_ddl = one.arbitrator || said.compares_ddl();
+  made.lets_commits_pass =
+      wire::Card::Passing_IsValid(said.passing()) ? static_cast<passing>(said.passing()) : passing::never;
+  if (one.arbitrator) made.lets_commits_pass = passing::always;
   return made;
 }
 

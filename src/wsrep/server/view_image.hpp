@@ -16,6 +16,9 @@
 
 namespace hauberk::wsrep {
 
+/// When commits may pass DDL at a server: see `wire::Card::Passing`.
+enum class passing : std::uint8_t { unknown, never, with_binlog, always };
+
 /// One server of the cluster as the others see it.
 struct server_card {
   uuid server;
@@ -26,6 +29,7 @@ struct server_card {
   std::optional<gtid_origin> founds_with{};
   bool has_arbitrators_last = true;  ///< earlier versions have them first
   bool compares_ddl = false;         ///< it calls no DDL a success that has failed there, or was skipped
+  passing lets_commits_pass = passing::unknown;
 
   /// Servers number their rows by their place in a view, and tools write to the first: the one that runs
   /// longest.

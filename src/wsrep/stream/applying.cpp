@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
 
@@ -81,6 +82,13 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   return true;
 }
 
+void fail_to_apply(node& at, position_t position) {
+  if (at.has_failed()) return;  // it has said why
+  at.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(position) +
+                                          " could not be applied here, though other servers did so: the data "
+                                          "here differ. The error is above");
+}
+
 }  // namespace
 
 // The source's position is written before its transaction, which the stream brings again after a crash in
@@ -93,13 +101,24 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
+  if (set.needs_statement) static_cast<void>(at.commits.await_statement());
   if (is_change && stops_at_unnoted_change(at, set)) return;
   if (stops_at_lost_stream(at, set)) return;
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
-  const std::string skipped = is_ddl && at.has_failed_in_vain(set.at) ? without_last_statement(data) : "";
-  if (!skipped.empty()) data = {skipped.data(), skipped.size()};
-  if (at.has_failed() || (is_change && !at.begin_change(set.at, data, set.source.has_value())))
-    return at.lose(set.at);
+  std::string skipped;
+  const auto skip = [&] {
+    skipped = without_last_statement(data);
+    data = {skipped.data(), skipped.size()};
+  };
+  if (is_ddl && !set.nonblocking && at.has_failed_in_vain(set.at)) skip();
+  std::optional<nonblocking_ddl> beside;
+  const auto begin = [&] {
+    return set.nonblocking ? beside.emplace(at, true).begin(set.at, data, *set.nonblocking)
+                           : at.begin_change(set.at, data, set.source.has_value());
+  };
+  if (at.has_failed() || (is_change && !begin())) return at.lose(set.at);
+  if (beside && beside->is_postponed()) return;
+  if (beside && beside->is_in_vain()) skip();
   if (set.source && !at.keep(&folder_state::pass_change_of_source)) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
@@ -110,30 +129,35 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const bool has_other_name_case = warn_of_other_name_case(at, set);
   const auto in_server = [&] {
     if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
+    if (beside) at.ddl.compare_later();
     const bool is_later_part = (set.flags & abi::begins) == 0;
     if (is_later_part) at.note_later_part(set.at, true);
     const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
     if (is_later_part) at.note_later_part(set.at, false);
-    if (is_ddl) at.ddl.end();
+    const std::optional<ddl_outcome> outcome = is_ddl ? at.ddl.end() : std::nullopt;
+    if (beside && failure != 0) fail_to_apply(at, set.at);
+    if (beside) beside->end(failure == 0 ? outcome : std::nullopt);
     return failure == 0;
   };
   const auto finish = [&] {
-    return finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last);
+    return (beside && beside->has_passed()) ||
+           finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last);
   };
   const auto with_source = [&](const auto& work) {
     return set.source ? at.source.record(*set.source, work) : work();
   };
   const bool is_applied = is_change ? in_server() && with_source(finish) : with_source(in_server);
+  if (beside && beside->has_passed()) {
+    is_last = is_last || beside->is_replaced();
+    return;
+  }
   if (is_change ? at.end_change(is_applied) : is_applied) {
     at.pass(set.at);
     if (at.applied.passed() < set.at) ++at.counted.ended_early;
     return at.pay_ballots();
   }
   at.lose(set.at);
-  if (at.has_failed()) return;  // it has said why
-  at.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(set.at) +
-                                          " could not be applied here, though other servers did so: the data "
-                                          "here differ. The error is above");
+  fail_to_apply(at, set.at);
 }
 
 task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where) {

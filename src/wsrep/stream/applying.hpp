@@ -22,6 +22,8 @@ struct remote_set {
   abi::meta about{};
   lasting_bytes data;
   position_t open_since = 0;
+  bool needs_statement = false;  ///< see `open_changes::is_needed_by`
+  std::optional<nonblocking_terms> nonblocking{};
 };
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last);

@@ -6,6 +6,7 @@
 
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/stream/applying.hpp"
+#include "wsrep/stream/ddl_tasks.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -50,6 +51,8 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
     order_.resume(std::move(*index));
   }
   if (cause) order_.resume(*cause, is_chosen_);
+  began_apart_ = is_apart;
+  resume_open_change(at.position);
 }
 
 bool stream_reader::run() {
@@ -124,6 +127,7 @@ void stream_reader::pay() {
       of_.decide(&views::note_sent);
     }
   }
+  if (!of_.tell_progress() && of_.life().counts_on_quorum()) owes = true;
   owes = owes || order_.awaits_joiners();
   if (owes != owes_note_) owes_note_ = owes;
   if (of_.life().counts_on_quorum()) of_.voided.pay();
@@ -233,7 +237,9 @@ void stream_reader::take_nothing(position_t at) {
 void stream_reader::take_note(const ordered& one, const received_set& got) {
   if (const auto echo = one.is_mine && got.number != 0 ? of_.out.take(got.number) : nullptr)
     echo->settle(fate::passed, one.at, 0);
-  if (has_parted() || of_.decide(&views::take_note, one, got.said, of_.applied.passed())) return;
+  if (has_parted()) return;
+  const bool is_queued = got.said.has_progress() && take_progress(one, got.said.progress());
+  if (of_.decide(&views::take_note, one, got.said, of_.applied.passed()) || is_queued) return;
   auto checkpoint = order_.take_checkpoint();
   static_cast<void>(from_.saved(of_.folder.replays_after()));
   if (!checkpoint) return of_.pass(one.at);
@@ -265,6 +271,8 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     of_.counted.interval.add(at - 1 - std::min(at - 1, said.seen()));
   }
 
+  ddl_order among = has_passed ? order_among_ddl(one, got) : ddl_order();
+
   // A part that nobody waits for any more: the server takes back what it has of that transaction, or all have
   // ended it. It does not know of a first one.
   const bool is_void = one.is_mine && is_part(said.flags());
@@ -275,22 +283,26 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     const bool may_void_parts = (said.flags() & abi::isolated) != 0 &&
                                 (of_.running.has_one_with_parts() || !of_.voided.unapplied().empty());
     mine->is_ended_by_applier = said.creates_table() || may_void_parts;
+    mine->needs_statement = among.needs_statement;
+    mine->nonblocking = among.nonblocking;
     const bool is_awaited = mine->settle(end, at, has_passed ? judged.after : order_.index().known_after());
     if (end == fate::refused) ++of_.counted.refused;
     if (has_passed && is_awaited && mine->is_ended_by_applier)
       push(ending_task(of_, mine, {of_.history(), at}));
     if (has_passed && is_awaited) return;  // who waits for it passes its position
   }
-  if (has_passed && is_void && (said.flags() & abi::begins) != 0) of_.voided.add(said.transaction(), false);
+  const bool is_first = (said.flags() & abi::begins) != 0;
+  if (has_passed && is_void && is_first) of_.voided.add(said.transaction(), false);
+  if (has_passed && is_void && !is_first && !of_.note_void_part(said.transaction())) return of_.lose(at);
   if (!has_passed || is_void) return of_.pass(at);
   // From an earlier stay of this process. No view need lack this server, so none would end that transaction.
-  if (is_part(said.flags()) && (said.flags() & abi::begins) != 0 &&
-      from_abi(server_of(one, said)) == of_.host.card.server)
+  if (is_part(said.flags()) && is_first && from_abi(server_of(one, said)) == of_.host.card.server)
     of_.voided.add(said.transaction(), true);
-  queue_set(one, got, judged.after);
+  queue_set(one, got, judged.after, std::move(among));
 }
 
-void stream_reader::queue_set(const ordered& one, const received_set& got, position_t after) {
+void stream_reader::queue_set(const ordered& one, const received_set& got, position_t after,
+                              ddl_order among) {
   const wire::Message& said = got.said;
   ++of_.counted.received;
   of_.counted.received_bytes += got.data.size();
@@ -304,7 +316,9 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
                   {server_of(one, said), said.transaction(), said.client()},
                   static_cast<abi::seqno>(after)},
                  lasting_bytes::of(got, got.data),
-                 said.open_since()};
+                 said.open_since(),
+                 among.needs_statement,
+                 std::move(among.nonblocking)};
   of_.counted.queued.add(of_.queue.size());
   push({.at = one.at,
         .after = after,
@@ -331,11 +345,15 @@ void stream_reader::take_view(const view& now) {
   if (has_parted()) return;
   if (now.primary) learn_servers(now);
   of_.decide(&views::take_view, now, look_around(from_));
+  if (!now.primary) return;
+  of_.out.changes.take_view(now, true);
+  start_postponed(of_.ask(&views::last));
 }
 
 void stream_reader::take_past_view(const view& then) {
   if (has_parted()) return;
   learn_servers(then);
+  of_.out.changes.take_view(then, false);
   of_.decide(&views::take_past_view, then, look_around(from_));
 }
 
@@ -346,6 +364,64 @@ void stream_reader::learn_servers(const view& now) {
   const member* const own = find_own(now, of_.host.card);
   const bool is_new = now.start > std::exchange(view_at_, now.start);
   if (is_new && (own == nullptr || std::ranges::count(now.joined, own->name) != 0)) of_.out.streams.end_all();
+}
+
+// ---- non-blocking DDL ----
+
+// Whether the statement has to run again is known only once the server has opened its tables.
+void stream_reader::resume_open_change(position_t here) {
+  last_change_ = here;
+  of_.out.changes.start(here);
+  const std::optional<open_change> open = of_.folder.with(&folder_state::change_to_finish);
+  of_.commits.enter(open ? commit_hold::stage::postponed : commit_hold::stage::none);
+  if (!open) return;
+  postponed_ = open->at;
+  of_.out.changes.begin(open->at, of_.folder.statements.load(open->at).value_or(saved_statement()).closed);
+}
+
+stream_reader::ddl_order stream_reader::order_among_ddl(const ordered& one, const received_set& got) {
+  const position_t at = one.at;
+  const wire::Message& said = got.said;
+  ddl_order made{of_.out.changes.is_needed_by(at, got)};
+  if (made.needs_statement) start_postponed(at - 1);
+  if ((said.flags() & abi::isolated) == 0 && !said.creates_table()) return made;
+  if (!said.has_nonblocking()) last_change_ = at;
+  if (!said.has_nonblocking() || made.needs_statement) return made;
+  made.nonblocking = nonblocking_terms{.closed = {said.exclusive().begin(), said.exclusive().end()},
+                                       .with_binlog = said.nonblocking().with_binlog(),
+                                       .may_lack_relatives = last_change_ > said.nonblocking().looked_at(),
+                                       .is_past = !of_.out.changes.is_member() && !one.is_mine};
+  of_.out.changes.begin(at, made.nonblocking->closed);
+  postponed_ = made.nonblocking->is_past ? at : 0;
+  return made;
+}
+
+void stream_reader::start_postponed(position_t after) {
+  if (postponed_ != 0) push(late_statement_task(of_, std::exchange(postponed_, 0), after));
+}
+
+// Data that were apart have come so far only if all other servers take a copy of them.
+bool stream_reader::take_progress(const ordered& one, const wire::Progress& said) {
+  using news = open_changes::news;
+  const recovered_position where{of_.history(), one.at};
+  const news heard = of_.out.changes.hear(one.at, one.sender, said);
+  if (heard == news::missed && !began_apart_) {
+    of_.lose(one.at);
+    of_.keep(&folder_state::distrust);
+    of_.decide(
+        &failures::fail_and_restart,
+        "these tables are from the middle of the DDL at position " + std::to_string(said.change()) +
+            ", and grastate.dat is not. This server ends, and takes a copy of the state at its next start");
+    return true;
+  }
+  if (heard == news::ends) {
+    start_postponed(one.at - 1);
+    push(closing_task(of_, said.change(), outcome_of(said), where));
+    return true;
+  }
+  const bool is_own_end = one.is_mine && said.stage() == wire::Progress::DONE;
+  if (is_own_end) push(restoring_task(of_, where));
+  return is_own_end;
 }
 
 void stream_reader::set_apart(bool is_so) { of_.decide(&views::set_apart, is_so); }

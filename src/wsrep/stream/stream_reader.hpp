@@ -71,7 +71,17 @@ class stream_reader final : private sequence_taker {
 
   [[nodiscard]] bool has_parted() const { return of_.life().is(quorum::parted); }
   void learn_servers(const view& now);
-  void queue_set(const ordered& one, const received_set& got, position_t after);
+  /// The place of a write set that has passed among non-blocking DDL.
+  struct ddl_order {
+    bool needs_statement = false;
+    std::optional<nonblocking_terms> nonblocking{};
+  };
+  void resume_open_change(position_t here);
+  [[nodiscard]] ddl_order order_among_ddl(const ordered& one, const received_set& got);
+  /// True: a task passes its position.
+  [[nodiscard]] bool take_progress(const ordered& one, const wire::Progress& said);
+  void start_postponed(position_t after);
+  void queue_set(const ordered& one, const received_set& got, position_t after, ddl_order among);
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
   void push(task one);
 
@@ -85,6 +95,9 @@ class stream_reader final : private sequence_taker {
   received_set got_;
   std::map<std::string, abi::id, std::less<>> servers_;
   position_t last_message_ = 0;
+  position_t last_change_ = 0;  // that may have added a foreign key; or where the stay has begun
+  position_t postponed_ = 0;    // non-blocking DDL that may not have begun here
+  bool began_apart_ = false;
   position_t view_at_ = 0;              // a view comes again when the quorum is back
   std::optional<bool> takes_copy_;      // once the stay is over
   std::atomic<bool> owes_note_{false};  // or one that is put off

@@ -122,13 +122,24 @@ os::instant apply_queue::await_task(std::unique_lock<os::mutex>& hold, reading_d
 void apply_queue::done(const task& one, bool takes_more) {
   const auto took = os::now() - one.taken_at;
   std::unique_lock hold(mutex_);
-  --running_;
-  if (one.is_alone) one_is_alone_ = false;
+  if (aside_.empty() || std::erase(aside_, &os::wake_word::mine()) == 0) {
+    --running_;
+    if (one.is_alone) one_is_alone_ = false;
+  }
   usual_ += (std::min<os::instant::duration>(took, 2 * backlog_max) - usual_) / 8;
   if (tasks_.empty() && is_closed_) return wake_all();
   os::wake_word* const to_wake = takes_more ? nullptr : helper();
   hold.unlock();
   if (to_wake != nullptr) to_wake->wake();
+}
+
+// If a task is alone, it is that one.
+void apply_queue::set_aside(const os::wake_word& thread) {
+  const std::lock_guard hold(mutex_);
+  aside_.push_back(&thread);
+  --running_;
+  one_is_alone_ = false;
+  wake_all();
 }
 
 void apply_queue::wake_all() {

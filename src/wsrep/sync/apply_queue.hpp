@@ -39,6 +39,8 @@ class apply_queue {
   std::optional<task> take(reading_duty& duty);
   /// `takes_more`: this thread calls `take` next.
   void done(const task& one, bool takes_more = true);
+  /// The task of that thread goes on for long, and the others are to go on as if it were done.
+  void set_aside(const os::wake_word& thread);
   /// A client waits for what is applied: for a while every task gets an applier at once. Not with one or two
   /// cores, where that only adds sleeps.
   void hurry() noexcept;
@@ -84,7 +86,8 @@ class apply_queue {
   std::deque<task> tasks_;
   std::atomic<std::size_t> size_{0};  ///< of `tasks_`, written under the mutex
   std::size_t bytes_ = 0;
-  std::size_t running_ = 0;
+  std::size_t running_ = 0;  ///< without those that are set aside
+  std::vector<const os::wake_word*> aside_;
   bool one_is_alone_ = false;
   bool is_closed_ = false;
   bool is_held_ = false;

@@ -73,8 +73,9 @@ void cluster::await_backlogs() {
 
 bool cluster::is_level() const {
   return is_whole() && std::ranges::all_of(nodes, [this](node* one) {
+           const tables &has = one->data(), &first = nodes.front()->data();
            return one->is_arbitrator ||
-                  (!one->has_client() && one->data().content == nodes.front()->data().content);
+                  (!one->has_client() && has.content == first.content && has.alters == first.alters);
          });
 }
 

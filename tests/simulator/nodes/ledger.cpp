@@ -23,10 +23,13 @@ void ledger::commit(const std::string& server, tables& into, transaction_id id) 
       fail("certification", server + " applies transaction " + std::to_string(id) + " over " +
                                 std::to_string(found) + ", and it had read " + std::to_string(one.read[i]));
   }
+  if (one.may_be_passed && transactions_of(into)[id])
+    fail("once", server + " runs transaction " + std::to_string(id) + " again");
+  std::uint32_t& content = one.may_be_passed ? into.alters : into.content;
   const auto [known, is_new] =
-      longer_.try_emplace({into.content, id}, static_cast<std::uint32_t>(contents_.size()));
-  if (is_new) contents_.push_back({into.content, id});
-  into.content = known->second;
+      longer_.try_emplace({content, id}, static_cast<std::uint32_t>(contents_.size()));
+  if (is_new) contents_.push_back({content, id});
+  content = known->second;
 }
 
 void ledger::show(const std::string& server, const tables& has) {
@@ -43,15 +46,19 @@ void ledger::show(const std::string& server, const tables& has) {
 
 void ledger::acknowledge(transaction_id id, std::uint32_t content) {
   (*this)[id].is_acknowledged = true;
-  acknowledged_ = std::max(acknowledged_, content);
+  std::uint32_t& newest = (*this)[id].may_be_passed ? acknowledged_alters_ : acknowledged_;
+  newest = std::max(newest, content);
 }
 
-void ledger::read(const std::string& server, const tables& has, std::uint32_t due) const {
-  std::uint32_t content = has.content;
-  while (content > due) content = contents_[content].before;
-  if (content != due && !is_loss_excused_)
-    fail("reads_are_fresh",
-         server + " reads " + newest_of(has.content) + ", and clients were told of " + newest_of(due));
+void ledger::read(const std::string& server, const tables& has, std::uint32_t due,
+                  std::uint32_t due_alters) const {
+  for (const auto& [own, told] : {std::pair(has.content, due), std::pair(has.alters, due_alters)}) {
+    std::uint32_t content = own;
+    while (content > told) content = contents_[content].before;
+    if (content != told && !is_loss_excused_)
+      fail("reads_are_fresh",
+           server + " reads " + newest_of(own) + ", and clients were told of " + newest_of(told));
+  }
 }
 
 std::string ledger::newest_of(std::uint32_t content) const {
@@ -63,10 +70,12 @@ std::string ledger::newest_of(std::uint32_t content) const {
 
 std::vector<bool> ledger::transactions_of(const tables& has) const {
   std::vector<bool> is_there(all_.size() + 1);
-  for (std::uint32_t at = has.content; at != 0; at = contents_[at].before) {
-    const transaction_id id = contents_[at].last;
-    if (is_there[id]) fail("once", "transaction " + std::to_string(id) + " was applied twice");
-    is_there[id] = true;
+  for (const std::uint32_t newest : {has.content, has.alters}) {
+    for (std::uint32_t at = newest; at != 0; at = contents_[at].before) {
+      const transaction_id id = contents_[at].last;
+      if (is_there[id]) fail("once", "transaction " + std::to_string(id) + " was applied twice");
+      is_there[id] = true;
+    }
   }
   return is_there;
 }
@@ -93,7 +102,7 @@ void ledger::go_on_from(const tables& left) {
   const std::vector<bool> is_there = transactions_of(left);
   for (transaction_id id = 1; id <= all_.size(); ++id)
     if (!is_there[id]) (*this)[id].is_acknowledged = (*this)[id].was_seen = false;
-  acknowledged_ = left.content;
+  force(left);
   is_loss_told_ = is_loss_excused_ = false;
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -32,8 +33,12 @@ enum class statement : std::uint8_t {
 struct transaction {
   statement kind = statement::rows;
   std::vector<std::size_t> rows{};
-  std::vector<transaction_id> read{};  ///< who had written each of them last; none for DDL
-  std::uint64_t from_source = 0;       ///< its number at the server that the cluster follows
+  std::vector<transaction_id> read{};   ///< who had written each of them last; none for DDL
+  std::uint64_t from_source = 0;        ///< its number at the server that the cluster follows
+  std::optional<std::size_t> mapped{};  ///< a table that its applier locks, without a key for it
+  /// An ALTER with `repl.nonblocking_ddl`. Each server has it at another place among the other tables'
+  /// commits.
+  bool may_be_passed = false;
   bool is_acknowledged = false, is_refused = false;
   bool was_seen = false;  ///< committed at a server that took clients
 };
@@ -55,10 +60,13 @@ using definitions = std::array<definition, rows_max / rows_per_table>;
 struct tables {
   recovered_position at;       ///< as they say themselves; nil: they do not
   wsrep::binlog_gtid counter;  ///< is written with it
+  /// The highest in other rollback segments than the first, which all but some commits overwrite.
+  position_t in_other_segments = 0;
   std::array<transaction_id, rows_max> writers{};
   definitions altered{};
   definitions in_files{};             ///< may lag, until the recovery of DDL at the next start
   std::uint32_t content = 0;          ///< names all that was committed, in its order: see `ledger::commit`
+  std::uint32_t alters = 0;           ///< the same for those that `may_be_passed`, which `content` leaves out
   wsrep::binlog_gtid logged;          ///< of the last of that
   std::uint64_t followed = 0;         ///< so many transactions of the source are in the rows
   std::uint64_t source_position = 0;  ///< `mysql.gtid_slave_pos`
@@ -80,17 +88,22 @@ class ledger {
   void commit(const std::string& server, tables& into, transaction_id id);
   /// The server takes clients with these data, at the position that they name.
   void show(const std::string& server, const tables& has);
-  /// `content` is that of its server right behind it.
+  /// `content` is that of its server right behind it, or its `alters`.
   void acknowledge(transaction_id id, std::uint32_t content);
 
   /// What a read that begins now has to see.
   [[nodiscard]] std::uint32_t acknowledged() const { return acknowledged_; }
-  void read(const std::string& server, const tables& has, std::uint32_t due) const;
+  [[nodiscard]] std::uint32_t acknowledged_alters() const { return acknowledged_alters_; }
+  void read(const std::string& server, const tables& has, std::uint32_t due,
+            std::uint32_t due_alters = 0) const;
 
   /// All are Synced with these.
   void close(const tables& last, bool loses_nothing);
   /// An operator gives up what was acknowledged since all had these.
-  void force(const tables& common) { acknowledged_ = common.content; }
+  void force(const tables& common) {
+    acknowledged_ = common.content;
+    acknowledged_alters_ = common.alters;
+  }
   [[nodiscard]] bool lacks_acknowledged(const tables& last) const;
   /// Until `go_on_from`, an operator's mistakes excuse any loss. Nothing excuses a second meaning of a
   /// position.
@@ -118,7 +131,7 @@ class ledger {
   std::vector<link> contents_{link()};  // each behind the one that it continues
   std::map<std::pair<std::uint32_t, transaction_id>, std::uint32_t> longer_;
   std::map<std::pair<uuid, position_t>, std::pair<std::uint32_t, wsrep::binlog_gtid>> shown_;
-  std::uint32_t acknowledged_ = 0;
+  std::uint32_t acknowledged_ = 0, acknowledged_alters_ = 0;
   std::map<transaction_id, std::uint32_t> results_;
   bool is_loss_told_ = false, is_loss_excused_ = false;
 };

@@ -43,6 +43,7 @@ void server::show_definitions() {
 
 void server::complete_alters() {
   innodb.now.in_files = innodb.now.altered;
+  disk.hide(temporary_definition);
   show_definitions();
 }
 
@@ -94,6 +95,7 @@ void server::check_for_galera() const {
 
 namespace hauberk::wsrep::os {
 
+using simulator::nodes::ddl_log_mutex;
 using simulator::nodes::process;
 using simulator::nodes::this_server;
 
@@ -109,6 +111,15 @@ bool has_stop_signal() { return this_server().database()->has_stop_signal(); }
 bool has_child_process() { return !this_server().database()->is_open(); }
 
 bool main_thread_waits_for(const void* /*condition*/) { return true; }
+
+bool try_lock(void* mutex) { return !std::exchange(static_cast<ddl_log_mutex*>(mutex)->is_held, true); }
+
+bool has_waiter(void* mutex) { return static_cast<ddl_log_mutex*>(mutex)->waiters != 0; }
+
+void unlock(void* mutex) {
+  static_cast<ddl_log_mutex*>(mutex)->is_held = false;
+  this_server().database()->store().notify();
+}
 
 std::optional<std::string> run_own_program(const std::vector<std::string>& /*more_arguments*/) {
   process::current().sleep_below(std::chrono::seconds(1));

@@ -12,6 +12,7 @@
 namespace hauberk::simulator::nodes {
 
 inline constexpr const char* position_file = "grastate.dat";
+inline constexpr const char* temporary_definition = "#sql-alter.frm";
 
 /// InnoDB's files and the binary log, which are no real ones.
 class tablespace {

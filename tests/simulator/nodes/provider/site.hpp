@@ -26,6 +26,7 @@ struct site : cluster {
   const char* sst_method = "rsync";
   bool syncs_commits = true;            ///< `innodb_flush_log_at_trx_commit=1`
   bool has_gtids = false;               ///< `wsrep_gtid_mode`, with a binary log
+  bool passes_ddl = false;              ///< `repl.nonblocking_ddl`
   bool has_source = false;              ///< the first server is the replica of one outside
   unsigned binary_log_sync_period = 0;  ///< `sync_binlog`
   unsigned ignored_errors = 7;          ///< `wsrep_ignore_apply_errors`

@@ -102,6 +102,11 @@ class trial {
     draw_servers();
     if (order.is_durable) draw_keepers();
     if (order.has_operator) draw_for_operator();
+    site_.passes_ddl = !site_.has_gtids && order.seed % 2 == 0;
+    if (site_.passes_ddl) {
+      site_.options += ";repl.nonblocking_ddl=yes";
+      site_.percent_ddl = std::max<std::uint64_t>(site_.percent_ddl, 8);
+    }
     time().say("",
                site_.options + ", " + site_.sst_method + (site_.syncs_commits ? ", commits are synced" : ""));
   }
@@ -296,12 +301,15 @@ class trial {
       if (what == moment::change_half_done || what == moment::parts_outlive_change ||
           what == moment::copy_begun || what == moment::ended_for_restart)
         black_out(where);
+      if (what == moment::position_went_back || what == moment::alter_run_late) black_out(where);
       // The replica does not hear that the next transaction of its source is committed.
       if (what == moment::followed && !is_calm() && chance_.percent(2)) cut(where, false, true);
       // The others give their data up for those of a server that has not got that far yet.
       if (what == moment::skipped && chance_.percent(30))
         servers_[where].database()->store().stalled_until = time().now() + chance_.below(duration(3s));
     }
+    if (what == moment::position_went_back && site_.is_stormy && chance_.percent(20))
+      time().after(duration(), [this, where] { strike(where); });
     const bool is_common = what <= moment::parts_rolled_back;
     if (!site_.is_stormy || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5)))
       return;
@@ -389,6 +397,8 @@ class trial {
     if (which == 0) at.reconnect();
     if (which == 1) at.desync_for(chance_.below(duration(3s)));
     if (which == 2) at.hold_still_for(chance_.below(duration(3s)));
+    if (which == 3 && site_.passes_ddl && chance_.percent(50))
+      return at.set_option(std::string("repl.nonblocking_ddl=") + pick(chance_, {"no", "yes"}));
     if (which == 3) at.set_option("pc.weight=" + std::to_string(chance_.between(1, 2)));
   }
 

@@ -115,6 +115,11 @@ void volume::show(std::string_view name, std::string_view content, std::uint64_t
   ::utimensat(AT_FDCWD, path.c_str(), std::array{time, time}.data(), 0);
 }
 
+void volume::hide(std::string_view name) const {
+  const process::outside real_calls;
+  ::unlink((path_of(model_folder) + "/" + std::string(name)).c_str());
+}
+
 std::shared_ptr<cached_file> volume::file_at(const std::string& path) {
   const process::outside real_calls;
   struct stat about {};

@@ -71,6 +71,7 @@ class volume {
   [[nodiscard]] std::shared_ptr<cached_file> file_at(const std::string& path);
   /// A file in `model_folder`.
   void show(std::string_view name, std::string_view content, std::uint64_t written_at_ms = 0) const;
+  void hide(std::string_view name) const;
   void sync_names();
   void sync_all();
   /// The names are those of now, or of the last sync of the folder.

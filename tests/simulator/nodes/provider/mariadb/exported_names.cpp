@@ -47,6 +47,13 @@ void* mariadb::find_symbol(const std::string& name) {
        address_of(+[](const void*) { return std::uint64_t{self().store_.recovering}; })},
       {"wsrep_thd_trx_seqno",
        address_of(+[](const void*) { return static_cast<long long>(self().store_.data.at.position); })},
+      {"LOCK_gdl", &store_.ddl_log},
+      {"_Z21wsrep_create_applierslb", address_of(+[](long /*count*/, bool /*has_their_lock*/) {
+         self().start_applier();
+         return false;
+       })},
+      {"thd_test_options", address_of(+[](const void* /*session*/, long long /*mask*/) { return 0LL; })},
+      {"server_version", version_.data()},
       {"abort_loop", &is_shutting_down_},
       {"COND_wsrep_server_state", this},  // only its address is used
       {"wsrep_sst_method", static_cast<void*>(&around_.sst_method)},

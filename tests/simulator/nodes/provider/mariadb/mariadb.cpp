@@ -49,7 +49,9 @@ mariadb::mariadb(process& in, const start_order& how)
   std::string line = says;
   std::ranges::replace(line, '\n', ' ');
   around_.time.say(home_.name, "has GTID " + store_.data.counter.text() + " in its tables, and " + line);
-  if (says.find("# in doubt") != std::string::npos) home_.reach(moment::started_in_doubt);
+  const bool is_in_alter = says.find("# open change") != std::string::npos;
+  if (is_in_alter) home_.reach(moment::started_in_alter);
+  if (!is_in_alter && says.find("# in doubt") != std::string::npos) home_.reach(moment::started_in_doubt);
   if (says.find("# in the change") != std::string::npos) home_.reach(moment::started_in_change);
   const bool has_crashed = says.empty() || says.find("seqno:   -1") != std::string::npos;
   const bool is_asked = !how.lacks_position && (has_crashed || in.chance.percent(50));
@@ -200,6 +202,9 @@ void mariadb::log(abi::log_level level, const std::string& text) {
       {"It has had no effect, so", moment::cut_change_void},
       {"It has taken effect, so", moment::cut_change_whole},
       {", and its effect is not known", moment::cut_change_unknown},
+      {"other tables commit during", moment::alter_passed},
+      {"runs the DDL of position", moment::alter_run_late},
+      {" in the cluster. This server ends", moment::alter_differs},
       {"and the checkpoint at", moment::replayed_from_checkpoint},
   });
   home_.log(level <= abi::log_error     ? log_level::error
@@ -208,6 +213,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
             text);
   if (text.find("Inconsistency detected") != std::string::npos) home_.was_outvoted = true;
   if (text.starts_with("Shifting SYNCED")) around_.has_lost_synced = true;
+  if (text.starts_with("DDL has ended while commits")) fail("calls", text);
   if (text.starts_with("a call of the server failed")) fail("calls", text);
   if (level <= abi::log_error) last_error_ = text;
   for (const auto& [words, what] : signs)

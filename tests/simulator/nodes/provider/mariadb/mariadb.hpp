@@ -110,7 +110,7 @@ class mariadb {
   void* binary_log_filter_ = nullptr;
   const std::string peers_ = "gcomm://" + around_.addresses();
   const char *address_ = peers_.c_str(), *start_position_ = "";
-  std::string tables_folder_;
+  std::string tables_folder_, version_ = "10.11.19-MariaDB";
   bool skips_errors_ = false, syncs_definitions_ = true, replicates_ = true;
   unsigned long rejects_queries_ = 0;
   unsigned long fragment_store_ = 1;

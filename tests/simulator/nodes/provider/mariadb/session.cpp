@@ -23,6 +23,16 @@ std::string query_event(const std::string& text) {
   return made;
 }
 
+std::string table_map_event(const std::string& table) {
+  constexpr std::size_t bytes_before_names = 19 + 8;
+  std::string made(bytes_before_names, '\0');
+  for (const std::string& name : {std::string("db"), table})
+    made += static_cast<char>(name.size()) + name + '\0';
+  made[4] = 19;
+  made[9] = static_cast<char>(made.size());
+  return made;
+}
+
 }  // namespace
 
 session::session(storage& at, statement kind)
@@ -49,9 +59,9 @@ bool session::run_from_source(std::uint64_t number) {
 }
 
 void session::read() {
-  const std::uint32_t due = around_.book.acknowledged();
+  const std::uint32_t due = around_.book.acknowledged(), due_alters = around_.book.acknowledged_alters();
   if (provider_.sync_wait(&provider_, nullptr, -1, nullptr) != abi::ok || !around_.loses_nothing()) return;
-  around_.book.read(at_.home.name, at_.data, due);
+  around_.book.read(at_.home.name, at_.data, due, due_alters);
   at_.home.reach(moment::fresh_read);
 }
 
@@ -64,14 +74,16 @@ session::answer session::alter() {
   const event_bytes what = unsent_rows();
   std::string events(sizeof what, '\0');
   std::memcpy(events.data(), &what, sizeof what);
-  if (plan_.kind == statement::alter) events += query_event("ALTER TABLE db." + table + " FORCE");
+  plan_.may_be_passed = around_.passes_ddl && (plan_.kind == statement::alter || chance_.percent(50));
+  if (plan_.kind == statement::alter || plan_.may_be_passed)
+    events += query_event("ALTER TABLE db." + table + " FORCE");
   const abi::buffer data{events.data(), events.size()};
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)
     return answer::refused;
   const failure error = at_.change_schema(me_->id, about_);
-  content_ = at_.data.content;
-  at_.write_position(*wsrep::from_abi(about_.at), error.code == 0);
+  content_ = plan_.may_be_passed ? at_.data.alters : at_.data.content;
+  at_.write_position_of(me_->id, about_, error);
   if (error.code != 0) at_.home.reach(moment::vote_begun);
   const abi::buffer words{error.words.data(), error.words.size()};
   provider_.to_execute_end(&provider_, me_->id, &words);
@@ -143,6 +155,12 @@ bool session::begin_certifying() {
   std::memcpy(&what.head[9], &length, sizeof length);
   const std::array data{abi::buffer{&what, sizeof what}, abi::buffer{padding.data(), padding.size()}};
   provider_.append_data(&provider_, &handle_, data.data(), data.size(), 0, true);
+  if (around_.passes_ddl && plan_.kind == statement::rows && chance_.percent(10)) {
+    plan_.mapped = chance_.below(rows_max / rows_per_table);
+    const std::string event = table_map_event(table_of(*plan_.mapped * rows_per_table));
+    const abi::buffer more{event.data(), event.size()};
+    provider_.append_data(&provider_, &handle_, &more, 1, 0, true);
+  }
   return true;
 }
 

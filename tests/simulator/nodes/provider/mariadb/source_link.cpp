@@ -48,6 +48,7 @@ void* source_link::find_variable(std::string_view name) {
 int source_link::query(std::string_view text) {
   store_.work();
   has_row_ = is_replica_ && text == "SHOW ALL SLAVES STATUS";
+  if (text.find("wsrep_streaming_log") != text.npos) has_row_ = !store_.data.parts.empty();
   if (text == "START ALL SLAVES" && next_ == 0) start();
   if (text.starts_with("INSERT INTO mysql.gtid_slave_pos"))
     store_.data.source_position = std::stoull(std::string(text.substr(text.rfind(' '))));
@@ -58,7 +59,7 @@ void* source_link::find_symbol(const std::string& name) {
   using wsrep::binlog_gtid;
   const std::map<std::string, void*> exported{
       {"thd_is_slave",
-       address_of(+[](const void* /*session*/) { return own_link().own_session() != nullptr ? 1 : 0; })},
+       address_of(+[](const void* /*session*/) { return own_link().own_session() != nullptr; })},
       {"opt_skip_slave_start", &skips_start_},
       {"mysqld_server_started", &has_started_},
       {"master_info_index", static_cast<void*>(&loaded_)},

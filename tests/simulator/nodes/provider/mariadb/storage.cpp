@@ -90,6 +90,9 @@ void storage::take_back(holder& client) {
 // ---- writing ----
 
 void storage::write_position(const recovered_position& at, bool is_judged) {
+  if (at.history != data.at.history) data.in_other_segments = 0;
+  if (unseen_ != 0 && home.around.passes_ddl && threads.chance.percent(30))
+    data.in_other_segments = at.position;
   data.at = at;
   data.counter = counter;
   data.ends_with_commit = unseen_ != 0;
@@ -100,8 +103,40 @@ void storage::write_position(const recovered_position& at, bool is_judged) {
   if (last != 0) home.around.book[last].was_seen = true;
 }
 
+void storage::write_position_of(transaction_id which, const abi::meta& about, const failure& error) {
+  recovered_position at = *wsrep::from_abi(about.at);
+  if (!home.around.book[which].may_be_passed) return write_position(at, error.code == 0);
+  if (at.history == data.at.history) at.position = std::max(at.position, data.in_other_segments);
+  const bool goes_back = at.position < data.at.position;
+  const transaction_id of_client = std::exchange(unseen_, 0);
+  write_position(at, false);
+  unseen_ = of_client;
+  if (goes_back) home.reach(moment::position_went_back);
+  work();
+}
+
+void storage::write_ddl_log() {
+  ++ddl_log.waiters;
+  wait([this] { return !ddl_log.is_held; });
+  --ddl_log.waiters;
+}
+
+// In place, clients write the table meanwhile, and are aborted at the end. A copy keeps its locks.
+void storage::rebuild_table(const std::shared_ptr<holder>& me, const abi::meta& about) {
+  const std::vector<std::size_t>& rows = home.around.book[me->id].rows;
+  altered_table_ = rows.front() / rows_per_table;
+  write_ddl_log();
+  home.disk.show(temporary_definition, "");
+  const bool is_in_place = me->id % 2 == 0;
+  if (is_in_place) unlock_all(*me);
+  threads.sleep_below(me->id % 3 == 0 ? duration(40ms) : duration(900ms));
+  if (!is_in_place) return;
+  for (const std::size_t row : rows) seize(me, row, about.at.position, true);
+}
+
 void storage::erase_position() {
   data.at = {};
+  data.in_other_segments = 0;
   data.counter = {};
   if (flush_setting == 1) home.innodb.sync_redo_log();
   home.reach(moment::position_erased);
@@ -123,7 +158,8 @@ void storage::commit(transaction_id which, const abi::meta& about) {
   home.around.time.say(home.name,
                        "commits transaction " + std::to_string(which) + " at " + std::to_string(at.position));
   home.around.time.mix(which + at.position);
-  if (at.history == data.at.history && at.position <= data.at.position)
+  if (at.history == data.at.history && at.position <= data.at.position &&
+      !home.around.book[which].may_be_passed)
     fail("sequence", home.name + " commits at position " + std::to_string(at.position) + " again");
   for (const auto& [other, by] : data.ended_elsewhere)
     if (by != which && data.parts.contains(other))
@@ -153,6 +189,7 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
   const definition made{which, wsrep::os::milliseconds_since_1970()};
   home.reach(moment::change_begun);
+  if (one.may_be_passed) rebuild_table(me, about);
   wait([] { return false; }, stalled_until);
   work();
   constexpr unsigned table_exists = 1050, no_room_to_sort = 1878;
@@ -173,6 +210,11 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
     home.reach(moment::change_half_done);
     work();
     home.complete_alters();
+  }
+  if (one.may_be_passed) {
+    home.disk.hide(temporary_definition);
+    write_ddl_log();
+    altered_table_.reset();
   }
   wait([] { return false; }, stalled_until);
   work();
@@ -205,9 +247,14 @@ int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffe
     home.reach(moment::failed_change_skipped);
     return in_order(set, {}) ? 0 : 1;
   }
+  const bool may_be_passed = home.around.book[what.id].may_be_passed;
+  if (may_be_passed) provider.commit_order_enter(&provider, &set.handle, &set.about);
   const failure error = change_schema(what.id, set.about);
   if (error.words.empty()) ddl_error = 0;  // an applier forgets what it ignores
-  return in_order(set, {}, error) ? 0 : 1;
+  if (!may_be_passed) return in_order(set, {}, error) ? 0 : 1;
+  write_position_of(what.id, set.about, error);
+  const abi::buffer words{error.words.data(), error.words.size()};
+  return provider.commit_order_leave(&provider, &set.handle, &set.about, &words) == abi::ok ? 0 : 1;
 }
 
 // A part of a transaction that the server does not know is passed over.
@@ -221,6 +268,8 @@ int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event
   }
   if (begins && home.cannot_apply)
     return in_order(set, {}, {1146, "Table 'd.t' doesn't exist, Error_code: 1146;"}) ? 0 : 1;
+  if (altered_table_ && altered_table_ == home.around.book[what.id].mapped)
+    fail("certification", home.name + " applies transaction " + std::to_string(what.id) + " beside an ALTER");
   auto me = make_holder(ends ? holder::kind::applier : holder::kind::stream, what.id, from);
   if (begins && !ends && !streams_.try_emplace(what.id, me).second)
     fail("once", home.name + " gets the first part of transaction " + std::to_string(what.id) + " again");

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -59,6 +60,11 @@ struct failure {
   std::string words{};  ///< for the provider; empty where the server ignores the error
 };
 
+struct ddl_log_mutex {
+  bool is_held = false;
+  int waiters = 0;
+};
+
 class storage {
  public:
   storage(process& in, abi::provider& its_provider);
@@ -82,6 +88,8 @@ class storage {
   transaction_id recovering = 0;  ///< whose parts it cannot load
   fiber* ddl_thread = nullptr;    ///< of the last DDL
   unsigned ddl_error = 0;         ///< what its session still shows
+
+  ddl_log_mutex ddl_log;
 
   /// Whoever has changed anything that a thread may wait for says so.
   void notify() { threads.wake(this); }
@@ -109,7 +117,11 @@ class storage {
   void commit(transaction_id which, const abi::meta& about);
   /// DDL, in its turn.
   failure change_schema(transaction_id which, const abi::meta& about);
+  /// As a statement of DDL does at its beginning and its end.
+  void write_ddl_log();
   void write_position(const recovered_position& at, bool is_judged = true);
+  /// Behind DDL. Commits may have passed it.
+  void write_position_of(transaction_id which, const abi::meta& about, const failure& error);
   void erase_position();
 
   // ---- parts of other servers' transactions ----
@@ -129,11 +141,13 @@ class storage {
   void abort(holder& victim, abi::seqno by, bool is_everywhere);
   int apply_rows(const ordered_set& set, std::uint32_t flags, const event_bytes& what, bool is_replay);
   void end_stream(transaction_id which);
+  void rebuild_table(const std::shared_ptr<holder>& me, const abi::meta& about);
 
   std::array<std::shared_ptr<holder>, rows_max> locks_;
   std::map<transaction_id, std::shared_ptr<holder>> streams_;
   std::set<transaction_id> taken_back_;
   std::set<transaction_id> unloaded_;
+  std::optional<std::size_t> altered_table_;
   bool has_recovered_streams_ = false;
   transaction_id unseen_ = 0;  // committed, and its position not written yet
 };

@@ -1,0 +1,170 @@
+#include "wsrep/commit/open_changes.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hauberk::wsrep {
+namespace {
+
+wire::Progress progress_of(position_t change, wire::Progress::Stage stage, const ddl_outcome& outcome = {}) {
+  wire::Progress made;
+  made.set_change(change);
+  made.set_stage(stage);
+  made.set_has_failed(outcome.has_failed);
+  made.set_error(outcome.error);
+  return made;
+}
+
+// grastate.dat has room for one change. And the statement may abort a streamed transaction that only reads
+// its table, which no crash must interrupt.
+bool follows_any_change(std::uint32_t flags, bool creates_table) {
+  return (flags & abi::isolated) != 0 || creates_table || is_part(flags);
+}
+
+}  // namespace
+
+void open_changes::note_change() {
+  has_any_ = !open_.empty();
+  may_owe_ = true;
+  changed_.notify_all();
+}
+
+void open_changes::start(position_t here) {
+  const std::lock_guard hold(mutex_);
+  open_.clear();
+  tally_ = {};
+  is_member_ = false;
+  started_at_ = here;
+  last_ended_ = last_end_ = last_closed_ = unended_ = unknown_ = 0;
+  note_change();
+}
+
+void open_changes::begin(position_t at, std::span<const std::uint64_t> closed) {
+  const std::lock_guard hold(mutex_);
+  open_[at] = {closed_tables(closed)};
+  unended_ = at;
+  tally_.clear();
+  own_.reset();
+  is_end_sent_ = false;
+  note_change();
+}
+
+void open_changes::take_view(const view& now, bool is_own) {
+  {
+    const std::lock_guard hold(mutex_);
+    tally_.take_view(now);
+    if (unended_ != 0 && !open_.at(unended_).verdict) open_.at(unended_).verdict = tally_.verdict();
+    is_member_ = is_own;
+  }
+  repeat();
+}
+
+bool open_changes::is_needed_by(position_t at, const received_set& set) {
+  if (!has_any_) return false;
+  const std::lock_guard hold(mutex_);
+  if (unended_ == 0) return false;
+  change& last = open_.at(unended_);
+  const bool is_needed =
+      follows_any_change(set.said.flags(), set.said.creates_table()) || last.tables.are_touched_by(set);
+  if (is_needed && last.barrier == 0) {
+    last.barrier = at;
+    note_change();
+  }
+  return is_needed;
+}
+
+// Messages that were on their way at the END are late. A sender that has read further has older files beside
+// its tables, and would wait for ever.
+open_changes::news open_changes::hear(position_t at, std::string_view sender, const wire::Progress& said) {
+  const std::lock_guard hold(mutex_);
+  const bool is_end = said.stage() == wire::Progress::END;
+  may_owe_ = true;
+  if (unended_ == 0 || said.change() != unended_) {
+    const bool began_within = said.change() <= started_at_ && started_at_ <= said.read();
+    if (is_end) return began_within && said.change() > last_ended_ ? news::missed : news::none;
+    if (said.stage() != wire::Progress::ABSENT && said.read() >= std::max(started_at_, last_end_))
+      unknown_ = said.change();
+    return news::none;
+  }
+  change& last = open_.at(unended_);
+  if (!is_end) {
+    tally_.hear(sender, said);
+    if (!last.verdict) last.verdict = tally_.verdict();
+    return news::none;
+  }
+  last.verdict = outcome_of(said);
+  if (last.barrier == 0) last.barrier = at;
+  last_ended_ = std::exchange(unended_, 0);
+  last_end_ = at;
+  note_change();
+  return news::ends;
+}
+
+void open_changes::note_own(position_t change, const std::optional<ddl_outcome>& outcome) {
+  const std::lock_guard hold(mutex_);
+  if (change != unended_) return;
+  own_ = outcome ? progress_of(change, wire::Progress::DONE, *outcome)
+                 : progress_of(change, wire::Progress::RUNNING);
+  is_own_sent_ = false;
+  note_change();
+}
+
+void open_changes::close(position_t change) {
+  const std::lock_guard hold(mutex_);
+  open_.erase(change);
+  last_closed_ = change;
+  note_change();
+}
+
+position_t open_changes::unended() const {
+  const std::lock_guard hold(mutex_);
+  return unended_;
+}
+
+std::optional<wire::Progress> open_changes::take_owed() {
+  const std::lock_guard hold(mutex_);
+  if (unknown_ != 0) return progress_of(std::exchange(unknown_, 0), wire::Progress::ABSENT);
+  if (unended_ != 0 && own_ && !std::exchange(is_own_sent_, true)) return own_;
+  const std::optional<ddl_outcome> verdict = unended_ != 0 ? open_.at(unended_).verdict : std::nullopt;
+  if (verdict && !std::exchange(is_end_sent_, true))
+    return progress_of(unended_, wire::Progress::END, *verdict);
+  may_owe_ = false;
+  return std::nullopt;
+}
+
+void open_changes::repeat() {
+  const std::lock_guard hold(mutex_);
+  is_own_sent_ = is_end_sent_ = false;
+  may_owe_ = true;
+}
+
+std::optional<ddl_outcome> open_changes::verdict_on(position_t change) const {
+  const std::lock_guard hold(mutex_);
+  const auto found = open_.find(change);
+  return found == open_.end() ? std::nullopt : found->second.verdict;
+}
+
+position_t open_changes::blocker_of(transaction& one) const {
+  if (!has_any_) return 0;
+  const std::lock_guard hold(mutex_);
+  const bool follows_any = follows_any_change(one.flags, one.creates_table);
+  for (const auto& [at, each] : open_)
+    if (follows_any || each.tables.are_touched_by(one.content)) return at;
+  return 0;
+}
+
+bool open_changes::await_closing(position_t change, os::instant until) {
+  std::unique_lock hold(mutex_);
+  return changed_.wait(
+      hold, [&] { return !open_.contains(change); }, until);
+}
+
+std::optional<position_t> open_changes::await_barrier(position_t change, os::instant until) {
+  std::unique_lock hold(mutex_);
+  changed_.wait(
+      hold, [&] { return !open_.contains(change) || open_.at(change).barrier != 0; }, until);
+  if (open_.contains(change)) return open_.at(change).barrier;
+  return last_closed_ >= change && change > started_at_ ? std::optional(change) : std::nullopt;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,73 @@
+#include "wsrep/server/ddl_support.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <span>
+#include <utility>
+
+#include "wsrep/os/threads.hpp"
+#include "wsrep/server/local_session.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+/// All values of all rows. The calling thread has a session already, so another one asks.
+std::optional<std::vector<std::string>> values_of(const server_exports& names, const std::string& query) {
+  std::vector<std::string> values;
+  bool is_answered = false;
+  const auto take_row = [&](std::span<const char* const> row) {
+    for (const char* const one : row) values.emplace_back(one == nullptr ? "" : one);
+  };
+  {
+    const os::thread asking([&] { is_answered = local_session(names.replication).run(query, take_row); });
+  }
+  return is_answered ? std::optional(std::move(values)) : std::nullopt;
+}
+
+}  // namespace
+
+bool is_release_for_passing(std::string_view version) {
+  constexpr auto first_releases =
+      std::to_array<std::pair<std::string_view, int>>({{"10.11.", 19}, {"11.8.", 9}});
+  return std::ranges::any_of(first_releases, [&](const auto& one) {
+    const auto& [series, first] = one;
+    int release = 0;
+    if (version.starts_with(series))
+      std::from_chars(version.data() + series.size(), version.data() + version.size(), release);
+    return release >= first;
+  });
+}
+
+std::string obstacle_to_passing(const server_exports& names) {
+  const ddl_exports& ddl = names.ddl;
+  const bool has_names = ddl.log_mutex != nullptr && ddl.create_appliers != nullptr &&
+                         ddl.session_options != nullptr && ddl.version != nullptr &&
+                         names.replication.is_whole && names.skips_errors != nullptr;
+  if (!has_names || ddl.is_debug_build) return "this build of MariaDB does not support it";
+  if (!is_release_for_passing(ddl.version))
+    return "it needs MariaDB 10.11.19 or 11.8.9, or a later 10.11 or 11.8";
+  // The statement draws its GTID when it begins, and is logged when it ends.
+  if (*names.gtids.is_on) return "wsrep_gtid_mode is ON";
+  // That setting is off while an applier runs DDL: see `reported_errors`.
+  if (*names.skips_errors) return "slave_skip_errors is set";
+  return {};
+}
+
+bool has_table_locks(const server_exports& names) {
+  constexpr long long within_lock_tables = 1LL << 21U;
+  const void* const session = names.ddl.session_options == nullptr ? nullptr : names.own_session();
+  return session != nullptr && names.ddl.session_options(session, within_lock_tables) != 0;
+}
+
+std::optional<std::vector<std::string>> relatives_of(const server_exports& names, const std::string& table) {
+  return values_of(names, "SELECT FOR_NAME, REF_NAME FROM information_schema.INNODB_SYS_FOREIGN WHERE '" +
+                              table + "' IN (FOR_NAME, REF_NAME)");
+}
+
+std::optional<bool> has_fragments(const server_exports& names) {
+  const auto found = values_of(names, "SELECT 1 FROM mysql.wsrep_streaming_log LIMIT 1");
+  return found ? std::optional(!found->empty()) : std::nullopt;
+}
+
+}  // namespace hauberk::wsrep

@@ -1,0 +1,31 @@
+// What non-blocking DDL needs to know of this server, and of its tables (../ddl.md).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "wsrep/server/exports.hpp"
+
+namespace hauberk::wsrep {
+
+/// Why no commit may pass DDL at this server, as a clause for the log. Empty if they may.
+[[nodiscard]] std::string obstacle_to_passing(const server_exports& names);
+
+/// Earlier releases do not name in a write set all tables that its applier locks for foreign keys, and end
+/// the process if it meets the lock of DDL.
+[[nodiscard]] bool is_release_for_passing(std::string_view version);
+
+/// The session of the calling thread is within LOCK TABLES.
+[[nodiscard]] bool has_table_locks(const server_exports& names);
+
+// These ask the server by SQL, and return nothing if that fails. Tables are written as InnoDB does: DB/NAME.
+
+/// The parents and children of that table by foreign keys.
+[[nodiscard]] std::optional<std::vector<std::string>> relatives_of(const server_exports& names,
+                                                                   const std::string& table);
+/// A streamed transaction is open.
+[[nodiscard]] std::optional<bool> has_fragments(const server_exports& names);
+
+}  // namespace hauberk::wsrep
