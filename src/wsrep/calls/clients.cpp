@@ -420,16 +420,16 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
   const std::optional<ddl_outcome> outcome = of_.ddl.end();
   if (beside) beside->end(outcome);
   if (!beside || !beside->has_passed()) end_turn(*one, is_applied);
-  if (beside) await_barrier(one->at);
+  const bool is_told_of_success = beside && outcome && !outcome->has_failed;
+  if (beside && !await_barrier(one->at) && is_told_of_success && !await_closing()) os::end_with(EXIT_FAILURE);
   return abi::ok;  // the statement is over. If this server is out of the group, it has said why
 }
 
-void clients::await_barrier(position_t change) {
+bool clients::await_barrier(position_t change) {
   std::optional<position_t> barrier = 0;
   while (barrier == 0 && !of_.life().is_leaving() && !of_.has_failed())
     barrier = of_.out.changes.await_barrier(change, os::now() + 100ms);
-  if (barrier.value_or(0) != 0 && of_.applied.wait(*barrier) == gate::end::passed) return;
-  if (!await_closing()) os::end_with(EXIT_FAILURE);
+  return barrier && *barrier != 0 && of_.applied.wait(*barrier) == gate::end::passed;
 }
 
 void clients::end_turn(transaction& one, bool is_applied) {

@@ -61,8 +61,9 @@ class clients {
   [[nodiscard]] bool await_closing(bool may_fail = true);
   /// Of DDL that no commit has passed.
   void end_turn(transaction& one, bool is_applied);
-  /// Until every server is sure to end that non-blocking DDL before it serves a fresh read.
-  void await_barrier(position_t change);
+  /// Until every server is sure to end that non-blocking DDL before it serves a fresh read. False: this
+  /// server will not hear of that.
+  [[nodiscard]] bool await_barrier(position_t change);
 
   struct open_statement {
     std::shared_ptr<transaction> one;

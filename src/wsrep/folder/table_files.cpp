@@ -82,6 +82,11 @@ bool table_files::has_temporary_definition_beside(const std::string& path) const
   return os::has_file_like(folder_ + "/" + path.substr(0, path.find('/')), "#sql-", ".frm");
 }
 
+std::uint64_t table_files::size_of_binary_log() const {
+  const std::vector<std::string> logs = binary_logs(names_.binary_log_index());
+  return logs.empty() ? 0 : os::size_of(logs.back());
+}
+
 // A definition that is left from an earlier crash would look like that of this statement.
 std::optional<table_before> table_files::look_before(const abi::buffer& events) const {
   const auto statement = table_statement::of(last_statement(events), last_default_database(events));

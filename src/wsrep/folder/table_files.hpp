@@ -32,6 +32,8 @@ class table_files {
 
   /// As `table_before::path`. Nothing unless it is an InnoDB table with one file of its own.
   [[nodiscard]] std::optional<std::string> path_of(const table_statement& statement) const;
+  /// Of the file that is being written; 0 without one.
+  [[nodiscard]] std::uint64_t size_of_binary_log() const;
   /// An ALTER has it from before its long work until shortly before its end.
   [[nodiscard]] bool has_temporary_definition_beside(const std::string& path) const;
 

@@ -80,11 +80,12 @@ bool nonblocking_ddl::give_up_turn(stage next) {
 // remove that. Whoever else wants the mutex gets it the same way, and then commits pass again.
 void nonblocking_ddl::escort() {
   void* const mutex = of_.host.names.ddl.log_mutex;
-  while (!has_ended(look_for_work)) {
+  while (!has_ended(look_for_work) && !is_binary_log_full()) {
     if (!os::try_lock(mutex)) continue;
     if (of_.folder.files_of_tables.has_temporary_definition_beside(statement_.table->path)) {
       let_commits_pass();
-      while (!os::has_waiter(mutex) && !has_ended(look_for_end)) keep_one_applier_free();
+      while (!os::has_waiter(mutex) && !has_ended(look_for_end) && !is_binary_log_full())
+        keep_one_applier_free();
       if (has_ended_)
         of_.host.log(log_level::warning,
                      "DDL has ended while commits were passing it. A crash at that moment could have applied "
@@ -93,6 +94,21 @@ void nonblocking_ddl::escort() {
     }
     os::unlock(mutex);
   }
+}
+
+// MariaDB begins no new file while a client's DDL runs, and positions in a file have 32 bits.
+bool nonblocking_ddl::is_binary_log_full() {
+  constexpr std::uint64_t bytes_max = 2ULL << 30U;
+  if (is_on_applier_ || is_log_full_ || os::now() < looks_at_log_) return is_log_full_;
+  looks_at_log_ = os::now() + 200ms;
+  is_log_full_ = of_.folder.files_of_tables.size_of_binary_log() > bytes_max;
+  if (is_log_full_)
+    of_.host.log(
+        log_level::warning,
+        fmt::format("commits here wait for the rest of the DDL at position {}: the file of the binary log "
+                    "has 2 GiB, and MariaDB begins no new one until then",
+                    statement_.at));
+  return is_log_full_;
 }
 
 void nonblocking_ddl::let_commits_pass() {

@@ -37,6 +37,7 @@ class nonblocking_ddl {
   [[nodiscard]] std::string obstacle(const nonblocking_terms& terms, bool has_parts) const;
   [[nodiscard]] bool give_up_turn(commit_hold::stage next);
   void escort();
+  [[nodiscard]] bool is_binary_log_full();
   void let_commits_pass();
   void keep_one_applier_free();
   [[nodiscard]] bool hold_commits();
@@ -51,7 +52,8 @@ class nonblocking_ddl {
   os::mailbox<bool> ended_;
 
   // The escort's, until it has ended.
-  bool has_ended_ = false, has_passed_ = false, is_aside_ = false, is_replaced_ = false;
+  bool has_ended_ = false, has_passed_ = false, is_aside_ = false, is_replaced_ = false, is_log_full_ = false;
+  os::instant looks_at_log_{};
   std::optional<os::thread> escort_;
 };
 
