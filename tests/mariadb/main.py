@@ -8,6 +8,7 @@ import faults.leases
 import faults.patience
 import faults.aborted_streams
 import faults.alters
+import faults.nonblocking
 import faults.balancers
 import faults.change_over
 import faults.conflicts

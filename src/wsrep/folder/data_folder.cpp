@@ -31,7 +31,7 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
   if (const std::optional<table_before>& cut = state_.cut_table())
     state_.presume(files_of_tables.effect_since(*cut, false));
   const std::optional<saved_position> saved = file.load();
-  if (saved && !saved->is_own && os::is_missing(host.folder + "/galera.cache")) typed_ = state_.here();
+  if (saved && !saved->is_own && os::is_missing(host.folder + "/galera.cache")) state_.note_typed();
   // With some SST methods the server has opened its tables already, and holds their lock.
   const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
   if (!are_tables_open) stamp_ = stamp_of_tables();
@@ -150,13 +150,12 @@ bool data_folder::is_restoring() const { return !os::is_missing(restore_mark());
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();
-  typed_.reset();
 }
 
 bool data_folder::are_tables_as_typed() {
   const std::lock_guard hold(mutex_);
-  return typed_ && host_.names.position_in_tables != nullptr &&
-         from_abi(host_.names.position_in_tables()) == typed_;
+  if (!state_.was_typed() || host_.names.position_in_tables == nullptr) return false;
+  return state_.are_as_typed(from_abi(host_.names.position_in_tables()).value_or(recovered_position()));
 }
 
 // MariaDB takes a table that it cannot read for one that is not there. DDL with IF EXISTS then does nothing

@@ -114,9 +114,8 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
-  os::table_sync changed_files_;             // under `mutex_`, too
-  std::optional<std::string> stamp_;         // of the tables, from the start until they are opened or copied
-  std::optional<recovered_position> typed_;  // their position, if neither provider had written that file
+  os::table_sync changed_files_;      // under `mutex_`, too
+  std::optional<std::string> stamp_;  // of the tables, from the start until they are opened or copied
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves
   os::mutex doubts_mutex_;

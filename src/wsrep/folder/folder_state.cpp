@@ -202,6 +202,7 @@ bool folder_state::show(const uuid& history, std::vector<uuid> servers, position
   if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
   if (now_.joined_at == 0 || history != now_.history) now_.joined_at = at;
   is_copy_ = is_unplaced_ = has_older_tables_ = false;
+  now_.typed_at.reset();
   now_.history = history;
   now_.servers = std::move(servers);
   return run();
@@ -351,6 +352,13 @@ bool folder_state::set_outcome(std::optional<ddl_outcome> how) {
   if (!now_.open || !disk_.sync_changes()) return false;
   now_.open->outcome = how;
   return save();
+}
+
+bool folder_state::take_back_outcome() {
+  if (!now_.open) return false;
+  now_.open->outcome.reset();
+  change_before_vote_ = is_apart_ && !now_.change ? std::nullopt : std::optional(cut_change::none);
+  return take_back_vote();
 }
 
 // Older tables that are restored then no longer pass for these.

@@ -109,6 +109,8 @@ struct saved_position {
   position_t joined_at = 0;
   /// The doubt has no other cause than a change of that table.
   std::optional<table_before> before{};
+  /// An operator has written this position into the file, and the server has been shown no view since.
+  std::optional<position_t> typed_at{};
   /// The file then says "in doubt" to those that do not know this line, whatever `is_in_doubt` is.
   std::optional<open_change> open{};
   /// Of this server. The tables may have their first parts, and lack a later one that the others have.
@@ -177,6 +179,14 @@ class folder_state {
   void suspect_foreign_commits() noexcept { has_foreign_commits_ = is_apart_ = true; }
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
+
+  /// At the start: neither provider has written the file.
+  void note_typed() noexcept { now_.typed_at = here_ ? std::optional(here_->position) : std::nullopt; }
+  [[nodiscard]] bool was_typed() const noexcept { return now_.typed_at.has_value(); }
+  /// Tables that say this are still as that file has found them.
+  [[nodiscard]] bool are_as_typed(const recovered_position& tables) const noexcept {
+    return tables.history == now_.history && tables.position == now_.typed_at;
+  }
 
   /// At the start: the tables were read, and have no position. So they are not those that the file is about.
   void disown() noexcept { is_unplaced_ = false; }
@@ -262,6 +272,8 @@ class folder_state {
   [[nodiscard]] bool reach(position_t at);
   /// Nothing: it has to run again.
   [[nodiscard]] bool set_outcome(std::optional<ddl_outcome> how);
+  /// Instead: it has failed here alone, and nothing that depends on it was applied. See `take_back_vote`.
+  [[nodiscard]] bool take_back_outcome();
   /// The server has written its position again since the statement's end.
   [[nodiscard]] bool trust_position();
   /// Around the barrier at its END.

@@ -27,7 +27,7 @@ constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            members_key = "# members:", aborted_key = "# aborted:",
                            message_key = "# last message:", joined_key = "# joined at:",
                            before_key = "# before the change:", open_key = "# open change:",
-                           void_key = "# void:";
+                           void_key = "# void:", typed_key = "# by hand at:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view stop_mark = "# stopped";
 constexpr std::string_view source_mark = "# the change came from a source";
@@ -131,6 +131,7 @@ std::string text_of(const saved_position& from) {
          whole + (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
          (seqno != from.position ? fmt::format("{} {}\n", message_key, from.position.value_or(0)) : "") +
+         (from.typed_at ? fmt::format("{} {}\n", typed_key, *from.typed_at) : "") +
          (from.joined_at != 0 ? fmt::format("{} {}\n", joined_key, from.joined_at) : "") +
          (from.change ? std::string(change_key) + " " + std::to_string(*from.change) + "\n" : "") +
          (from.is_change_of_source ? std::string(source_mark) + "\n" : "") + line_of(from.before) + servers +
@@ -234,6 +235,8 @@ std::optional<saved_position> position_file::load(const std::string& path) const
       made.tables = position_of(trimmed(std::string_view(line).substr(tables_key.size())));
     if (line.starts_with(message_key))
       last_message = position_of(trimmed(std::string_view(line).substr(message_key.size())));
+    if (line.starts_with(typed_key))
+      made.typed_at = position_of(trimmed(std::string_view(line).substr(typed_key.size())));
     if (line.starts_with(joined_key))
       made.joined_at = position_of(trimmed(std::string_view(line).substr(joined_key.size()))).value_or(0);
     if (line.starts_with(change_key))

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/core/error_codes.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/ddl_support.hpp"
 
@@ -27,9 +28,10 @@ bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonb
   std::string why = obstacle(terms, has_parts);
   statement_ = {at, {static_cast<const char*>(events.bytes), events.size}, terms.closed};
   const auto note = [&](std::optional<table_before> before) {
-    if (!has_parts) statement_.table = std::move(before);
+    statement_.table = before;
+    if (has_parts) before.reset();
     return of_.folder.save_statement(statement_) &&
-           of_.keep([&](folder_state& data) { return data.begin_open_change(at, statement_.table); });
+           of_.keep([&](folder_state& data) { return data.begin_open_change(at, before); });
   };
   if (!of_.begin_change(at, events, note)) return false;
   of_.report_statement(events, false);
@@ -155,6 +157,7 @@ void nonblocking_ddl::end_escort() {
 void nonblocking_ddl::end(std::optional<ddl_outcome> outcome) {
   end_escort();
   if (outcome && failure_) outcome = failure_;
+  if (outcome && ends_to_try_again(of_, statement_, *outcome)) outcome.reset();
   const bool is_kept = outcome && of_.keep([&](folder_state& data) { return data.set_outcome(outcome); });
   if (is_kept) of_.report_statement({statement_.events.data(), statement_.events.size()}, true);
   if (has_passed_) of_.commits.enter(stage::none);
@@ -177,6 +180,20 @@ std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change) {
               fmt::format("skips the change at position {}, which has failed in the cluster with error {}",
                           change, verdict->error));
   return verdict;
+}
+
+bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own) {
+  const std::optional<ddl_outcome> verdict = of.out.changes.verdict_on(statement.at);
+  const bool is_of_machine = own.has_failed && !follows_from_data(own.error);
+  if (!is_of_machine || !verdict || own.agrees_with(*verdict) || !statement.table) return false;
+  of.keep(&folder_state::take_back_outcome);
+  of.decide(
+      &failures::fail_and_restart,
+      fmt::format("the DDL at position {} has failed with error {} here, and succeeded in the cluster. This "
+                  "server ends. Remove that cause, and start it again: it takes a copy of the state, or runs "
+                  "the statement again if no other server has more",
+                  statement.at, own.error));
+  return true;
 }
 
 void end_within_statement(const server& host) {

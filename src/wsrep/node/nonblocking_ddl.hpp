@@ -61,6 +61,11 @@ class nonblocking_ddl {
 /// for that: the cause may not be here, and a success would make it differ.
 [[nodiscard]] std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change);
 
+/// True if the statement has failed here for a cause that can be removed, and has succeeded in the cluster.
+/// The server then ends, with data that can still go on. Nothing that depends on the statement may have been
+/// applied.
+[[nodiscard]] bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own);
+
 /// Ends the process as a crash would. The statement is undone, and the tables keep their position.
 [[noreturn]] void end_within_statement(const server& host);
 

@@ -101,6 +101,9 @@ task closing_task(node& at, position_t change, const ddl_outcome& verdict, const
     HAUBERK_ASSERT(own.has_value(), "the END of DDL is applied before its statement");
     if (!own->agrees_with(verdict)) {
       at.lose(where.position);
+      const bool is_first_to_need_it = at.out.changes.await_barrier(change, os::now()) == where.position;
+      const std::optional<saved_statement> statement = at.folder.statements.load(change);
+      if (is_first_to_need_it && statement && ends_to_try_again(at, *statement, *own)) return;
       return give_up_data(at, change, *own, verdict);
     }
     if (!at.keep([&](folder_state& data) { return data.begin_closing(where.position); }) ||

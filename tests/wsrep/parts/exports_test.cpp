@@ -6,6 +6,8 @@
 #include <set>
 #include <string>
 
+#include "wsrep/server/ddl_support.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -21,6 +23,15 @@ TEST(ServerExports, EachMissingNameStopsTheStartOrIsOneLine) {
     return nullptr;
   });
   EXPECT_FALSE(none.is_mariadb);
+  // Only those who use `repl.nonblocking_ddl` hear of these.
+  for (const char* const name :
+       {"LOCK_gdl", "_Z21wsrep_create_applierslb", "thd_test_options", "server_version"}) {
+    server_exports found = exports_without(name);
+    found.ddl.is_debug_build = false;
+    EXPECT_THAT(obstacle_to_passing(found), testing::HasSubstr("this build"));
+    EXPECT_EQ(names.erase(name), 1U);
+  }
+  EXPECT_EQ(names.erase("safe_mutex_lock"), 1U) << "only a debug build has it";
   for (const std::string& name : names) {
     const server_exports found = exports_without(name);
     EXPECT_TRUE(found.is_mariadb);

@@ -62,6 +62,52 @@ TEST_F(FolderState, a_stop_names_its_position_only_once_the_tables_are_on_the_di
   EXPECT_EQ(start(22).here(), at(20)) << "only views came after it";
 }
 
+TEST_F(FolderState, non_blocking_ddl_is_a_doubt_only_to_older_versions) {
+  folder_state state = run();
+  ASSERT_TRUE(state.begin_open_change(8, table_before{.tables = 7, .path = "d/t"}) && state.may_be_passed());
+  EXPECT_TRUE(start(7).is_apart()) << "until the files of its table are looked at";
+  calls.clear();
+  ASSERT_TRUE(state.reach(20));
+  EXPECT_THAT(calls, testing::ElementsAre("sync changes", "write"));
+  EXPECT_THAT(text(), testing::HasSubstr("\n# in doubt"));
+  EXPECT_THAT(text(), testing::HasSubstr("\n# open change: 8 7 20 begun 0 sound.\n"));
+  EXPECT_FALSE(start(20).is_apart());
+  const open_change open = start(20).change_to_finish().value_or(open_change());
+  EXPECT_EQ(open.correct(8), 20U);
+  EXPECT_EQ(open.correct(21), 21U);
+  EXPECT_EQ(open.correct(6), 6U) << "tables from before the statement";
+  EXPECT_EQ(start(6).change_to_finish(), std::nullopt);
+
+  ASSERT_TRUE(state.set_outcome(ddl_outcome{true, 1062}));
+  EXPECT_EQ(start(20).change_to_finish().value_or(open_change()).outcome, (ddl_outcome{true, 1062}));
+  ASSERT_TRUE(state.begin_closing(25));
+  EXPECT_EQ(start(25).change_to_finish(), std::nullopt);
+  ASSERT_TRUE(state.end_closing());
+  EXPECT_THAT(text(), testing::Not(testing::HasSubstr("doubt")));
+}
+
+TEST_F(FolderState, a_void_stream_is_named_until_the_disk_lacks_its_parts) {
+  folder_state state = run();
+  ASSERT_TRUE(state.set_void_streams({{line, 104}}));
+  EXPECT_FALSE(start(9).is_apart());
+  EXPECT_THAT(start(9).take_aborted(), testing::ElementsAre(aborted_stream{line, 104}));
+  calls.clear();
+  ASSERT_TRUE(state.set_void_streams({}));
+  EXPECT_THAT(calls, testing::ElementsAre("sync tables", "write"));
+}
+
+TEST_F(FolderState, a_typed_position_is_remembered_through_a_start_that_fails) {
+  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 9\n";
+  folder_state failing = start(9);
+  failing.note_typed();
+  ASSERT_TRUE(failing.open() && failing.run());
+  folder_state next = start(9);
+  EXPECT_TRUE(next.are_as_typed(at(9)));
+  EXPECT_FALSE(next.are_as_typed(at(10)));
+  ASSERT_TRUE(next.open() && next.show(line, {}, 10));
+  EXPECT_FALSE(start(10).was_typed());
+}
+
 // Its joiners skip all that is not behind their tables.
 TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   ASSERT_TRUE(run().stop(22, 20, true));

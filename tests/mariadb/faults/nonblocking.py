@@ -1,0 +1,244 @@
+# repl.nonblocking_ddl: other tables commit during an ALTER.
+import concurrent.futures
+import contextlib
+import os
+import pathlib
+import subprocess
+import time
+
+from client import Lost, SqlError
+from faults import fault, load
+from faults.alters import SLOW_ALTER, copies_rows, indexes, make_slow_table
+from faults.lag import tool
+from steps import demand, step, wait
+from writer import Writer
+
+INSTALL = pathlib.Path(__file__).resolve().parents[1] / "install.sh"
+PASSES = "other tables commit during the DDL"
+clients = concurrent.futures.ThreadPoolExecutor(16)
+
+
+def send(server, statement):
+    """Its result is None, or the code of the error; 0 for a lost connection."""
+    def run():
+        try:
+            server.query(statement, database="hauberk", timeout=180)
+        except SqlError as error:
+            return error.code
+        except Lost:
+            return 0
+
+    return clients.submit(run)
+
+
+def is_waiting(server, words):
+    return any(words in str(row) for row in server.query("SHOW PROCESSLIST") if "PROCESSLIST" not in str(row))
+
+
+@contextlib.contextmanager
+def unfinished(cluster, statement=SLOW_ALTER):
+    """A reader's lock keeps the statement from ending at the last server, for as long as the test needs."""
+    last = cluster.servers[-1]
+    passed = [one.log().count(PASSES) for one in cluster.servers]
+    with contextlib.suppress(Lost), last.connect() as reader:
+        answer = send(cluster.servers[0], statement)
+        wait("the rows are being copied", lambda: copies_rows(last), every=0.01)
+        reader.query("LOCK TABLES hauberk.slow READ")
+        wait("commits pass it", lambda: all(one.log().count(PASSES) > n for one, n in zip(cluster.servers, passed)))
+        yield answer
+
+
+def check_end(cluster, count):
+    cluster.wait_synced(120)
+    wait("it has ended everywhere", lambda: not list(cluster.folder.glob("n?/data/hauberk.statement.*")), 120)
+    demand(f"each has run {count} statements", {indexes(one) for one in cluster.servers} == {str(count)})
+    demand("no applier has met its locks", not any("BF-BF" in one.log() for one in cluster.servers))
+    cluster.check_equal()
+
+
+def check_closed_tables(cluster):
+    first, second, third = cluster.servers
+    for statement in (
+            "CREATE TABLE parent (id INT PRIMARY KEY)", "INSERT INTO parent VALUES (1)",
+            "CREATE TABLE `child-1` (id INT PRIMARY KEY, n INT, slow INT REFERENCES slow (id))",
+            "INSERT INTO `child-1` VALUES (1, 0, 1)", "CREATE TABLE watched (id INT PRIMARY KEY)",
+            "CREATE TRIGGER idle AFTER INSERT ON watched FOR EACH ROW DELETE FROM slow WHERE id = -1",
+            "SET STATEMENT foreign_key_checks = 0 FOR ALTER TABLE slow ADD p INT REFERENCES parent (id)"):
+        first.query(statement, database="hauberk")
+    closed = ("UPDATE slow SET n = 1000 WHERE id = 1", "UPDATE `child-1` SET n = n + 1",
+              "INSERT INTO parent VALUES (2)", "INSERT INTO watched VALUES (1)", "CREATE TABLE later (id INT KEY)")
+    with unfinished(cluster, "CREATE INDEX late ON slow (n) ALGORITHM=COPY") as answer:
+        wait("the others have finished", lambda: "running at n3; finished at n1, n2" in tool(cluster, "status")[1])
+        waiting = [send(second, one) for one in closed]
+        for one in closed:
+            wait(f"it has begun: {one}", lambda: is_waiting(second, one))
+        for one in cluster.servers:
+            with Writer(one) as rows:
+                rows.wait_more()
+        demand("a fresh read is answered", third.value("SELECT COUNT(*) FROM hauberk.parent", sync=True) == "1")
+        demand("the writers and the client wait", not any(one.done() for one in (answer, *waiting)))
+    demand("all succeed", [one.result() for one in (answer, *waiting)] == [None] * (len(closed) + 1))
+    wait("the status forgets it", lambda: "CREATE INDEX" not in tool(cluster, "status")[1])
+
+
+def check_reasons(server):
+    server.query("CREATE TABLE hauberk.small (id INT PRIMARY KEY, n INT)")
+    for statements, reason in (
+            (["SET STATEMENT lock_wait_timeout = 5 FOR ALTER TABLE small FORCE"], "SET STATEMENT"),
+            (["ALTER TABLE small ADD FOREIGN KEY (n) REFERENCES parent (id)"], "it has REFERENCES"),
+            (["LOCK TABLES small WRITE", "ALTER TABLE small FORCE"], "within LOCK TABLES"),
+            (["ALTER TABLE small RENAME TO smaller"], "it has RENAME"),
+            (["SET wsrep_trx_fragment_size = 1", "BEGIN", "INSERT INTO parent VALUES (3)", None], "is open")):
+        known = len(server.log())
+        with server.connect(database="hauberk") as client:
+            for one in statements:
+                client.query(one) if one else server.query("ALTER TABLE hauberk.smaller FORCE")
+        demand(f"the log says: {reason}", reason in server.log()[known:])
+
+
+@fault("nonblocking", "other tables commit during an ALTER, also with one applier; its own and their relatives wait",
+       config="wsrep_slave_threads=1")
+def nonblocking(cluster, _):
+    first, second, third = cluster.servers
+    make_slow_table(first)
+    with load(cluster, second) as rows:
+        with step("the option is set while they run"):
+            for one in cluster.servers:
+                one.query("SET GLOBAL wsrep_provider_options = 'repl.nonblocking_ddl=yes'")
+        with step("other tables commit at all servers, and closed ones wait") as now:
+            began = time.monotonic()
+            check_closed_tables(cluster)
+            now.note(f"no commits for {1000 * rows.gap(began)[0]:.0f} ms")
+            wait("each has one applier", lambda: all(
+                one.status()["applier_thread_count"] == "1" for one in cluster.servers))
+        with step("a statement that does not qualify runs as before"):
+            check_reasons(first)
+        with step("one that fails everywhere removes nobody"):
+            first.query("DROP TABLE hauberk.`child-1`")
+            first.query("UPDATE hauberk.slow SET n = 2 WHERE id = 300")
+            demand("its client is told", send(first, "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY").result() == 1062)
+        with step("a lock for a backup waits for the end"), second.connect() as backup:
+            with unfinished(cluster) as answer:
+                wait("n2 has finished", lambda: "finished at n1, n2" in tool(cluster, "status")[1])
+                locked = clients.submit(backup.query, "FLUSH TABLES WITH READ LOCK")
+                wait("it has begun", lambda: is_waiting(second, "FLUSH TABLES"))
+                with Writer(first) as others:
+                    others.wait_more()
+                demand("it waits", not locked.done())
+            locked.result()
+            demand("the statement ends meanwhile", answer.result() is None)
+    check_end(cluster, 3)
+    with step("a server at which it fails alone leaves"):
+        with third.connect() as client:
+            client.query("SET wsrep_on = OFF")
+            client.query("UPDATE hauberk.slow SET p = 1")
+        demand("it succeeds", send(first, "ALTER TABLE slow ADD UNIQUE (p), ALGORITHM=COPY").result() is None)
+        wait("n3 says so", lambda: third.status()["local_state_comment"] == "Inconsistent")
+        third.stop()
+        third.restart()
+        cluster.wait_synced(120)
+        cluster.check_equal()
+
+
+def kill_in_statement(cluster, victims):
+    with unfinished(cluster), Writer(cluster.servers[1]) as rows:
+        rows.wait_more()
+        for one in victims:
+            one.freeze()
+        for one in victims:
+            one.kill()
+    for one in victims:
+        one.restart()
+    return rows
+
+
+@fault("nonblocking-crash", "servers are killed while commits pass an ALTER: all happens once, without a copy",
+       options="pc.durable=yes;repl.nonblocking_ddl=yes")
+def nonblocking_crash(cluster, _):
+    first, _, third = cluster.servers
+    make_slow_table(first)
+    copies = cluster.full_copies()
+    for count, victims in enumerate(([third], [first], cluster.servers), 1):
+        with step(f"{', '.join(one.name for one in victims)}: killed"):
+            rows = kill_in_statement(cluster, victims)
+            check_end(cluster, count)
+            rows.check(cluster.servers)
+    demand("n3 has run two of them again", third.log().count("runs the DDL of position") == 2)
+    demand("none has taken a copy", cluster.full_copies() == copies)
+    for count, files in enumerate(("hauberk.statement.*", "hauberk.*"), 4):
+        with step(f"an operator who removes {files} gets a copy"):
+            with unfinished(cluster) as answer, Writer(third) as rows:
+                rows.wait_more()
+                third.kill()
+            demand("the others end it", answer.result() is None)
+            history, position = third.recover().split(",")[0].split(":")
+            for one in third.folder.glob(f"data/{files}"):
+                one.unlink()
+            if files == "hauberk.*":
+                (third.folder / "data/grastate.dat").write_text(f"version: 2.1\nuuid: {history}\nseqno: {position}\n")
+                third.restart()
+                third.wait_end()
+            third.restart()
+            check_end(cluster, count)
+            demand("it has taken one", cluster.full_copies() == copies + count - 3)
+
+
+@fault("nonblocking-logged", "a binary log needs the value with_binlog, has the ALTER once, and does not overflow",
+       options="repl.nonblocking_ddl=yes", config="log_bin=log\nlog_slave_updates=ON")
+def nonblocking_logged(cluster, _):
+    first, second, third = cluster.servers
+    make_slow_table(first)
+    with step("with yes, the log names the value"):
+        first.query("OPTIMIZE TABLE hauberk.written")
+        demand("it does", "needs the value with_binlog" in first.log())
+    for one in cluster.servers:
+        one.query("SET GLOBAL wsrep_provider_options = 'repl.nonblocking_ddl=with_binlog'")
+    with step("n3 is killed while commits pass"):
+        kill_in_statement(cluster, [third]).check(cluster.servers[:2])
+        check_end(cluster, 1)
+        for one in cluster.servers:
+            events = [str(row) for name, *_ in one.query("SHOW BINARY LOGS")
+                      for row in one.query(f"SHOW BINLOG EVENTS IN '{name}'")]
+            demand(f"{one.name} has logged it once", sum(SLOW_ALTER in row for row in events) == 1)
+    with step("commits at the client's server wait once its file has 2 GiB"):
+        with unfinished(cluster) as answer:
+            os.truncate(first.folder / "data" / first.value("SHOW MASTER STATUS"), 3 << 30)  # it takes no room
+            wait("its log says so", lambda: "binary log has 2 GiB" in first.log())
+        demand("the statement ends", answer.result() is None)
+        check_end(cluster, 2)
+
+
+SETTINGS = """SECRET_KEY = "test"
+INSTALLED_APPS = [f"django.contrib.{{one}}" for one in
+                  ("auth", "contenttypes", "sessions", "sites", "flatpages", "redirects")]
+DATABASES = {{"default": {{"ENGINE": "django.db.backends.mysql", "NAME": "site", "USER": "root", "HOST": "{}"}}}}
+"""
+
+
+@fault("nonblocking-django", "Django's migrations run under load, on a large table of users",
+       options="pc.durable=yes;repl.nonblocking_ddl=yes")
+def nonblocking_django(cluster, _):
+    subprocess.run([INSTALL, "python3-django", "python3-mysqldb"], check=True)
+    first, second, _ = cluster.servers
+    (cluster.folder / "site_settings.py").write_text(SETTINGS.format(first.folder / "sock"))
+
+    def migrate(*words):
+        done = subprocess.run(["/usr/bin/python3", "-B", "-m", "django", "migrate", "--settings=site_settings", *words],
+                              cwd=cluster.folder, capture_output=True, text=True)
+        demand(f"it works:\n{done.stdout}{done.stderr}", done.returncode == 0)
+        return done.stdout.count("... OK")
+
+    first.query("CREATE DATABASE site CHARACTER SET utf8mb4")
+    migrate("auth", "0001")
+    first.query("INSERT INTO site.auth_user (password, last_login, is_superuser, username, first_name, last_name, email,"
+                " is_staff, is_active, date_joined) SELECT MD5(seq), NOW(), 0, seq, '', '', '', 0, 1, NOW()"
+                " FROM site.seq_1_to_100000")
+    with load(cluster, second) as rows:
+        for name, words in (("all migrations", ()), ("those of auth backwards", ("auth", "0001")), ("all again", ())):
+            with step(name) as now:
+                began, passed = time.monotonic(), second.log().count(PASSES)
+                count = migrate(*words)
+                passed = second.log().count(PASSES) - passed
+                now.note(f"{count} migrations; commits passed {passed} statements, and waited"
+                         f" {1000 * rows.gap(began)[0]:.0f} ms at most")
+                demand("commits have passed some", passed > 0)
