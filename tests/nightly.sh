@@ -229,6 +229,9 @@ for k in 1 2 3; do
   step power-replicas-$k "servers chaos --rounds 100 --durable --cluster-rounds 10 --replication --log-bin yes"
 done
 step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
+long_alters="$minutes --cluster-rounds 10 --nonblocking-ddl"
+step alters-memory "servers chaos $long_alters"
+step alters-durable "servers chaos $long_alters --durable --faults all"
 # Debian 13's MariaDB, with the archive. The cases in `programs` need the library, which the archive does not have.
 step 11.8-story "on_11_8 story"
 for name in client-tls late-start; do step 11.8-$name "on_11_8 fault $name"; done
@@ -238,6 +241,8 @@ shares 11.8-cases-machines 2 "on_11_8 cases machines"
 step 11.8-chaos "on_11_8 chaos $minutes"
 as_installed="--durable --layout three --flush 2 --log-bin no --method rsync"
 step 11.8-power-all-faults "on_11_8 chaos $minutes --cluster-rounds 8 $as_installed --faults all"
+step 11.8-alters-memory "on_11_8 chaos $long_alters"
+step 11.8-alters-durable "on_11_8 chaos $long_alters --durable --faults all"
 
 # ---- running them ----
 

@@ -3,8 +3,10 @@
 #     cd tests/mariadb && python3 -B -m unittest chaos.checker_test
 import unittest
 
+from .alters import marks_in, mislogged
 from .checker import check, check_turns
 from .compare import State, differences, unlogged
+from .disk import says_doubt
 from .history import Append, Lists, Outcome, Read, Transaction, outcome_of
 from .logs import COPY_BEGINS, SIGNS
 
@@ -171,6 +173,34 @@ class BinaryLogs(unittest.TestCase):
 
     def test_what_was_not_acknowledged_may_be_missing(self) -> None:
         self.assertFalse(self.lacks(UNKNOWN, 11))
+
+
+class LongAlters(unittest.TestCase):
+    MARK = Append("marks/7", 7)
+    INDEX = "  KEY `slow` (`slow`) COMMENT 'mark 7',\n"
+
+    def test_a_statement_leaves_one_mark(self) -> None:
+        self.assertEqual([["lost"], [], ["duplicate"]],
+                         [kinds(marks_in(self.INDEX * count), at(0, OK, self.MARK))
+                          for count in range(3)])
+
+    def test_one_that_failed_leaves_none(self) -> None:
+        self.assertEqual(["refused-but-visible"],
+                         kinds(marks_in(self.INDEX), at(0, REFUSED, self.MARK)))
+
+    def test_a_binary_log_has_each_once(self) -> None:
+        for step, text in ((self.MARK, self.INDEX), (Append("lists_0/4", 12), BinaryLogs.LOG)):
+            self.assertEqual(
+                [["incomplete-log"], [], ["surplus-in-log"]],
+                [[one.kind for one in mislogged("n1", text * count, [at(0, OK, step)],
+                                                {step.key: (step.element,)})]
+                 for count in range(3)])
+
+    def test_a_sound_open_change_excuses_no_copy(self) -> None:
+        self.assertEqual([True, True, False],
+                         [says_doubt(f"# in doubt: …\n{line}\n") for line in (
+                             "", "# open change: 9 8 0 begun 0 doubted.",
+                             "# open change: 9 8 9 begun 0 sound.")])
 
 
 class LogLines(unittest.TestCase):

@@ -11,7 +11,7 @@ import traceback
 from collections.abc import Collection, Iterator
 
 from .checker import HARMLESS, Finding
-from .faults import CUTS, FAULTS, KNOWN, SEGMENTS
+from .faults import BACKUPS, CUTS, FAULTS, KNOWN, SEGMENTS
 from .site import DRAWN, DURABLE, OPTIONS, SERVERS, Shape, Site, is_galera
 from .system import Broken, withdraw
 from .trial import Trial
@@ -45,6 +45,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="pc.durable=yes, the default timeouts, and short rounds")
     add("--replication", action="store_true",
         help="n1 follows a source, and with a complete log it has a replica")
+    add("--nonblocking-ddl", action=argparse.BooleanOptionalAction,
+        help="repl.nonblocking_ddl, and faults within long ALTERs;"
+        " default: from the seed")
     add("--flush", type=int, choices=[0, 1, 2],
         help="of InnoDB; default: 1, and from the seed with --durable")
     add("--layout", choices=SERVERS,
@@ -87,7 +90,21 @@ def shape_of(seed: str, given: argparse.Namespace) -> Shape:
     if given.flush is not None or not given.durable:
         flush = 1 if given.flush is None else given.flush
     return Shape(given.layout or layout, has_log_bin, given.method or method,
-                 flush, 1 if flush == 1 else dice.choice([0, 1]))
+                 flush, 1 if flush == 1 else dice.choice([0, 1]),
+                 has_long_alters=has_long_alters(seed, given))
+
+
+def allows_long_alters(given: argparse.Namespace) -> bool:
+    """A replica of n1 needs `wsrep_gtid_mode`."""
+    return not (is_galera(given.provider) or given.older or given.replication)
+
+
+def has_long_alters(seed: str, given: argparse.Namespace) -> bool:
+    if given.nonblocking_ddl is not None:
+        return given.nonblocking_ddl
+    return (allows_long_alters(given)
+            and not set(ON_TABLES).issubset(given.without)
+            and random.Random(f"{seed} alters").random() < 0.2)
 
 
 def in_words(counts: collections.Counter, always: tuple[str, ...]) -> str:
@@ -99,7 +116,7 @@ class Run:
     def __init__(self, given: argparse.Namespace) -> None:
         self.given, self.began = given, time.monotonic()
         self.counts: collections.Counter = collections.Counter()
-        self.rounds = self.failures = 0
+        self.rounds = self.failures = self.rounds_with_alters = 0
         self.returns: list[float] = []  # as a stage has them
 
     def is_over(self) -> bool:
@@ -145,6 +162,7 @@ class Run:
         wrong = [one for one in found if one.kind != HARMLESS]
         self.counts += counts
         self.rounds += 1
+        self.rounds_with_alters += trial.site.shape.has_long_alters
         self.failures += bool(wrong)
         counts = collections.Counter({key: count for key, count
                                       in counts.items()
@@ -161,6 +179,13 @@ class Run:
             site.note(f"{one.kind}: {one.detail}")
         for kind, detail in dict(reversed(wrong)).items():
             print(f"       {kind}: {detail[:500]}", flush=True)
+
+    def demand_passing(self) -> None:
+        """A run may end after a round or two of a cluster that the seed drew."""
+        is_due = self.given.nonblocking_ddl or self.rounds_with_alters >= 5
+        if is_due and not self.counts["alters-passed"]:
+            print("FAILED never-passed: no write was acknowledged within a long ALTER")
+            self.failures += 1
 
     def tell_returns(self) -> None:
         if self.returns:
@@ -180,11 +205,14 @@ def check_files(given: argparse.Namespace) -> None:
 
 
 def faults_of(given: argparse.Namespace) -> list[str]:
-    wanted = given.faults or [*(CUTS if given.durable else FAULTS), *SEGMENTS]
+    wanted = given.faults or [*(CUTS if given.durable else FAULTS), *SEGMENTS,
+                              *BACKUPS]
     possible = [name for name in wanted
                 if given.layout == "segments" or name not in SEGMENTS]
     if not possible:
         raise Broken("these faults need --layout segments")
+    if set(possible).issubset(BACKUPS) and not given.nonblocking_ddl:
+        raise Broken("these faults need --nonblocking-ddl")
     return possible
 
 
@@ -195,11 +223,15 @@ def main(given: argparse.Namespace) -> int:
         check_files(given)
         if given.cuts and not {"power-cut", *CUTS}.intersection(given.faults):
             raise Broken("--cuts needs a fault that cuts the power")
+        if given.nonblocking_ddl and not allows_long_alters(given):
+            raise Broken("--nonblocking-ddl goes with none of --older,"
+                         " --replication and Galera's provider")
         withdraw()
         for seed in seeds(given.seed):
             run.try_cluster(seed)
             if run.is_over():
                 break
+        run.demand_passing()
         code = FAILED if run.failures else PASSED
     except Broken as error:
         print(f"the test cannot go on: {error}", flush=True)

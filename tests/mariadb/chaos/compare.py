@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from cluster import contents_of
 
-from . import schema
+from . import alters, schema
 from .checker import Finding
 from .history import Lists, Outcome, Transaction
 from .members import Database
@@ -30,14 +30,15 @@ def position_of(server: Database) -> tuple[str, str]:
     return now.get("cluster_state_uuid", ""), now.get("last_committed", "")
 
 
-def state_of(server: Database) -> State:
+def state_of(server: Database, has_long_alters: bool = False) -> State:
     contents = contents_of(server)
     with server.connect(database="chaos") as client:
         gtids = client.value("SELECT @@gtid_binlog_pos").split(",")
         return State(
             contents,
             [one for one in gtids if one.startswith(f"{GTID_DOMAIN}-")],
-            schema.all_lists(client),
+            schema.all_lists(client)
+            | (alters.all_lists(client) if has_long_alters else {}),
             int(client.value(f"SELECT id FROM {schema.RING[0]}")),
             client.query(ORPHANS))
 

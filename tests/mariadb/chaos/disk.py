@@ -3,6 +3,7 @@ import contextlib
 import fcntl
 import os
 import pathlib
+import re
 import shutil
 import struct
 import time
@@ -12,6 +13,13 @@ from .system import Broken, call
 SIZE, PAGE = 1 << 30, 4096
 HISTORY = "hauberk.galera.cache"
 SHUT_DOWN, WITHOUT_FLUSH = 0x8004587D, 2  # EXT4_IOC_SHUTDOWN, and its flag
+OPEN_CHANGE = re.compile(r"^# open change:.*", re.M)
+
+
+def says_doubt(saved: str) -> bool:
+    """Beside a sound open change, `# in doubt` is only for older providers."""
+    return "# in doubt" in saved and not any(
+        line.endswith("sound.") for line in OPEN_CHANGE.findall(saved))
 
 
 class Disk:
@@ -50,7 +58,7 @@ class Disk:
         """
         with contextlib.suppress(FileNotFoundError):  # it has no tables yet
             saved = (self.folder / "grastate.dat").read_text()
-            if "Hauberk" not in saved or "# in doubt" in saved:
+            if "Hauberk" not in saved or says_doubt(saved):
                 handle = os.open(self.folder / "chaos", os.O_RDONLY)
                 os.fsync(handle)
                 os.close(handle)
@@ -60,6 +68,16 @@ class Disk:
         finally:
             os.close(handle)
         self.has_power = False
+
+    def open_change(self) -> str:
+        """That line of `grastate.dat`, while it has one."""
+        with contextlib.suppress(FileNotFoundError):
+            saved = (self.folder / "grastate.dat").read_text()
+            return "".join(OPEN_CHANGE.findall(saved))
+        return ""
+
+    def has_table_in_work(self) -> bool:
+        return any(self.folder.glob("chaos/#sql-alter*.frm"))
 
     def power_on(self) -> None:
         if not self.has_power:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from client import Lost, SqlError
 
-from . import segments
+from . import backups, segments
 from .checker import Finding
 from .disk import PAGE
 from .logs import Logs
@@ -132,7 +132,7 @@ def bad_disk(stage: Stage) -> None:
 
 def pause(stage: Stage) -> None:
     members = stage.some(stage.dice.choice([1, any_count(stage)]))
-    stage.lead_in()
+    stage.lead_in(victims=members)
     for one in members:
         one.freeze()
     stage.tell(f"pause {names(members)}")
@@ -190,7 +190,7 @@ def stops_and_kills(stage: Stage) -> None:
 def broken_stop(stage: Stage) -> None:
     """A crash during a regular stop, or right after it."""
     one = stage.dice.choice(stage.site.servers)
-    stage.lead_in()
+    stage.lead_in(victims=[one])
     stage.tell(f"stopping {one.name}")
     one.halt(signal.SIGTERM)
     one.has_ended(stage.dice.choice([0.1, 1, 3]) * stage.dice.random())
@@ -254,6 +254,7 @@ def broken_copy(stage: Stage) -> None:
     if not joiner:
         return
     logs, end = Logs(stage.site.members), time.monotonic() + stage.patience
+    stage.load.want_alter()
     joiner.bring_up()
     while not (donors := logs.donors()):
         if time.monotonic() > end:
@@ -312,7 +313,12 @@ SEGMENTS = {
     "cut-forwarder": Fault(segments.cut_forwarder, 10),
     "stop-forwarder": Fault(segments.stop_forwarder, 3, can_follow=False),
 }
-KNOWN = FAULTS | CUTS | SEGMENTS
+# What a cluster with long ALTERs gets besides.
+BACKUPS = {
+    "backup": Fault(backups.backup, 2, can_follow=False),
+    "read-lock": Fault(backups.read_lock, 1, can_follow=False),
+}
+KNOWN = FAULTS | CUTS | SEGMENTS | BACKUPS
 
 
 def play(stage: Stage, allowed: list[str]) -> None:
@@ -320,7 +326,8 @@ def play(stage: Stage, allowed: list[str]) -> None:
     def draw(faults: list[Fault]) -> Fault:
         return stage.dice.choices(faults, [one.weight for one in faults])[0]
 
-    faults = [KNOWN[name] for name in allowed]
+    faults = [KNOWN[name] for name in allowed
+              if stage.load.alters or name not in BACKUPS]
     followers = [one for one in faults if one.can_follow]
     first = (Fault(upgrade, 1, can_lead=False) if stage.site.outdated()
              else draw(faults))

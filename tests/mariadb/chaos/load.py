@@ -7,6 +7,7 @@ from collections.abc import Callable
 
 from client import NOT_READY, Lost, SqlError
 
+from .alters import Alters
 from .history import Outcome, Transaction
 from .members import Database
 from .session import Session
@@ -20,7 +21,7 @@ AFTER_FAILURE = 0.25  # seconds until a server that is away is tried again
 
 class Load:
     def __init__(self, servers: list[Database], work: Work, rate: float,
-                 seed: str) -> None:
+                 seed: str, has_long_alters: bool = False) -> None:
         self.history: list[Transaction] = []
         self.work = work
         self.change = threading.Condition()
@@ -34,6 +35,26 @@ class Load:
                      rate / len(homes), functools.partial(self.on_rows, home))
         self.add("the client for DDL", seed, servers, DDL_A_SECOND,
                  self.work.on_tables)
+        self.alters = Alters(work) if has_long_alters else None
+        if self.alters:
+            self.add_for_alters(self.alters, seed, servers, rate)
+
+    def add_for_alters(self, alters: Alters, seed: str,
+                       servers: list[Database], rate: float) -> None:
+        self.add("the client for long ALTERs", seed, servers, 50, alters.alter)
+        for number in range(3):
+            self.add(f"client {number} of the closed tables", seed, servers,
+                     rate / 12, alters.on_closed)
+            self.add(f"client {number} of the table without a key", seed,
+                     servers, rate / 4, alters.on_keyless)
+        if "streaming" not in self.work.without:
+            self.work.without = [*self.work.without, "streaming"]
+            self.add("the client that streams", seed, servers, 0.5,
+                     alters.streaming)
+
+    def want_alter(self) -> None:
+        if self.alters:
+            self.alters.is_wanted.set()
 
     def add(self, name: str, seed: str, servers: list[Database], rate: float,
             act: Callable[[list[Session], random.Random], None]) -> None:

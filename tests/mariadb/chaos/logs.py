@@ -33,15 +33,18 @@ class Logs:
         return [one for one, text in self.texts().items()
                 if "--role 'joiner'" in text]
 
+    def count(self, words: str) -> int:
+        return sum(text.count(words) for text in self.texts().values())
+
     def exit_reasons(self) -> list[str]:
         """The first replication error of each member that has ended by itself."""
         return [f"{one.name} ended by itself ("
                 + next(iter(re.findall(r"\[ERROR\] WSREP\w*: (.*)", text)), "no error") + ")"
                 for one, text in self.texts().items() if one.own_exits]
 
-    def findings(self) -> list[Finding]:
+    def findings(self, signs: dict[str, re.Pattern] = SIGNS) -> list[Finding]:
         return [Finding(kind, f"{one.name}: {match[0]}")
                 for one, text in self.texts().items()
-                for kind, sign in SIGNS.items()
+                for kind, sign in signs.items()
                 if (match := next(filter(None, map(
                     sign.match, text.splitlines())), None))]

@@ -10,6 +10,7 @@ from client import Lost, SqlError
 from cluster import Ports
 from server import Server
 
+from .disk import says_doubt
 from .service import Service
 
 if TYPE_CHECKING:
@@ -57,7 +58,7 @@ class Database(Service, Server):
         """
         for name in ("grastate.dat", "hauberk.doubt.gvwstate.dat"):
             with contextlib.suppress(FileNotFoundError):
-                if "# in doubt" in (self.disk.folder / name).read_text():
+                if says_doubt((self.disk.folder / name).read_text()):
                     return True
         return False
 

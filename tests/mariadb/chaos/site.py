@@ -35,10 +35,9 @@ LOG_BIN = """
 log_bin=binlog
 log_slave_updates=ON
 server_id=1
-wsrep_gtid_mode=ON
-wsrep_gtid_domain_id={domain}
 """
 GTID_DOMAIN = 77
+GTID_MODE = f"wsrep_gtid_mode=ON\nwsrep_gtid_domain_id={GTID_DOMAIN}\n"
 
 
 @dataclasses.dataclass(frozen=True)
@@ -49,6 +48,14 @@ class Shape:
     flush: int = 1  # innodb_flush_log_at_trx_commit
     sync_binlog: int = 1
     is_durable: bool = False
+    has_long_alters: bool = False  # with repl.nonblocking_ddl
+
+    def has_gtid_mode(self) -> bool:
+        return self.has_log_bin and not self.has_long_alters
+
+    def options(self) -> str:
+        value = "with_binlog" if self.has_log_bin else "yes"
+        return f"repl.nonblocking_ddl={value}" * self.has_long_alters
 
     def has_complete_log(self) -> bool:
         """With `sync_binlog=1` a durable server sets its flush to 1."""
@@ -61,12 +68,14 @@ class Shape:
         return (f"{CONFIG}innodb_buffer_pool_size={pool}\n"
                 f"innodb_flush_log_at_trx_commit={self.flush}\n"
                 f"sync_binlog={self.sync_binlog}\n"
-                + LOG_BIN.format(domain=GTID_DOMAIN) * self.has_log_bin)
+                + LOG_BIN * self.has_log_bin
+                + GTID_MODE * self.has_gtid_mode())
 
     def __str__(self) -> str:
         return (f"{self.layout}, {self.method}, flush {self.flush}"
                 + f", log_bin, sync_binlog={self.sync_binlog}"
-                * self.has_log_bin)
+                * self.has_log_bin
+                + ", nonblocking DDL" * self.has_long_alters)
 
 
 def is_galera(provider: pathlib.Path) -> bool:
@@ -86,7 +95,7 @@ class Site(Cluster):
         self.network = Network()
         self.members: list[Service] = []
         options = [own_options, GALERA_OPTIONS * self.is_galera,
-                   given.options]
+                   shape.options(), given.options]
         super().__init__(
             given.provider, SERVERS[shape.layout], tls=not given.plain,
             method=shape.method, options=";".join(filter(None, options)),

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 
 from client import Lost, SqlError
 
+from .aim import Aim
 from .checker import Finding
 from .load import Load
 from .members import Database
@@ -34,6 +35,7 @@ class Stage:
         self.counts: collections.Counter = collections.Counter()
         self.returns: list[float] = []  # seconds until a majority wrote
         self.may_need_copy = False
+        self.is_aimed = not load.alters  # the first fault of a round is
         self.story: list[str] = []
         self.findings: list[Finding] = []
         self.holds = contextlib.ExitStack()
@@ -51,8 +53,21 @@ class Stage:
     def span(self) -> float:
         return self.dice.uniform(*self.dice.choice(self.spans))
 
-    def lead_in(self, seconds: float = 0.2) -> None:
+    def aim(self, members: Sequence[Service]) -> bool:
+        """Waits for a moment of a long ALTER, at the first server of these."""
+        if self.is_aimed:
+            return False
+        self.is_aimed = True
+        server = next(one for one in (*members, *self.some(len(self.site.members)))
+                      if isinstance(one, Database))
+        self.tell(Aim(server, self.load, self.counts).await_moment(self.dice))
+        return True
+
+    def lead_in(self, seconds: float = 0.2,
+                victims: Sequence[Service] = ()) -> None:
         """Waits; the clients hurry at the end of it, and a little longer."""
+        if self.aim(victims):
+            return
         calm = max(0, seconds - 0.2)
         time.sleep(calm)
         self.load.burst(0.4)
@@ -64,7 +79,7 @@ class Stage:
 
     def crash(self, members: Sequence[Service], is_power_cut: bool) -> None:
         """At once, or one after the other."""
-        self.lead_in()
+        self.lead_in(victims=members)
         is_at_once = self.dice.random() < 0.3
         if is_power_cut:
             self.count_cut(sum(one.is_up() for one in members), is_at_once)
@@ -80,9 +95,12 @@ class Stage:
     def clear_away(self, members: Sequence[Service]) -> None:
         for one in members:
             one.clear_away()
-        if self.load.work.has_ddl() and any(
-                one.is_in_doubt() for one in self.site.servers
-                if one in members):
+        servers = [one for one in self.site.servers if one in members]
+        self.counts["crashes-in-alter"] += sum(
+            bool(one.disk.open_change()) and not one.is_in_doubt()
+            for one in servers)
+        if (self.load.work.has_ddl() or self.load.alters) and any(
+                one.is_in_doubt() for one in servers):
             self.counts["crashes-in-ddl"] += 1
             self.may_need_copy = True
 
@@ -105,6 +123,7 @@ class Stage:
         self.lead_in(seconds)
 
     def stop(self, member: Service) -> None:
+        self.aim([member])
         self.tell(f"stop {member.name}")
         member.halt(signal.SIGTERM)
         if not member.has_ended(self.patience):
@@ -141,6 +160,8 @@ class Stage:
         for one in self.site.members:
             one.thaw()
         self.holds.close()
+        if self.load.alters and (self.dice.random() < 0.3 or self.may_need_copy):
+            self.load.want_alter()  # for those that come back to meet
         is_slow = self.dice.random() < 0.3
         for one in self.some(len(self.site.members)):
             delay = self.dice.uniform(0, 1.5) * is_slow

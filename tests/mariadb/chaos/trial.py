@@ -7,7 +7,7 @@ import time
 
 from client import Lost, SqlError
 
-from . import schema
+from . import alters, schema
 from .checker import Finding, check, check_turns
 from .compare import (State, binary_log_of, differences, position_of,
                       state_of, unlogged)
@@ -29,7 +29,8 @@ class Trial:
     def __init__(self, site: Site, seed: str,
                  given: argparse.Namespace) -> None:
         self.site, self.seed, self.given = site, seed, given
-        self.load = Load(site.servers, Work(given.without), given.rate, seed)
+        self.load = Load(site.servers, Work(given.without), given.rate, seed,
+                         site.shape.has_long_alters)
         self.dropped: Lists = {}  # of tables that were checked, and are gone
         self.ring = 0
         self.judged = 0  # so much of the history was in earlier rounds
@@ -44,6 +45,8 @@ class Trial:
         if comes_back(site, 120):
             with site.servers[0].connect() as client:
                 schema.create(client)
+                if self.load.alters:
+                    alters.create(client, len(site.servers))
             for one in site.members:
                 one.bring_up()
             if comes_back(site, 120):
@@ -73,9 +76,11 @@ class Trial:
             found += self.judge(logs)
             if has_verdicts:
                 verdicts.check_healed(patience)
-        if self.given.durable and logs.donors() and not stage.may_need_copy:
+        if logs.donors() and not self.may_need_copy(stage, logs):
             found.append(Finding("needless-copy", names(logs.joiners())))
         found += stage.findings + logs.findings() + verdicts.findings
+        if self.load.alters:
+            found += logs.findings(alters.SIGNS)
         found += [Finding("damaged-folder", why)
                   for one in site.servers for why in one.damage]
         found = [one for one in found if one not in self.reported]
@@ -84,8 +89,18 @@ class Trial:
         story = stage.story + logs.exit_reasons()
         counts = self.counts() + stage.counts
         counts["copies"] = len(logs.donors())
+        counts["alters-run-again"] = logs.count("runs the DDL of position")
         counts["status-in-outage"] = verdicts.without_clients
         return story, found, counts
+
+    def may_need_copy(self, stage: Stage, logs: Logs) -> bool:
+        if stage.may_need_copy:
+            return True
+        if not self.load.alters:
+            return not self.given.durable
+        # A power cut has met the renaming of the table's files.
+        return (any(one.startswith("power") for one in stage.story)
+                and logs.count("its effect is not known") > 0)
 
     def counts(self) -> collections.Counter:
         """Since the last call."""
@@ -93,6 +108,8 @@ class Trial:
         self.judged += len(news)
         counts = collections.Counter(one.outcome.value for one in news
                                      if one.appends())
+        counts.update(f"alters-{one.outcome.value}" for one in news
+                      if one.kind == "alter" and one.appends())
         for one in self.site.members:
             counts["self-exits"] += len(one.own_exits)
             counts["exit-codes"] += sum(code >= 0 for code in one.own_exits)
@@ -121,11 +138,14 @@ class Trial:
                                     f"{error}; {describe(self.site)}")]
                 time.sleep(0.25)
         first, history = states[self.site.servers[0].name], self.load.history
-        found = differences(states, self.site.shape.has_complete_log())
-        if self.given.durable and self.site.shape.has_complete_log():
+        shape, news = self.site.shape, history[self.judged:]
+        found = differences(states, shape.has_complete_log() and shape.has_gtid_mode())
+        if shape.has_complete_log():
             for one in set(self.site.servers).difference(logs.joiners()):
-                found += unlogged(one.name, binary_log_of(one),
-                                  history[self.judged:])
+                if self.load.alters:
+                    found += alters.mislogged(one.name, binary_log_of(one), news, first.lists)
+                elif self.given.durable:
+                    found += unlogged(one.name, binary_log_of(one), news)
         found += check(history, self.dropped | first.lists)
         found += check_turns(
             first.ring - self.ring, len(schema.RING),
@@ -136,7 +156,7 @@ class Trial:
             raise Broken("no client has written anything")
         self.ring = first.ring
         if not found:
-            self.drop_bulk_tables(first.lists)
+            self.drop_checked(first.lists)
         return found
 
     def states(self) -> dict[str, State]:
@@ -147,21 +167,25 @@ class Trial:
         for one in servers:
             one.query("DO 0", sync=True)
         before = [position_of(one) for one in servers]
-        states = {one.name: state_of(one) for one in servers}
+        states = {one.name: state_of(one, self.site.shape.has_long_alters)
+                  for one in servers}
         after = [position_of(one) for one in servers]
         if len({*before, *after}) > 1:
             raise Lost(f"no common position: {before}, then {after}")
         return states
 
-    def drop_bulk_tables(self, lists: Lists) -> None:
+    def drop_checked(self, lists: Lists) -> None:
+        """The bulk tables, and the marks of long ALTERs."""
         self.dropped |= {key: elements for key, elements in lists.items()
-                         if key.startswith("bulk")}
+                         if key.startswith(("bulk", "marks"))}
         try:
             with self.site.servers[0].connect(database="chaos") as client:
                 if tables := schema.bulk_tables(client):
                     client.query(f"DROP TABLE {', '.join(tables)}")
+                if self.load.alters:
+                    alters.drop_marks(client)
         except (Lost, SqlError) as error:
-            self.site.note(f"the bulk tables stay for a round: {error}")
+            self.site.note(f"the bulk tables or marks stay for a round: {error}")
 
     def write_history(self) -> None:
         offset = time.time() - time.monotonic()
