@@ -215,6 +215,13 @@
   M(provider_alter_claimed_late, "claims a cut ALTER after it has joined without it")                       \
   M(provider_durable_alter_logged, "takes the position of a cut ALTER in spite of a binary log")            \
   M(provider_durable_alter_unchecked, "does not look at a cut ALTER again after the recovery")              \
+  M(provider_alter_goes_back, "believes the position that non-blocking DDL has written at its end")         \
+  M(provider_alter_unheld, "lets commits pass while non-blocking DDL ends")                                 \
+  M(provider_alter_table_open, "sends transactions on a closed table")                                      \
+  M(provider_alter_maps_ignored, "overlooks a closed table that an applier only locks")                     \
+  M(provider_alter_answered_early, "answers non-blocking DDL before its END")                               \
+  M(provider_alter_forgotten, "does not run non-blocking DDL again after a crash")                          \
+  M(provider_void_stream_kept, "keeps the first parts of a void transaction after a crash")                 \
   M(provider_stop_unsynced, "names its position at a stop before the disk has the tables")                  \
   M(provider_position_left, "leaves a position in grastate.dat while it applies")                           \
   M(provider_position_erased, "keeps no position while the server erases its own")                          \
