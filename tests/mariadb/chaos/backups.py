@@ -34,7 +34,8 @@ def backup(stage: Stage) -> None:
     server, target = busy_server(stage), stage.site.folder / "backup"
     stage.tell(f"backup {server.name}")
     shutil.rmtree(target, ignore_errors=True)
-    for how in ([f"--defaults-file={server.folder}/my.cnf", "--backup", "--galera-info", "--user=root"],
+    for how in ([f"--defaults-file={server.folder}/my.cnf", f"--socket={server.folder}/sock",
+                 "--backup", "--galera-info", "--user=root"],
                 ["--no-defaults", "--prepare"]):
         try:
             subprocess.run(["mariadb-backup", *how, f"--target-dir={target}"], check=True,

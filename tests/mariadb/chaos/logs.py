@@ -33,6 +33,11 @@ class Logs:
         return [one for one, text in self.texts().items()
                 if "--role 'joiner'" in text]
 
+    def positions(self, pattern: str) -> set[tuple[Service, str]]:
+        """Who has named which, in the pattern's group."""
+        return {(one, position) for one, text in self.texts().items()
+                for position in re.findall(pattern, text)}
+
     def count(self, words: str) -> int:
         return sum(text.count(words) for text in self.texts().values())
 

@@ -32,7 +32,10 @@ class Database(Service, Server):
         excuses a folder that no engine opens.
         """
         known = self.log_size()
-        self.begin(lambda: self.spawn("--wsrep-recover")).wait()
+        # No purge: with an index on a virtual column it can keep MariaDB from ending.
+        has_tables = (self.disk.folder / "ibdata1").exists()
+        how = ["--innodb-force-recovery=2"] * (has_tables and self.cluster.shape.has_long_alters)
+        self.begin(lambda: self.spawn("--wsrep-recover", *how)).wait()
         said = self.log_from(known)
         found = re.findall(r"Recovered position: (\S+)", said)
         self.position = found[-1] if found else ""

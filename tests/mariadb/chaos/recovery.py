@@ -19,8 +19,11 @@ def is_whole(site: Site) -> bool:
 
 
 def comes_back(site: Site, patience: float) -> bool:
-    """The time counts anew when a copy begins, once for each server."""
-    logs, copies = Logs(site.members), 0
+    """The time counts anew when a copy begins, once for each server.
+
+    So it does while a server that is behind gets to further long ALTERs.
+    """
+    logs, steps = Logs(site.members), 0
     while True:
         end = time.monotonic() + patience
         while time.monotonic() < end:
@@ -28,9 +31,10 @@ def comes_back(site: Site, patience: float) -> bool:
                 return True
             time.sleep(POLL)
         begun = min(len(logs.donors()), len(site.servers))
-        if begun == copies:
+        begun += len(logs.positions(r"runs the DDL of position (\d+)"))
+        if begun == steps:
             return False
-        copies = begun
+        steps = begun
 
 
 def takes_writes(site: Site, patience: float) -> bool:

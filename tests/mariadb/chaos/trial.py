@@ -98,6 +98,10 @@ class Trial:
             return True
         if not self.load.alters:
             return not self.given.durable
+        # Plain DDL has failed at a server that had left, and so could not vote.
+        if (logs.positions(r"position (\d+) failed here .* no server says how it ended")
+                - logs.positions(r"other tables commit during the DDL at position (\d+)")):
+            return True
         # A power cut has met the renaming of the table's files.
         return (any(one.startswith("power") for one in stage.story)
                 and logs.count("its effect is not known") > 0)
