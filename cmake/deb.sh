@@ -3,7 +3,10 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 umask 022
-cmake/install-deps.sh --only tool provider git
+cmake/install-deps.sh --only tool provider git doxygen
+
+# The API reference, for libhauberk-dev. It takes a second, so a fault shows before the long build.
+cmake/reference.sh build/debian/reference
 
 # Debian's flags that harden a program. Optimisation stays that of our release build.
 export DEB_BUILD_MAINT_OPTIONS="hardening=+all reproducible=-all" DEB_CXXFLAGS_STRIP="-g -O2"

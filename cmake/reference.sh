@@ -7,6 +7,7 @@ set -euo pipefail
 folder=$(mkdir -p "${1:?usage: cmake/reference.sh FOLDER}" && cd "$1" && pwd)
 cd "$(dirname "$0")/.."
 command -v doxygen >/dev/null || { echo "reference: no doxygen here, not made"; exit 77; }
+rm -rf "$folder/html"  # the page of a removed class must not get into a package
 
 # A header's opening comment becomes the page of that file. Behind namespace hauberk stand only specialisations of
 # templates of std, which confuse Doxygen.

@@ -7,10 +7,11 @@ fail() { echo "FAILED: $*" >&2; exit 1; }
 ok() { echo "ok      $*"; }
 [ $# = 1 ] && [ -f "$1/CPackConfig.cmake" ] || { echo "usage: $0 BUILD_FOLDER, in which hauberk_wsrep is built" >&2; exit 2; }
 build=$(cd "$1" && pwd)
-"$here/../../cmake/install-deps.sh" dpkg-dev file
+"$here/../../cmake/install-deps.sh" dpkg-dev file doxygen
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+"$here/../../cmake/reference.sh" "$build/reference" >"$work/log" 2>&1 || fail "reference.sh: $(cat "$work/log")"
 (cd "$work" && cpack --config "$build/CPackConfig.cmake" -B "$work") >"$work/log" 2>&1 || fail "cpack: $(cat "$work/log")"
 for name in libhauberk1 libhauberk-dev hauberk hauberk-arbitrator hauberk-wsrep; do
   package=$(compgen -G "$work/${name}_*.deb") || fail "cpack makes no package $name: $(ls "$work")"
@@ -19,6 +20,11 @@ for name in libhauberk1 libhauberk-dev hauberk hauberk-arbitrator hauberk-wsrep;
   [ -z "$closed" ] || fail "these are not root's, or others cannot read them: $closed"
 done
 ok "cpack makes five packages"
+
+dpkg-deb --extract "$work"/libhauberk-dev_*.deb "$work/development"
+grep -q broadcast "$work/development/usr/share/doc/libhauberk-dev/html/classhauberk_1_1group.html" ||
+  fail "libhauberk-dev lacks the API reference"
+ok "libhauberk-dev has the API reference"
 
 path=$(sed -n 's/^wsrep_provider=//p' "$here/../../docs/mariadb.md" | sort -u)
 [ -f "$work/all$path" ] || fail "docs/mariadb.md names '$path', and no package has it"
