@@ -93,7 +93,7 @@ def go_through_faults(site, load, setup):
         check_encrypted(machines[0])
         old = certificates(machines[0])
         demand(f"three certificates are shown: {old}", len(old) == 3)
-        renew, install, reload = pages.installing("Renew the certificates", 3)
+        renew, install, reload = pages.blocks("docs/certificates.md", "Renew the certificates", 3)
         site.administer(renew.replace(pages.readme()[1], setup))
         for machine in machines:
             site.hand_out(machine)
@@ -261,7 +261,7 @@ def upgrade(site):
         for server in servers:
             with survives(f"{server.name} is upgraded", load):
                 old = version(server)
-                server.run(pages.installing("Upgrade", 1)[0])
+                server.run(pages.blocks("docs/upgrading.md", "Upgrade", 1)[0])
                 demand(f"its version is no longer {old}", version(server) != old)
         with survives("all machines crash", load):
             reboot(servers, "crash")
@@ -283,7 +283,7 @@ GARB = 'GALERA_NODES="db1:4567 db2:4567"\nGALERA_GROUP="my shop"\nWORK_DIR="/tmp
 def from_galera(site):
     """two servers with Galera and garbd change over"""
     *servers, arbitrator = site.boot(3)
-    install, stop_garbd, replace_garbd = pages.blocks("docs/galera.md", "Change a cluster over, and back", 3)
+    install, stop_garbd, replace_garbd = pages.blocks("docs/galera.md", "Change a cluster over", 3)
     with step("Galera's cluster works with our package installed"):
         for server in servers:
             server.path("/etc/mysql/mariadb.conf.d/60-galera.cnf").write_text(GALERA.format(name=server.name))
