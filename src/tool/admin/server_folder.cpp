@@ -64,6 +64,9 @@ bool may_be_cut_in_change(const std::filesystem::path& data, const recovered_pos
   if (lacks_position_file(data)) return !are_as_stopped(data, state);
   if (have_gone_back(data, name, state)) return true;
   if (!saved_line(data, "# in doubt", name)) return false;
+  // Non-blocking DDL says "in doubt" to older versions only.
+  const auto open = saved_line(data, "# open change:", name);
+  if (open && !is_by_hand && open->str().find(" sound.") != std::string::npos) return false;
   auto change = saved_line(data, "# in the change at:", name);
   position_t at = 0;
   const bool has_finished = change && *change >> at && at <= tables;

@@ -66,6 +66,11 @@ void take_field(const field& one, server_message& into) {
   if (one.tag == 15) into.lapses = one.number;
   if (one.tag == 16) into.server = one.bytes;
   if (one.tag == 22) into.creates_table = one.number != 0;
+  if (one.tag == 30)
+    each_field(one.bytes, [&](const field& inner) {
+      constexpr std::uint64_t end_stage = 3;
+      if (inner.tag == 2) into.ends_change = inner.number == end_stage;
+    });
   if (one.tag == 21)
     each_field(one.bytes, [&](const field& inner) {
       if (inner.tag == 1) into.skips_from = std::max<position_t>(inner.number, 1);

@@ -29,6 +29,7 @@ struct server_message {
   position_t skips_from = 0;
   std::uint64_t skip_view = 0;
   bool creates_table = false;
+  bool ends_change = false;  ///< it is the END of non-blocking DDL
 
   /// Nothing if it is a program's message.
   [[nodiscard]] static std::optional<server_message> of(std::span<const std::byte> payload);
@@ -37,7 +38,9 @@ struct server_message {
   [[nodiscard]] static bool is_whole(std::uint64_t its_flags) {
     return (its_flags & (begins | ends)) == (begins | ends) || (its_flags & isolated) != 0;
   }
-  [[nodiscard]] bool changes_schema() const { return (flags & isolated) != 0 || creates_table; }
+  [[nodiscard]] bool changes_schema() const {
+    return (flags & isolated) != 0 || creates_table || ends_change;
+  }
   /// It is neither a transaction nor a part of one.
   [[nodiscard]] bool is_note() const { return flags == 0 && events.empty(); }
 };

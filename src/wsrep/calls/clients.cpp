@@ -421,8 +421,16 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
   if (beside) beside->end(outcome);
   if (!beside || !beside->has_passed()) end_turn(*one, is_applied);
   const bool is_told_of_success = beside && outcome && !outcome->has_failed;
-  if (beside && !await_barrier(one->at) && is_told_of_success && !await_closing()) os::end_with(EXIT_FAILURE);
+  if (beside && !await_barrier(one->at) && is_told_of_success) withhold_success();
   return abi::ok;  // the statement is over. If this server is out of the group, it has said why
+}
+
+void clients::withhold_success() {
+  if (!of_.life().is_inconsistent() && await_closing()) return;
+  if (of_.life().is_inconsistent())
+    of_.host.log(log_level::error,
+                 "this server ends, since it could only tell its client that the DDL has succeeded");
+  os::end_with(EXIT_FAILURE);
 }
 
 bool clients::await_barrier(position_t change) {

@@ -64,6 +64,8 @@ class clients {
   /// Until every server is sure to end that non-blocking DDL before it serves a fresh read. False: this
   /// server will not hear of that.
   [[nodiscard]] bool await_barrier(position_t change);
+  /// Returns only if the server has closed the client's connection.
+  void withhold_success();
 
   struct open_statement {
     std::shared_ptr<transaction> one;

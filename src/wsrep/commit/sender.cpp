@@ -79,8 +79,10 @@ position_t sender::blocker_of(transaction& one) const {
   return change != 0 && (one.flags & abi::isolated) != 0 && has_table_locks(names_) ? 0 : change;
 }
 
+// The statement may wait for the LOCK TABLES of this very session.
 abi::status sender::await_open_tables(transaction& one) {
   while (const position_t change = blocker_of(one)) {
+    if (has_table_locks(names_)) return abi::transaction_failed;
     while (!changes.await_closing(change, os::now() + 10ms)) {
       const server_life life = life_;
       if (one.is_aborted || is_statement_killed(names_)) return abi::transaction_failed;

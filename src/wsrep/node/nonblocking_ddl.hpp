@@ -20,7 +20,7 @@ class nonblocking_ddl {
   /// In its turn, in place of `node::begin_change`. False: it must not run.
   [[nodiscard]] bool begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms);
   /// Instead of running it, its position has passed.
-  [[nodiscard]] bool is_postponed() const noexcept { return has_passed_ && !escort_; }
+  [[nodiscard]] bool is_postponed() const noexcept { return !escort_ && has_passed_; }
   /// The server is to run an empty statement in its place.
   [[nodiscard]] bool is_in_vain() const noexcept { return failure_.has_value(); }
   /// For one that was postponed, or cut by a crash. Returns the position under which it is to run.

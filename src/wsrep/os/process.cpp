@@ -8,6 +8,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <cerrno>
@@ -112,7 +113,8 @@ bool has_waiter(void* mutex) {
 
 void unlock(void* mutex) { ::pthread_mutex_unlock(static_cast<pthread_mutex_t*>(mutex)); }
 
-std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments) {
+std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments,
+                                           std::string_view last_words, std::chrono::seconds patience) {
   constexpr std::size_t output_bytes_max = 1U << 20U;
   constexpr int looks_for_signal_ms = 100;
   std::vector<std::string> arguments = own_arguments();
@@ -123,17 +125,22 @@ std::optional<std::string> run_own_program(const std::vector<std::string>& more_
   const pid_t child = start_own_program(std::move(arguments), ends[1]);
   std::string output = child < 0 ? "[ERROR] " + std::generic_category().message(errno) : "";
   ::close(ends[1]);
-  bool is_stopped = false;
-  for (std::array<char, 4096> piece{}; !(is_stopped = has_stop_signal());) {
+  bool is_stopped = false, is_stuck = false;
+  auto gives_up_at = std::chrono::steady_clock::time_point::max();
+  for (std::array<char, 4096> piece{};
+       !(is_stopped = has_stop_signal()) && !(is_stuck = std::chrono::steady_clock::now() > gives_up_at);) {
     pollfd readable{ends[0], POLLIN, 0};
     if (::poll(&readable, 1, looks_for_signal_ms) <= 0) continue;
     const ssize_t count = ::read(ends[0], piece.data(), piece.size());
     if (count <= 0) break;
     output.append(piece.data(), static_cast<std::size_t>(count));
+    if (output.find(last_words) != std::string::npos)
+      gives_up_at = std::min(gives_up_at, std::chrono::steady_clock::now() + patience);
     if (output.size() > output_bytes_max) output.erase(0, output_bytes_max / 2);
   }
   ::close(ends[0]);
-  if (child > 0 && is_stopped) ::kill(child, SIGKILL);  // one more crash, which the next start recovers from
+  // One more crash, which the next start recovers from.
+  if (child > 0 && (is_stopped || is_stuck)) ::kill(child, SIGKILL);
   while (child > 0 && ::waitpid(child, nullptr, 0) < 0 && errno == EINTR) continue;
   return is_stopped ? std::nullopt : std::optional(std::move(output));
 }

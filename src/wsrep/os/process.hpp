@@ -1,9 +1,11 @@
 // What the provider asks of the process that has loaded it. The simulator links its own definitions.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hauberk::wsrep::os {
@@ -27,8 +29,10 @@ namespace hauberk::wsrep::os {
 void unlock(void* mutex);
 
 /// Runs this program again with these arguments after its own, and returns the end of what that has printed.
-/// Nothing if a stop signal has come meanwhile.
-[[nodiscard]] std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments);
+/// Nothing if a stop signal has come meanwhile. It is killed if it still runs so long after its `last_words`.
+[[nodiscard]] std::optional<std::string> run_own_program(const std::vector<std::string>& more_arguments,
+                                                         std::string_view last_words,
+                                                         std::chrono::seconds patience);
 /// The address of a name that the program exports, or null.
 [[nodiscard]] void* find_symbol(const char* name);
 /// InnoDB's, on whichever volume it is. Nothing: this process does not have it open.

@@ -103,7 +103,10 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
   arguments.emplace_back("--loose-innodb-undo-log-truncate=OFF");  // see undo_watch.hpp
   // Only a crash needs the binary log, and each run with it begins a new file.
   if (!may_have_crashed) arguments.emplace_back("--skip-log-bin");
-  const auto output = os::run_own_program(arguments);
+  // Its shutdown can wait for ever for the purge of a table with an index on a virtual column. By then InnoDB
+  // has long written what the recovery has committed.
+  constexpr std::chrono::seconds patience{20};
+  const auto output = os::run_own_program(arguments, "Recovered position:", patience);
   if (!output) {
     say(abi::log_info, "this server was told to stop before it had joined its cluster, and ends");
     os::end_with(0);

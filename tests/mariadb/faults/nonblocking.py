@@ -69,6 +69,10 @@ def check_closed_tables(cluster):
               "INSERT INTO parent VALUES (2)", "INSERT INTO watched VALUES (1)", "CREATE TABLE later (id INT KEY)")
     with unfinished(cluster, "CREATE INDEX late ON slow (n) ALGORITHM=COPY") as answer:
         wait("the others have finished", lambda: "running at n3; finished at n1, n2" in tool(cluster, "status")[1])
+        with second.connect(database="hauberk") as locker:
+            locker.query("LOCK TABLES watched WRITE")
+            refusal = clients.submit(locker.query, "INSERT INTO watched VALUES (2)").exception()
+            demand("a writer within LOCK TABLES is refused", refusal and refusal.code == 1213)
         waiting = [send(second, one) for one in closed]
         for one in closed:
             wait(f"it has begun: {one}", lambda: is_waiting(second, one))
@@ -148,6 +152,8 @@ def kill_in_statement(cluster, victims):
         for one in victims:
             one.kill()
     for one in victims:
+        told = subprocess.run([cluster.tool, "position", "--config", one.folder / "my.cnf"], capture_output=True)
+        demand(f"hauberk position has no doubt about {one.name}: {told.stderr}", told.returncode == 0)
         one.restart()
     return rows
 

@@ -98,6 +98,15 @@ TEST(NonblockingDdl, the_file_of_a_statement_is_of_one_position) {
   EXPECT_EQ(file.load(7), std::nullopt);
 }
 
+TEST(NonblockingDdl, a_statement_file_of_format_1_opens) {
+  using namespace std::string_literals;
+  const test::temp_dir folder;
+  const statement_file file(folder.path());
+  std::ofstream(file.path())
+      << "hauberk statement 1 c7f2c8813cf89bc1\n\x08\x07\x12\x01x\x1a\x08\x01\0\0\0\0\0\0\0"s;
+  EXPECT_EQ(file.load(7), (saved_statement{7, "x", {1}}));
+}
+
 TEST(NonblockingDdl, a_held_commit_waits_unless_it_is_aborted) {
   commit_hold commits;
   const std::atomic<bool> is_aborted{true};

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <filesystem>
+#include <iostream>
 #include <mutex>
 #include <thread>
 
@@ -32,6 +33,20 @@ TEST(MainThread, IsSeenOnlyAtTheConditionThatItWaitsFor) {
   });
   std::unique_lock hold(mutex);
   awaited.wait(hold, [&] { return is_done; });
+}
+
+// The next test runs this one in a child.
+TEST(OwnProgram, DISABLED_Hangs) {
+  std::cout << "its last words\n" << std::flush;
+  std::this_thread::sleep_for(std::chrono::minutes(10));
+  std::cout << "it has woken";
+}
+
+TEST(OwnProgram, IsKilledIfItHangsAfterItsLastWords) {
+  const auto output =
+      os::run_own_program({"--gtest_also_run_disabled_tests", "--gtest_filter=*DISABLED_Hangs"}, "last words",
+                          std::chrono::seconds(0));
+  EXPECT_TRUE(output.value_or("").ends_with("its last words\n")) << output.value_or("");
 }
 
 }  // namespace

@@ -121,7 +121,9 @@ void unlock(void* mutex) {
   this_server().database()->store().notify();
 }
 
-std::optional<std::string> run_own_program(const std::vector<std::string>& /*more_arguments*/) {
+std::optional<std::string> run_own_program(const std::vector<std::string>& /*more_arguments*/,
+                                           std::string_view /*last_words*/,
+                                           std::chrono::seconds /*patience*/) {
   process::current().sleep_below(std::chrono::seconds(1));
   if (has_stop_signal()) return std::nullopt;
   if (this_server().fails_recovery) {
