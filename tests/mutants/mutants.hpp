@@ -380,6 +380,7 @@
   M(start_trusts_typed_change, "runs the DDL that follows a typed position without a copy")                 \
   M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
+  M(provider_last_file_unsynced, "the last server leaves with a history file that is not synced")           \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \
   M(start_empty_address_counts, "gcomm:// at a server without grastate.dat overrules newer data")           \
   M(start_needs_state_file, "a node without its state file gives newer data up for a resumed group")        \

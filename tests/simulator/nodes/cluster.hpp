@@ -26,7 +26,7 @@ namespace hauberk::simulator::nodes {
   M(stopped) M(reconnected) M(desynced) M(held_still) M(started_in_doubt) M(waits_for_absent) M(skipped) \
   M(copy_begun) M(copy_broken) M(copy_done) M(dump_at_running) M(left_for_copy) M(ended_for_restart) \
   M(stepped_back) M(went_on_as_half) M(wiped) M(restored) M(replayed) M(replayed_from_checkpoint) M(folder_synced) \
-  M(alter_passed) M(alter_run_late) M(position_went_back) M(started_in_alter) \
+  M(alter_passed) M(alter_run_late) M(position_went_back) M(started_in_alter) M(left_group) M(later_part_aborted) \
   /* in a durable group */ \
   M(started_in_change) M(stood_in) M(followed) M(source_recorded) M(source_repeated) M(history_damaged) \
   M(forced) M(commits_set_aside) M(cut_change_void) M(cut_change_whole) \

@@ -33,9 +33,10 @@ enum class statement : std::uint8_t {
 struct transaction {
   statement kind = statement::rows;
   std::vector<std::size_t> rows{};
-  std::vector<transaction_id> read{};   ///< who had written each of them last; none for DDL
-  std::uint64_t from_source = 0;        ///< its number at the server that the cluster follows
-  std::optional<std::size_t> mapped{};  ///< a table that its applier locks, without a key for it
+  std::vector<transaction_id> read{};               ///< who had written each of them last; none for DDL
+  std::uint64_t from_source = 0;                    ///< its number at the server that the cluster follows
+  std::optional<std::size_t> mapped{};              ///< a table that its applier locks, without a key for it
+  std::map<position_t, std::size_t> stored_rows{};  ///< by any server, with the part at that position
   /// An ALTER with `repl.nonblocking_ddl`. Each server has it at another place among the other tables'
   /// commits.
   bool may_be_passed = false;

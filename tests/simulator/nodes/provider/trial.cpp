@@ -310,10 +310,22 @@ class trial {
     }
     if (what == moment::position_went_back && site_.is_stormy && chance_.percent(20))
       time().after(duration(), [this, where] { strike(where); });
+    // The tables are synced only after that.
+    if (what == moment::left_group && site_.is_stormy && chance_.percent(is_last_server(where) ? 60 : 10))
+      time().after(duration(), [this, where] { hit(blow::cut_power, where); });
+    // The others store that part, and the rollback may not reach them.
+    if (what == moment::later_part_aborted && site_.is_stormy && !is_calm()) {
+      for (server& one : servers_) run_one(one);
+      time().after(chance_.below(site_.wires.delay_max * 6), [this, where] { hit(blow::kill, where); });
+    }
     const bool is_common = what <= moment::parts_rolled_back;
     if (!site_.is_stormy || !chance_.percent(drawn_.percent_aimed) || (is_common && !chance_.percent(5)))
       return;
     time().after(chance_.below(pick<duration>(chance_, {10us, 2ms, 50ms})), [this, where] { strike(where); });
+  }
+
+  [[nodiscard]] bool is_last_server(std::size_t which) {
+    return std::ranges::none_of(servers_, [&](server& one) { return one.index != which && one.serves(); });
   }
 
   // Of all, while that server is at it, and perhaps others.

@@ -174,7 +174,10 @@ bool session::send_part() {
       provider_.certify(&provider_, me_->id, &handle_, is_first ? std::uint32_t{abi::begins} : 0, &about);
   if (status == abi::ok || status == abi::transaction_failed) me_->has_parts = true;
   const auto store = [this] { at_.data.parts[me_->id] = {at_.id, sent_}; };
-  if (status != abi::ok || !at_.in_order({handle_, about}, store)) return false;
+  if (status != abi::ok || !at_.in_order({handle_, about}, store)) {
+    if (!is_first && me_->must_abort) at_.home.reach(moment::later_part_aborted);
+    return false;
+  }
   provider_.release(&provider_, &handle_);
   at_.home.reach(moment::part_stored);
   const std::lock_guard hold(me_->mutex);

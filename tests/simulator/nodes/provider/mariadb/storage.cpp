@@ -237,6 +237,11 @@ int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffe
     home.reach(moment::parts_rolled_back);
     return in_order(set, [&] { end_stream(which); }) ? 0 : 1;
   }
+  // DDL on the table of that part would end the transaction at all other servers.
+  for (const auto& [which, one] : streams_)
+    if (one->lacks_part)
+      fail("parts", home.name + " goes on with the locks of transaction " + std::to_string(which) +
+                        ", and lacks a part");
   event_bytes what;
   std::memcpy(&what, bytes.bytes, sizeof what);
   if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
@@ -286,6 +291,7 @@ int storage::apply_rows(const ordered_set& set, std::uint32_t flags, const event
     work();
   }
   const bool is_done = in_order(set, [&] {
+    if (!ends) home.around.book[what.id].stored_rows[wsrep::from_abi(set.about.at)->position] = what.end;
     if (!ends) return void(data.parts[what.id] = {from, what.end});
     commit(what.id, set.about);
     streams_.erase(what.id);
@@ -314,6 +320,8 @@ void storage::recover_streams() {
       unloaded_.insert(which);
     }
     const auto me = streams_[which] = make_holder(holder::kind::stream, which, has.server);
+    for (const auto& [position, rows] : home.around.book[which].stored_rows)
+      me->lacks_part = me->lacks_part || (position <= data.at.position && rows > has.rows);
     // Parts that were about to be rolled back may have rows that others have taken since.
     for (std::size_t i = 0; i < has.rows; ++i)
       if (const std::size_t row = home.around.book[which].rows.at(i); is_free(row)) lock(me, row);

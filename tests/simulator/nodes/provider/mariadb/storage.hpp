@@ -35,7 +35,8 @@ struct holder {
   enum class kind : std::uint8_t { client, applier, stream };  ///< stream: parts of another server's
   kind is = kind::client;
   transaction_id id = 0;
-  uuid server{};  ///< of a stream
+  uuid server{};            ///< of a stream
+  bool lacks_part = false;  ///< it was loaded from tables that are behind one
 
   // Of a client's, under the lock.
   enum class stage : std::uint8_t { executing, certifying, ending };
