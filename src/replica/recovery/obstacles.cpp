@@ -19,7 +19,8 @@ std::string obstacle_to_force(const member_state& my) {
   if (me->catching_up) return "this member has not caught up with its group: choose one that has";
   for (const member& m : my.views.newest->members) {
     const auto h = my.history.holdings.find(m.seat);
-    if (m.seat == my.self || my.is_suspected(m.seat)) continue;
+    // An arbitrator cannot be forced, and what it has of a newer epoch cannot be fetched without a leader.
+    if (m.seat == my.self || m.arbitrator || my.is_suspected(m.seat)) continue;
     const position_t there = h == my.history.holdings.end() ? 0 : h->second.committed;
     if (there > my.committed())
       return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +

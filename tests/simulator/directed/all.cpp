@@ -262,6 +262,7 @@ constexpr scenario all[] = {
     {"arbitrator_hands_over_to_who_has_it", arbitrator_hands_over_to_who_has_it, plain<3>},
     {"arbitrator_meets_a_forced_history", arbitrator_meets_a_forced_history, plain<3>},
     {"arbitrator_keeps_what_a_newcomer_lacks", arbitrator_keeps_what_a_newcomer_lacks, plain<3>},
+    {"arbitrator_is_ahead_of_who_is_forced", arbitrator_is_ahead_of_who_is_forced, plain<3>},
     {"arbitrator_comes_late", arbitrator_comes_late, small_windows<2>},
     {"arbitrator_in_a_tiny_window", arbitrator_in_a_tiny_window, small_windows<3>},
     {"join_leave_and_evict_at_once", join_leave_and_evict_at_once, plain<4>},

@@ -128,6 +128,25 @@ void arbitrator_meets_a_forced_history(stage& s) {
   s.settle();
 }
 
+// Y has most of the weight, commits what X lacks, and dies. Only the arbitrator has that, and it cannot be
+// forced.
+void arbitrator_is_ahead_of_who_is_forced(stage& s) {
+  form_around_arbitrator(s, 3);
+  s.split({x}, {arbitrator, y});
+  s.expect([&] { return s.leads(y); });
+  s.broadcast_some(y, 1 + s.chance().below(5));
+  s.expect([&] { return s.status(arbitrator).committed == s.status(y).log_end; });
+  if (s.weight_in_log(x, y) != 1) throw missed();
+  s.crash(y, s.chance().percent(30));
+  s.release({x}, {arbitrator});
+  s.release({arbitrator}, {x});
+  s.wait(s.suspect() * 2);
+  s.arrive();
+  s.demand([&] { return !s.at(x).force(); }, "the only member with data can be forced");
+  s.demand([&] { return s.status(x).primary && s.status(arbitrator).primary; }, "the arbitrator follows");
+  s.settle();
+}
+
 // An arbitrator is admitted and hears of it only when the view that did it has left the window.
 void arbitrator_comes_late(stage& s) {
   s.bootstrap(x);

@@ -121,6 +121,7 @@ void arbitrator_keeps_what_is_undecided(stage& s);
 void arbitrator_hands_over_to_who_has_it(stage& s);
 void arbitrator_meets_a_forced_history(stage& s);
 void arbitrator_keeps_what_a_newcomer_lacks(stage& s);
+void arbitrator_is_ahead_of_who_is_forced(stage& s);
 void arbitrator_comes_late(stage& s);
 void arbitrator_in_a_tiny_window(stage& s);
 void arbitrator_lags_behind_a_new_leader(stage& s);
