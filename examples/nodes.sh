@@ -26,7 +26,7 @@ prepare() {  # PROGRAM
   local root
   root=$(dirname "${BASH_SOURCE[0]}")/..
   if [ -z "${HAUBERK:-}" ] || [ -z "${PROGRAM:-}" ]; then
-    echo "== building build/demo (the first time takes two to three minutes)"
+    echo "== building build/demo (the first time takes 3 to 8 minutes)"
     "$root/cmake/build.sh" demo -- hauberk_tool "$1"
   fi
   hauberk=$(realpath -e -- "${HAUBERK:-$root/build/demo/bin/hauberk}")

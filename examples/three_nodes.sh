@@ -92,7 +92,7 @@ fail() {
 # ---- the tool ----
 
 if [ -z "${HAUBERK:-}" ]; then
-  echo "== building build/demo (the first time takes two to three minutes)"
+  echo "== building build/demo (the first time takes 3 to 8 minutes)"
   "$here/../cmake/install-deps.sh" --only tool openssl
   "$here/../cmake/build.sh" demo -- hauberk_tool
   HAUBERK=$here/../build/demo/bin/hauberk

@@ -15,7 +15,7 @@ export function stateOf(member) {
   if (member.desynced) return ["warning", member.server_state ?? "desynced"];
   if (member.lagging) return ["warning", member.server_state ? `${member.server_state}, lags` : "lags"];
   if (member.server_state === "Joined") return ["warning", "Joined"];
-  if (member.backlog_bytes > 0) return ["warning", "behind"];
+  if (member.backlog_bytes > 0) return ["warning", "backlog"];
   return ["well", member.server_state ?? "ok"];
 }
 
@@ -38,7 +38,7 @@ const COLUMNS = [
   { title: "Role" },
   { title: "Weight", isNumber: true, help: "Its votes in a quorum" },
   { title: "Position", isNumber: true, help: "It has received the log up to here" },
-  { title: "Lag", isNumber: true, help: "Positions of the log that it has not received yet" },
+  { title: "Behind", isNumber: true, help: "Positions of the log that it has not received yet" },
   { title: "Backlog", isNumber: true, help: "Committed data that waits because its application's queue is full" },
   { title: "Certificate expires" },
 ];
