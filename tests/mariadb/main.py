@@ -9,6 +9,7 @@ import faults.patience
 import faults.aborted_streams
 import faults.alters
 import faults.nonblocking
+import faults.backups
 import faults.balancers
 import faults.change_over
 import faults.conflicts
@@ -19,10 +20,13 @@ import faults.first_start
 import faults.forcing
 import faults.gtids
 import faults.history_log
+import faults.maintenance
 import faults.positions
 import faults.schema_changes
 import faults.settings
 import faults.verdicts
+import faults.volumes
+import faults.workloads
 import faults.sources
 from booted import command as booted
 from chaos import command as chaos, cuts, durable

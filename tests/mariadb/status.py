@@ -11,7 +11,9 @@ FORMS = {  # of values, at a synced server: the variables that have each
         local_cert_failures local_replays local_cached_downto cluster_weight desync_count local_send_queue
         local_send_queue_min local_send_queue_max local_recv_queue local_recv_queue_min local_recv_queue_max
         flow_control_paused_ns flow_control_sent flow_control_recv cert_index_size
-        cluster_size cluster_conf_id local_index local_bf_aborts""",
+        cluster_size cluster_conf_id local_index local_bf_aborts applier_thread_count rollbacker_thread_count thread_count
+        apply_waits causal_reads gmcast_segment open_connections open_transactions protocol_application protocol_gcs
+        protocol_replicator repl_data_bytes repl_keys repl_keys_bytes repl_other_bytes""",
     REAL: """local_send_queue_avg local_recv_queue_avg flow_control_paused cert_deps_distance cert_interval
         apply_oooe apply_oool apply_window commit_oooe commit_oool commit_window""",
     "ON": "connected ready",
@@ -20,6 +22,7 @@ FORMS = {  # of values, at a synced server: the variables that have each
     "4": "local_state", "Synced": "local_state_comment", "Primary": "cluster_status", "OPERATIONAL": "evs_state",
     "": "evs_delayed evs_evict_list",
     "/".join([REAL] * 5): "evs_repl_latency",
+    ".*": "cluster_capabilities",
     ".+": "incoming_addresses provider_name provider_vendor provider_version provider_capabilities",
 }
 OWN_FORMS = {".+": "hauberk_links", REAL: "hauberk_lag_seconds", "": "hauberk_slowest",

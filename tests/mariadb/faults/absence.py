@@ -5,6 +5,7 @@ from cluster import free_ports
 from faults import AT_ONCE, SUSPECTED, fault, gap_below, load
 from faults.ddl_ends import error_of
 from faults.copying import fill
+from faults.fragments import isolate
 from steps import demand, step, wait
 
 
@@ -168,3 +169,22 @@ def mixed(cluster, given):
                         demand("it fails", error_of(each, "CREATE TABLE hot (id INT)") == 1050)
                     for each in cluster.servers:
                         demand(f"{each.name} takes more DDL", error_of(each, "CREATE OR REPLACE TABLE mark (id INT)") == 0)
+
+
+@fault("behind-history", "a server is cut off while the others write more than gcache.size: it ends so that systemd starts it"
+       " again, and takes a copy", options="gcache.size=1M")
+def behind_history(cluster, given):
+    first, _, third = cluster.servers
+    copies = cluster.full_copies()
+    with step("n3 misses 12 MB, and ends by a signal"):
+        isolate(third, 1)
+        first.wait_synced(2)
+        fill(first, 12)
+        isolate(third, 0)
+        third.wait_end(30)
+        demand(f"not with {third.process.returncode}", third.process.returncode < 0)
+    with step("it takes a copy"):
+        third.restart()
+        cluster.wait_synced(120)
+        demand("there was one", cluster.full_copies() == copies + 1)
+        cluster.check_equal()

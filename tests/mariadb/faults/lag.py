@@ -5,7 +5,7 @@ import threading
 import time
 
 from client import SqlError
-from faults import fault, load
+from faults import bound, fault, load
 from steps import demand, step, wait
 from writer import TABLE, Writer
 
@@ -91,6 +91,7 @@ def failover(cluster, given):
         began = time.monotonic()
         second.query("DO 0", sync=True, timeout=300)
         now.note(f"n2 has caught up after {time.monotonic() - began:.1f} s")
+        bound(time.monotonic() - began, 16, "n2 catches up", now)  # Galera needs 6 s to notice a death
     with step("one slow server delays nobody"):
         third.query("DO 0", sync=True, timeout=300)
         third.query("SET GLOBAL wsrep_desync=ON")

@@ -114,3 +114,21 @@ def large_catch_up(cluster, _):
         now.note(f"{grown} MiB more in memory")
         demand(f"none has grown by more than 128 MiB: {grown}", max(grown) <= 128)
         demand("without a copy", cluster.full_copies() == copies)
+
+
+@fault("many-changes", "190 MB of changes pass: memory that the kernel cannot drop grows by less than 64 MiB",
+       options="gcache.size=128M", config="innodb_buffer_pool_size=16M")
+def many_changes(cluster, _):
+    first = cluster.servers[0]
+    first.query("CREATE TABLE hauberk.big (id INT PRIMARY KEY, n INT, v LONGBLOB) SELECT 1 id, 0 n, '' v")
+
+    def change(cluster):
+        with first.connect() as client:
+            for number in range(1000):
+                client.query(f"UPDATE hauberk.big SET v = REPEAT(CHAR({65 + number % 26}), 95000)")
+        await_applied(cluster)
+
+    with step("one row changes a thousand times") as now:
+        grown, _ = peaks_during(change, cluster)
+        now.note(f"{grown} MiB more in memory")
+        demand("none has grown by 64 MiB", max(grown) < 64)

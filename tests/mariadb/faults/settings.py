@@ -1,5 +1,6 @@
 # What administrators do with a server's configuration: they edit it server by server, give it to the
 # hauberk command, and follow the advice of the error log.
+import pathlib
 import re
 import subprocess
 
@@ -95,3 +96,37 @@ def advice(cluster, _):
         for one in cluster.servers:
             one.query("USE kept")
         cluster.check_equal()
+
+
+# As operators for Kubernetes, an Ansible role, a Helm chart and a cloud's templates write them.
+SHIPPED = (
+    "pc.wait_prim_timeout=PT5S;gcache.recover=no;socket.ssl_cipher=AES128-SHA256;",
+    "pc.wait_prim_timeout=PT5S;gcache.recover=no;socket.ssl_cipher=ECDHE-RSA-AES256-GCM-SHA384;",
+    "socket.ssl=true;socket.dynamic=true;ist.recv_bind=127.0.0.1",
+    "gcache.size=256M;gcs.fc_limit=64",
+    "pc.wait_prim=FALSE;gmcast.peer_timeout=PT15S;gcs.fc_limit=160;gcs.fc_factor=0.8;gcs.fc_master_slave=yes",
+    "evs.keepalive_period=PT3S; evs.suspect_timeout=PT30S; evs.inactive_timeout=PT1M;"
+    " evs.install_timeout=PT1M; evs.send_window=512; evs.user_send_window=512")
+
+
+@fault("shipped-options", "two servers replicate with the options of widely used deployments, with RSA"
+       " certificates, and with their CA among those of the system")
+def shipped_options(cluster, _):
+    first, second, _ = cluster.servers
+    for one in reversed(cluster.servers):
+        one.stop()
+        cluster.openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=server",
+                        "-CA", "ca.pem", "-CAkey", "ca-key.pem", "-addext", "basicConstraints=CA:FALSE",
+                        "-keyout", f"{one.name}-key.pem", "-out", f"{one.name}.pem")
+    with open(cluster.folder / "certificates/ca.pem", "a") as bundle:
+        bundle.write(pathlib.Path("/etc/ssl/certs/ca-certificates.crt").read_text())
+    for cluster.options in SHIPPED:
+        with step(cluster.options[:80]):
+            first.start("--wsrep-new-cluster")
+            first.wait_synced(1)
+            second.start()
+            cluster.wait_synced()
+            second.query("UPDATE hauberk.hot SET hits = hits + 1")
+            cluster.check_equal()
+            second.stop()
+            first.stop()

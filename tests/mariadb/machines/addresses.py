@@ -5,6 +5,8 @@ from steps import demand, step
 
 from .machine import check_replication, form_cluster
 
+LOCALHOST = "127.0.0.1 localhost\n::1 localhost\n"
+
 
 def name_of(machine):
     return machine.query("SELECT @@wsrep_provider_options")[0][0].split("node.name = ")[1].split(";")[0]
@@ -92,6 +94,90 @@ def bare_ipv6(site):
         machine.configure("wsrep_node_address=::1", peers="[fd00:7::1],[fd00:7::2]")
     with step("two servers with ::1 form a cluster"):
         form_cluster(machines)
+
+
+def ipv6_only(site):
+    """machines without IPv4 take copies by rsync and mariabackup, at an address or a name"""
+    machines = first, second, third = site.servers(3)
+    for n, machine in enumerate(machines, 1):
+        machine.run(f"ip -4 address flush dev eth0; ip address add fd00:7::{n}/64 dev eth0 nodad")
+        machine.write("/etc/hosts", LOCALHOST + "".join(f"fd00:7::{k} db{k}\n" for k in (1, 2, 3)))
+    first.configure("wsrep_node_address=[fd00:7::1]")
+    second.configure("wsrep_node_address=[fd00:7::2]")
+    third.configure("wsrep_node_address=db3", "wsrep_sst_method=mariabackup", "[sst]", "sockopt=,pf=ip6")
+    with step("they form a cluster"):
+        form_cluster(machines)
+
+
+def one_name(site):
+    """one name stands for all servers, resolves late, and follows their addresses, as in a StatefulSet"""
+    name = "shop-headless.prod.svc.cluster.local"
+    machines = first, second, third = [
+        site.add(f"db{n}", f"Shop-Production-MariaDB-Galera-Cluster-{n}.Example.test").plug(f"10.7.0.{n}")
+        for n in (1, 2, 3)]
+
+    def place(machine, n):
+        machine.run(f"ip address flush dev eth0; ip address add 10.7.0.{n}/24 dev eth0")
+        machine.configure(f"wsrep_node_address=10.7.0.{n}",
+                          'wsrep_cluster_name="MariaDB Galera Cluster of the shop, in production"',
+                          peers=name)
+
+    def publish(*numbers):
+        for machine in machines:
+            machine.write("/etc/hosts", LOCALHOST + "".join(f"10.7.0.{n} {name}\n" for n in numbers))
+
+    def kill(*victims):
+        for machine in victims:
+            machine.server.kill()
+            machine.server.wait()
+
+    for n, machine in enumerate(machines, 1):
+        place(machine, n)
+    with step("db2 joins once the name resolves, and then db3"):
+        form_cluster([first])
+        second.start().wait_for_line("has waited", "cannot be resolved")
+        publish(1, 2, 3)
+        second.wait_synced(2)
+        third.start().wait_synced(3)
+    with step("db3 crashes, and comes back at a new address"):
+        kill(third)
+        check_replication([first, second])
+        place(third, 13)
+        third.start("$(galera_recovery)")
+        publish(1, 2, 13)
+        third.wait_synced(3)
+    with step("all crash, and come back at the addresses of the others"):
+        first.query("INSERT INTO shop.t VALUES ('last')")
+        kill(*machines)
+        publish()
+        for machine, n in zip(machines, (21, 1, 2)):
+            place(machine, n)
+        for machine in machines:
+            machine.start("$(galera_recovery)")
+        first.wait_for_line("has waited", "cannot be resolved")
+        publish(21, 1, 2)
+        for machine in machines:
+            machine.wait_synced(3)
+        rows = third.query("SET STATEMENT wsrep_sync_wait=1 FOR SELECT name FROM shop.t")
+        demand(f"no row is lost: {rows}", len(rows) == 3)
+    demand("only the two new servers took a copy", count_copies(machines) == 2)
+
+
+def sst_tls(site):
+    """mariabackup's own TLS finds the joiner's address in its certificate, although the copy is relayed"""
+    machines = site.servers(2)
+    request = f"cd {site.folder}; openssl req -x509 -newkey rsa:2048 -nodes -days 2"
+    machines[0].run(f"{request} -subj /CN=ca -keyout ca-key.pem -out ca.pem")
+    for n, machine in enumerate(machines, 1):
+        machine.run(f"{request} -subj /CN=db{n} -CA ca.pem -CAkey ca-key.pem -keyout key{n}.pem"
+                    f" -out db{n}.pem -addext basicConstraints=CA:FALSE"
+                    f" -addext subjectAltName=DNS:db{n},IP:10.7.0.{n}; chown mysql key{n}.pem")
+        machine.configure(f"wsrep_node_address=10.7.0.{n}", f"wsrep_sst_receive_address=10.7.0.{n}:4444",
+                          "wsrep_sst_method=mariabackup", "[sst]", "encrypt=3", f"tca={site.folder}/ca.pem",
+                          f"tcert={site.folder}/db{n}.pem", f"tkey={site.folder}/key{n}.pem")
+    with step("they form a cluster"):
+        form_cluster(machines)
+    demand("the script has encrypted the copy", "Using openssl based encryption" in machines[0].log())
 
 
 def namesakes(site):

@@ -11,6 +11,7 @@ from .machine import Site
 
 TESTS = {"loopback": addresses.loopback, "wrong-card": addresses.wrong_card,
          "nat": addresses.nat, "source-address": addresses.source_address, "bare-ipv6": addresses.bare_ipv6,
+         "ipv6-only": addresses.ipv6_only, "one-name": addresses.one_name, "sst-tls": addresses.sst_tls,
          "namesakes": addresses.namesakes, "no-group": waiting.no_group, "no-donor": waiting.no_donor,
          "cut-off": waiting.cut_off, "galera": waiting.galera, "upgrade": addresses.upgrade,
          "way-back": way_back.three_servers, "way-back-arbitrator": way_back.with_arbitrator}
