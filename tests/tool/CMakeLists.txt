@@ -10,7 +10,8 @@ if(HAUBERK_TOOL)
 
   hauberk_test(tool_processes tool bad_input_test.cpp certs_test.cpp doctor_test.cpp group_test.cpp member_test.cpp
     rotate_test.cpp rotate_load_test.cpp input_test.cpp history_test.cpp standard_files_test.cpp
-    setup_test.cpp arbitrator_test.cpp status_test.cpp own_policy_test.cpp in_force_test.cpp ram_disk_test.cpp bench_test.cpp process.cpp)
+    setup_test.cpp arbitrator_test.cpp status_test.cpp own_policy_test.cpp in_force_test.cpp ram_disk_test.cpp bench_test.cpp
+    deployment_test.cpp process.cpp)
   target_link_libraries(tool_processes PRIVATE nlohmann_json::nlohmann_json PkgConfig::HAUBERK_HTTPLIB)
   target_compile_definitions(tool_processes PRIVATE HAUBERK_BINARY="$<TARGET_FILE:hauberk_tool>")
   add_dependencies(tool_processes hauberk_tool)
