@@ -3,9 +3,8 @@
 #   tests/debian13.sh [g++ | clang++ | mariadb | keys] [ctest arguments…]
 # builds and tests with both compilers; then Debian's MariaDB 11.8 runs the story and the quick list of its suites with
 # our provider, and keys.sh runs. Warnings are no errors there, as for any user.
-#   tests/debian13.sh story | chaos ARCHIVE [ARGUMENT…]       that command of tests/mariadb/run.sh
-#   tests/debian13.sh fault ARCHIVE NAME [ARGUMENT…]          likewise
-#   tests/debian13.sh cases ARCHIVE KIND [K/N | NAME…]        tests/cases.sh, for all kinds but `programs`
+#   tests/debian13.sh story | chaos | machines ARCHIVE [ARGUMENT…]    that command of tests/mariadb/run.sh
+#   tests/debian13.sh fault ARCHIVE NAME [ARGUMENT…]                  likewise
 # compile nothing, and test the provider and the tool in the ARCHIVE of cmake/portable.sh. Several can run at once.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -40,9 +39,7 @@ test_archive() {  # STEP [ARGUMENT…]
   mkdir archive/bin  # the tests expect the two files where a build has them
   cp archive/usr/bin/hauberk archive/bin
   cp archive/usr/lib/hauberk/libhauberk_wsrep.so archive
-  if [ "$1" = cases ]; then
-    HAUBERK_CASES=cases tests/cases.sh archive "${@:2}"
-  elif [ "$1" = fault ]; then
+  if [ "$1" = fault ]; then
     tests/mariadb/run.sh fault "${2:?the name of the fault}" archive/libhauberk_wsrep.so "${@:3}"
   else
     tests/mariadb/run.sh "$1" archive/libhauberk_wsrep.so "${@:2}"
@@ -62,11 +59,9 @@ fi
 steps="g++ clang++ mariadb keys" archive=
 case ${1:-} in
   g++ | clang++ | mariadb | keys) steps=$1; shift ;;
-  story | chaos | fault | cases) steps=$1 archive=$(realpath -e "${2:?the archive of cmake/portable.sh}"); shift 2 ;;
+  story | chaos | fault | machines) steps=$1 archive=$(realpath -e "${2:?the archive of cmake/portable.sh}"); shift 2 ;;
 esac
 folder=$PWD/build/debian13
-cases=${HAUBERK_CASES:-../shared/cases}
-[ "$steps" != cases ] || [ -d "$cases" ] || { echo "debian13: there is no folder $cases"; exit 77; }
 
 cmake/install-deps.sh --only debootstrap
 mkdir -p build
@@ -90,11 +85,6 @@ else
   chmod 755 "$own"  # the servers run as another user
   mkdir "$own/archive"
   tar --extract --file "$archive" --directory "$own/archive"
-fi
-if [ "$steps" = cases ]; then
-  cp -rL "$cases" "$own/cases"
-  # The cases count SSTs by a line that MariaDB 11.8 words differently, with any provider. They would count none.
-  find "$own/cases" -name '*.sh' -exec sed -i "s/Running: '\(wsrep_sst_\.\*--role 'donor'\)/DONOR side (\1/" {} +
 fi
 git ls-files -z | tar --create --null --files-from - | tar --extract --directory "$folder$checkout"
 

@@ -128,7 +128,7 @@ upgrade_servers() {  # COMMIT
   release hauberk_wsrep hauberk_tool
   for name in mixed older-folders; do tests/mariadb/run.sh fault $name $provider --older "$older"; done
   servers machines --only upgrade --older "$older"
-  # docs/operating.md: no bulk inserts while that provider accepts writes.
+  # docs/upgrading.md: no bulk inserts while that provider accepts writes.
   [ "$1" != 1f13ede ] || without=(--without bulk)
   servers chaos --older "$older" --rounds 12 --cluster-rounds 6 "${without[@]}"
   if git cat-file -e "$1:src/replica/durable" 2>/dev/null; then
@@ -149,7 +149,6 @@ faults() {  # K/N
 }
 
 suites() { release hauberk_wsrep; tests/mariadb/suites.sh $provider "$@"; }
-cases() { release hauberk_shared hauberk_tool hauberk_wsrep; tests/cases.sh build/release "$@"; }
 
 # Builds the portable archive, and sets `archive` to its path.
 make_archive() {
@@ -160,6 +159,19 @@ make_archive() {
 }
 containers() { make_archive; tests/containers.sh "$archive"; }
 on_11_8() { make_archive; tests/debian13.sh "$1" "$archive" "${@:2}"; }  # COMMAND [ARGUMENT…]
+
+# The faults that depend most on the server's version: its recovery, its locks, its scripts and its tools.
+faults_on_11_8() {  # K/N
+  local name failed=()
+  local chosen=(client-tls late-start dump long-copy long-backup dumps seeded restore-beside-history no-recovery
+    position-file alter-crash full-tmpdir bulk-insert one-row mixed-work special-tables gtids source-gtids source-settings
+    history-as-binlog true-states lag verdict revoke shipped-options shutdown renamed arbitrated behind-history large-transaction)
+  make_archive
+  for name in $(printf '%s\n' "${chosen[@]}" | share_of "$1"); do
+    tests/debian13.sh fault "$archive" "$name" || failed+=("$name")
+  done
+  [ ${#failed[@]} -eq 0 ] || { echo "FAILED: ${failed[*]}"; return 1; }
+}
 
 # ---- the steps ----
 
@@ -211,14 +223,11 @@ while read -r commit; do
   step "upgrade-$commit-nodes" "with_tool tests/upgrade.sh $commit"
   ! git cat-file -e "$commit:src/wsrep" 2>/dev/null || step "upgrade-$commit-servers" "upgrade_servers $commit"
 done < <(grep -v '^#' tests/released)
-shares mariadb-faults 6 faults
+shares mariadb-faults 8 faults
 for part in cuts durable machines switch tools options; do step mariadb-$part "servers $part"; done
 shares mariadb-suites-all 2 "suites all"
 step mariadb-suites-three "suites three"
 shares mariadb-suites-big 2 "suites big"
-for part in tool programs; do step cases-$part "cases $part"; done
-shares cases-servers 3 "cases servers"
-shares cases-machines 2 "cases machines"
 for debian in 12 13; do step booted-$debian "tests/mariadb/run.sh booted $debian"; done
 minutes="--minutes ${HAUBERK_CHAOS_MINUTES:-15}"
 step chaos "servers chaos $minutes"
@@ -232,12 +241,10 @@ step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --fa
 long_alters="$minutes --cluster-rounds 10 --nonblocking-ddl"
 step alters-memory "servers chaos $long_alters"
 step alters-durable "servers chaos $long_alters --durable --faults all"
-# Debian 13's MariaDB, with the archive. The cases in `programs` need the library, which the archive does not have.
+# Debian 13's MariaDB, with the archive.
 step 11.8-story "on_11_8 story"
-for name in client-tls late-start; do step 11.8-$name "on_11_8 fault $name"; done
-step 11.8-cases-tool "on_11_8 cases tool"  # no server, but another OpenSSL
-shares 11.8-cases-servers 3 "on_11_8 cases servers"
-shares 11.8-cases-machines 2 "on_11_8 cases machines"
+shares 11.8-faults 3 faults_on_11_8
+step 11.8-machines "on_11_8 machines --only loopback nat ipv6-only one-name sst-tls namesakes no-group"
 step 11.8-chaos "on_11_8 chaos $minutes"
 as_installed="--durable --layout three --flush 2 --log-bin no --method rsync"
 step 11.8-power-all-faults "on_11_8 chaos $minutes --cluster-rounds 8 $as_installed --faults all"
@@ -278,8 +285,6 @@ run() {  # STEP
     [ "$(commit_here)" = "$commit" ] || commit=${commit%+}+
     echo "$commit $(date +%FT%R) $seconds" >"$passed/$1"
     rm -f "$passed/$1.failed"
-  elif [[ $1 == *cases-* && $code == 77 ]]; then
-    verdict=skipped
   else
     echo "$commit" >"$passed/$1.failed"
   fi

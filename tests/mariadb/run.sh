@@ -7,14 +7,14 @@ if [[ " $* " == *" booted "* ]]; then  # its machines have their own MariaDB
   "$(dirname "$0")/../../cmake/install-deps.sh" --only debootstrap iproute2 python3
   exec python3 -B "$(dirname "$0")/main.py" "$@"
 fi
-packages=(mariadb-server mariadb-backup rsync socat iproute2 pv)
+packages=(mariadb-server mariadb-backup rsync socat iproute2 pv e2fsprogs)
 [[ " $* " != *" tools "* ]] || "$(dirname "$0")/install.sh" "${packages[@]}" prometheus-mysqld-exporter resource-agents
 [[ " $* " != *" balancers "* && " $* " != *" change-over "* ]] || "$(dirname "$0")/install.sh" haproxy
 [[ " $* " != *" client-tls "* && " $* " != *" fault all "* && " $* " != *" machines "* ]] ||
   "$(dirname "$0")/install.sh" stunnel4
 if [[ " $* " == *" chaos "* || " $* " == *" cuts "* || " $* " == *" durable "* || " $* " == *" machines "* ]]; then
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"  # for namespaces and mounts
-  "$(dirname "$0")/install.sh" "${packages[@]}" nftables e2fsprogs galera-arbitrator-4
+  "$(dirname "$0")/install.sh" "${packages[@]}" nftables galera-arbitrator-4
 fi
 "$(dirname "$0")/../../cmake/install-deps.sh" "${packages[@]}"
 exec python3 -B "$(dirname "$0")/main.py" "$@"
