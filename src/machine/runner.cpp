@@ -25,11 +25,12 @@ void unhurried(group& in, Work work) {
   (void)in.set_desynced(false);
 }
 
+bool forces(const config& options) { return lower_value(options, "pc.bootstrap") == "force"; }
+
 /// Force says that this node's state is the best that is left. If that is lost, it would give the group an
 /// empty one.
 config without_force(const config& options) {
-  const bool forces = lower_value(options, "pc.bootstrap") == "force";
-  return forces ? config::parse(options.given() + "pc.bootstrap=yes").value() : options;
+  return forces(options) ? config::parse(options.given() + "pc.bootstrap=yes").value() : options;
 }
 
 /// A folder has one service. So a state file or history file of another name is from its last run, and may
@@ -93,11 +94,14 @@ result<void> runner::live(const std::function<void()>& has_joined) {
   if (auto checked = check_file_names(options_); !checked) return checked;
   if (auto loaded = snapshots_.load(options_); !loaded) return loaded;
   if (auto joined = join(); !joined) return joined;
+  // The state file keeps that the option is there, so that the next start knows it to be left over.
+  const std::string no_bootstrap =
+      forces(options_) ? "pc.bootstrap=force;pc.bootstrap=no" : "pc.bootstrap=no";
   if (others_.time_step != 0ms) telling_clock_ = around.start_thread([this] { tell_clock_until_stop(); });
   while (group_) {
     has_joined();
     const farewell out = follow(*group_);
-    const auto now = config::parse(group_->options() + "pc.bootstrap=no");
+    const auto now = config::parse(group_->options() + no_bootstrap);
     if (now) options_ = *now;
     set_group(std::nullopt);
     const bool is_final = out.reason == errc::evicted || out.is_overruled;

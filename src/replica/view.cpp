@@ -124,7 +124,11 @@ bool view::has_missed(const own_view& its) const {
     return origin() == its.origin ? others.front().behind > launches.front().behind
                                   : goes_on_from(its.origin);
   }
-  if (its.number >= number + forced_step / 2) return true;
+  // A joiner has a launch as soon as it has fetched that. Its view is still an older one, and a founder
+  // without a state file has begun the numbers anew.
+  const bool has_fetched_launch = !others.empty() && its.line.seen.position == others.back().behind + 1 &&
+                                  std::ranges::count(launches, others.back()) != 0;
+  if (!has_fetched_launch && its.number >= number + forced_step / 2) return true;
   if (was_chosen_since) return false;
   // A group that was re-formed without any state file knows no launches.
   const bool has_missed_launch =

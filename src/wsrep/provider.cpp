@@ -1,8 +1,6 @@
 #include "wsrep/provider.hpp"
 
 #include <algorithm>
-#include <cerrno>
-#include <stdexcept>
 #include <utility>
 
 #include "wsrep/calls/health.hpp"
@@ -12,7 +10,6 @@
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/os/process.hpp"
-#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
@@ -23,11 +20,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-galera_cache settled_cache(const abi::start& from) {
-  const std::string folder = from.folder != nullptr ? from.folder : "";
-  galera_cache cache(folder, split_options(from.options != nullptr ? from.options : ""));
-  if (const auto done = settle_change_over(folder, cache); !done) throw std::runtime_error(done.error().text);
-  return cache;
+// Else the advice to start as usual would lead to the same refusal.
+constexpr const char* how_to_drop_bootstrap_option =
+    ". pc.bootstrap in wsrep_provider_options asks for a bootstrap at every start: to start as usual, remove "
+    "it";
+
+bool has_bootstrap_option(const config& how) {
+  const std::string value = *how.get("pc.bootstrap");
+  return value == "force" || is_true(value);
 }
 
 // Operators remove grastate.dat to get a copy, and backups lack it. With gcomm:// left in, that is no choice.
@@ -35,110 +35,7 @@ bool is_unasked_bootstrap(const config& how, const position_file& file) {
   return how.get("gmcast.peers")->empty() && os::is_missing(file.path()) && !is_true(*how.get("pc.restored"));
 }
 
-// With sync_binlog=1 and synced commits a transaction is prepared on the disk before it is logged, so no
-// crash leaves the log ahead. Beside older tables, recovery has committed what was prepared there, although
-// earlier ones may not have been. InnoDB's setting cannot be read yet, so without synced commits a crash can
-// cost a copy.
-bool is_binary_log_ahead(const server_exports& names, position_t tables) {
-  const bool is_synced = names.binary_log_sync_period != nullptr && *names.binary_log_sync_period == 1;
-  const std::string index = names.binary_log_index();
-  return is_synced && !index.empty() && last_logged_commit(index).value_or(0) > tables;
-}
-
 }  // namespace
-
-provider::provider(const abi::start& from, const certify_sizes& sizes)
-    : sizes_(sizes), cache_(settled_cache(from)), node_(with_position(from)), options_(node_.host.options) {
-  const std::optional<saved_position> saved = node_.folder.file.load();
-  // A process that was killed may not have synced it, and what this server tells others rests on it.
-  if (saved && saved->is_own && (saved->says_doubt() || saved->history.is_nil()) &&
-      !node_.folder.file.save(*saved))
-    throw std::runtime_error("grastate.dat in " + node_.host.folder +
-                             " cannot be written: " + os::last_cause());
-  if (saved && saved->is_outvoted)
-    node_.host.log(
-        log_level::info,
-        "this server had other data than most servers, so it takes a copy whatever grastate.dat says");
-  // A server erases the position in its tables only while this file names one.
-  if (found_.has_none && saved && saved->is_own && !saved->position) {
-    node_.folder.with(&folder_state::disown);
-    node_.host.log(log_level::warning,
-                   "the tables have no position, so they are not those that grastate.dat was written for. "
-                   "This server counts as one without data, and takes a copy");
-  }
-  const bool has_crashed = saved && saved->is_own && !saved->history.is_nil() && !saved->position;
-  if (has_crashed && node_.host.recovered &&
-      is_binary_log_ahead(node_.host.names, node_.host.recovered->position)) {
-    node_.host.log(
-        log_level::warning,
-        "the binary log has later transactions than the tables, as after a restore of a disk snapshot. "
-        "Recovery may have left a gap, so this server takes a copy unless no other has more");
-    if (!node_.folder.with(&folder_state::distrust))
-      throw std::runtime_error("grastate.dat in " + node_.host.folder +
-                               " cannot be written: " + os::last_cause());
-  }
-  const std::optional<open_change> open = node_.folder.with(&folder_state::change_to_finish);
-  if (open && !node_.folder.statements.load(open->at) && !node_.folder.with(&folder_state::is_apart)) {
-    node_.host.log(log_level::warning,
-                   node_.folder.statements.path() +
-                       " is missing or damaged, and these tables may lack the DDL that it had. "
-                       "This server takes a copy unless no other has more");
-    if (!node_.folder.with(&folder_state::distrust))
-      throw std::runtime_error("grastate.dat in " + node_.host.folder +
-                               " cannot be written: " + os::last_cause());
-  }
-  if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
-  if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
-  if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())
-    node_.host.log(
-        node_.folder.with(&folder_state::has_foreign_commits) ? log_level::error : log_level::warning,
-        remark);
-  const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
-  void* const page = page_.open(path, judged_page::bytes);
-  if (page == nullptr) {
-    const bool is_btrfs = errno == ENOTSUP;  // nothing that an operator could mend
-    const std::string cause = is_btrfs ? " is not used on Btrfs" : " cannot be written: " + os::last_cause();
-    node_.host.log(is_btrfs ? log_level::info : log_level::warning,
-                   path + cause + ". After a crash of all servers some may need a full copy");
-  }
-  node_.out.refusals.keep_in(page);
-  judged_page earlier;
-  earlier.use(page);
-  const bool was_member = earlier.load().has_value() || has_history_file(node_.host.folder);
-  node_.decide(&stays::load, saved, cache_.exists(), was_member);
-}
-
-abi::start provider::with_position(abi::start from) {
-  const auto given = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
-  const std::string folder = from.folder != nullptr ? from.folder : "";
-  const auto saved = position_file(folder).load();
-  if (saved && saved->history.is_nil()) return from;
-  // Whatever the files say, the tables may have been restored without them. And a position that is given may
-  // be left in the options from an earlier start.
-  const bool may_have_crashed = saved ? !saved->position : !os::is_missing(folder + "/hauberk.gvwstate.dat");
-  found_ = recover_position(from.log, may_have_crashed, given);
-  if (saved && is_rightly_ahead(*saved, found_, given, cache_))
-    found_.position = to_abi(recovered_position{saved->history, *saved->position});
-  if (found_.position) from.recovered = &*found_.position;
-  if (found_.has_none) from.recovered = &nowhere;
-  const auto tables = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
-  const auto noted = position_file(folder).load_or_copy();
-  if (tables && noted && noted->open && noted->history == tables->history) {
-    found_.position = to_abi(recovered_position{tables->history, noted->open->correct(tables->position)});
-    from.recovered = &*found_.position;
-  }
-  // The file keeps its UUID, since the right tables may come back. Only this provider erases their position
-  // while the file names one, and it writes `tables` then.
-  if (found_.has_none && saved && saved->position && (saved->has_stopped || !saved->tables)) {
-    saved_position crashed = *saved;
-    crashed.is_own = true;
-    crashed.position = crashed.tables = std::nullopt;
-    crashed.has_stopped = crashed.may_found = false;
-    if (!position_file(folder).save(crashed))
-      throw std::runtime_error("grastate.dat in " + folder + " cannot be written: " + os::last_cause());
-  }
-  return from;
-}
 
 provider::~provider() { static_cast<void>(disconnect()); }
 
@@ -322,6 +219,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const bool is_refused =
       !joined && (joined.error().code == errc::refused || joined.error().code == errc::bad_option);
   if (is_refused && !found.is_restoring) static_cast<void>(node_.folder.end_restore());
+  if (!joined && joined.error().code == errc::refused && !founds && has_bootstrap_option(how))
+    joined = error(errc::refused, joined.error().text + how_to_drop_bootstrap_option);
   hooks.asks_for_copy = false;
   if (here != found.here) hooks.has_unplaced_state = false;
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {

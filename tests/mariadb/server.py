@@ -4,7 +4,10 @@ import json, os, pathlib, re, shutil, signal, subprocess, time
 from client import Client, Lost, SqlError
 from steps import demand, wait
 
-CONFIG = """[mysqld]
+# With that plugin, a server refuses the manual's SET GLOBAL wsrep_provider_options.
+CONFIG = """[mariadb-11.8]
+plugin-wsrep-provider=OFF
+[mysqld]
 datadir={folder}/data
 tmpdir={folder}/tmp
 socket={folder}/sock
@@ -130,6 +133,14 @@ class Server:
                 client.query("SET SESSION wsrep_sync_wait=1")
                 client.query("SELECT 1 FROM mysql.user LIMIT 1")
             return client.query(text)
+
+    def set_option(self, key, value):
+        """As a variable of its own, if the server has the plugin wsrep-provider."""
+        variable = "wsrep_provider_" + key.replace(".", "_")
+        if self.query(f"SHOW VARIABLES WHERE variable_name = '{variable}'"):
+            self.query(f"SET GLOBAL {variable} = '{value}'")
+        else:
+            self.query(f"SET GLOBAL wsrep_provider_options = '{key}={value}'")
 
     def value(self, text, **how): return self.query(text, **how)[0][0]
 

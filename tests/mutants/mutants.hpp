@@ -379,6 +379,8 @@
   M(start_repeats_failed_ddl, "a server that catches up runs DDL that has failed at all others")            \
   M(start_trusts_typed_change, "runs the DDL that follows a typed position without a copy")                 \
   M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
+  M(start_first_force_forgotten, "a pc.bootstrap=force that has begun a service counts as new later")       \
+  M(start_fetched_launch_refused, "a joiner is refused for its view number once it has fetched a launch")   \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
   M(provider_last_file_unsynced, "the last server leaves with a history file that is not synced")           \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \

@@ -195,6 +195,16 @@ TEST_F(ProviderLife, all_stop_in_order_and_the_first_one_back_goes_on_at_once) {
   EXPECT_EQ(at(1).copies_taken, copies);
 }
 
+TEST_F(ProviderLife, a_refusal_names_a_bootstrap_option_that_was_left_in) {
+  start(2);
+  at(1).stop();
+  at(0).stop();
+  all_.at(1) = make(1, ";pc.bootstrap=yes");
+  take_complaints();
+  EXPECT_FALSE(at(1).start(address(), false));
+  EXPECT_THAT(take_complaints(), Contains(testing::HasSubstr("pc.bootstrap in wsrep_provider_options")));
+}
+
 // As after a crash of all, where operators and their tools choose the one with the most.
 TEST_F(ProviderLife, who_was_not_the_last_founds_a_group_if_the_operator_says_so) {
   start(2);

@@ -126,6 +126,7 @@ verdict set_bootstrap(draft& to, const std::string& text) {
   const auto read = grammar::parse_boolean(text == "force" ? "yes" : text);
   if (!read) return not_allowed();
   to.intent = text == "force" ? force : *read ? bootstrap : join;
+  to.has_force_option = to.has_force_option || to.intent == force;
   return good();
 }
 

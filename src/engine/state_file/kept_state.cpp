@@ -73,7 +73,7 @@ void kept_state::forget_departure() {
 void kept_state::save_views(replica::persist what, const guard& by) {
   saved_.known = std::move(what.what);
   saved_.had_restored_option = settings_.is_restored;
-  saved_.had_force_option = settings_.intent == startup::intent::force;
+  saved_.had_force_option = settings_.has_force_option;
   saved_.history_file = history_file_;
   forget_departure();
   keep_anchors(by);

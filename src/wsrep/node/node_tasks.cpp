@@ -5,8 +5,8 @@
 #include <chrono>
 #include <vector>
 
-#include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 

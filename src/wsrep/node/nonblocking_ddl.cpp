@@ -7,6 +7,7 @@
 #include "wsrep/core/error_codes.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/ddl_support.hpp"
+#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -194,12 +195,6 @@ bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_out
                   "the statement again if no other server has more",
                   statement.at, own.error));
   return true;
-}
-
-void end_within_statement(const server& host) {
-  host.log(log_level::error,
-           "this server cannot go on, and does not wait for the DDL that it runs. It ends: start it again");
-  os::end_for_restart();
 }
 
 }  // namespace hauberk::wsrep

@@ -66,7 +66,4 @@ class nonblocking_ddl {
 /// applied.
 [[nodiscard]] bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own);
 
-/// Ends the process as a crash would. The statement is undone, and the tables keep their position.
-[[noreturn]] void end_within_statement(const server& host);
-
 }  // namespace hauberk::wsrep

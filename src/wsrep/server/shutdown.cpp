@@ -35,4 +35,10 @@ void end_if_not_started(const server& host) {
   os::end_with(EXIT_FAILURE);
 }
 
+void end_within_statement(const server& host) {
+  host.log(log_level::error,
+           "this server cannot go on, and does not wait for the DDL that it runs. It ends: start it again");
+  os::end_for_restart();
+}
+
 }  // namespace hauberk::wsrep

@@ -20,4 +20,7 @@ namespace hauberk::wsrep {
 /// A server that gives up its start would wait for ever for an applier that waits for that start.
 void end_if_not_started(const server& host);
 
+/// Ends the process as a crash would. The statement is undone, and the tables keep their position.
+[[noreturn]] void end_within_statement(const server& host);
+
 }  // namespace hauberk::wsrep

@@ -44,7 +44,8 @@ def unfinished(cluster, statement=SLOW_ALTER):
         answer = send(cluster.servers[0], statement)
         wait("the rows are being copied", lambda: copies_rows(last), every=0.01)
         reader.query("LOCK TABLES hauberk.slow READ")
-        wait("commits pass it", lambda: all(one.log().count(PASSES) > n for one, n in zip(cluster.servers, passed)))
+        wait("commits pass it",
+             lambda: all(one.log().count(PASSES) > n for one, n in zip(cluster.servers, passed)))
         yield answer
 
 
@@ -66,9 +67,11 @@ def check_closed_tables(cluster):
             "SET STATEMENT foreign_key_checks = 0 FOR ALTER TABLE slow ADD p INT REFERENCES parent (id)"):
         first.query(statement, database="hauberk")
     closed = ("UPDATE slow SET n = 1000 WHERE id = 1", "UPDATE `child-1` SET n = n + 1",
-              "INSERT INTO parent VALUES (2)", "INSERT INTO watched VALUES (1)", "CREATE TABLE later (id INT KEY)")
+              "INSERT INTO parent VALUES (2)", "INSERT INTO watched VALUES (1)",
+              "CREATE TABLE later (id INT KEY)")
     with unfinished(cluster, "CREATE INDEX late ON slow (n) ALGORITHM=COPY") as answer:
-        wait("the others have finished", lambda: "running at n3; finished at n1, n2" in tool(cluster, "status")[1])
+        wait("the others have finished",
+             lambda: "running at n3; finished at n1, n2" in tool(cluster, "status")[1])
         with second.connect(database="hauberk") as locker:
             locker.query("LOCK TABLES watched WRITE")
             refusal = clients.submit(locker.query, "INSERT INTO watched VALUES (2)").exception()
@@ -79,7 +82,8 @@ def check_closed_tables(cluster):
         for one in cluster.servers:
             with Writer(one) as rows:
                 rows.wait_more()
-        demand("a fresh read is answered", third.value("SELECT COUNT(*) FROM hauberk.parent", sync=True) == "1")
+        demand("a fresh read is answered",
+               third.value("SELECT COUNT(*) FROM hauberk.parent", sync=True) == "1")
         demand("the writers and the client wait", not any(one.done() for one in (answer, *waiting)))
     demand("all succeed", [one.result() for one in (answer, *waiting)] == [None] * (len(closed) + 1))
     wait("the status forgets it", lambda: "CREATE INDEX" not in tool(cluster, "status")[1])
@@ -100,15 +104,16 @@ def check_reasons(server):
         demand(f"the log says: {reason}", reason in server.log()[known:])
 
 
-@fault("nonblocking", "other tables commit during an ALTER, also with one applier; its own and their relatives wait",
-       config="wsrep_slave_threads=1")
+@fault("nonblocking",
+       "other tables commit during an ALTER, also with one applier; its own and their relatives wait",
+       config="wsrep_slave_threads=1\nloose-plugin-wsrep-provider=ON")
 def nonblocking(cluster, _):
     first, second, third = cluster.servers
     make_slow_table(first)
     with load(cluster, second) as rows:
         with step("the option is set while they run"):
             for one in cluster.servers:
-                one.query("SET GLOBAL wsrep_provider_options = 'repl.nonblocking_ddl=yes'")
+                one.set_option("repl.nonblocking_ddl", "yes")
         with step("other tables commit at all servers, and closed ones wait") as now:
             began = time.monotonic()
             check_closed_tables(cluster)
@@ -120,7 +125,8 @@ def nonblocking(cluster, _):
         with step("one that fails everywhere removes nobody"):
             first.query("DROP TABLE hauberk.`child-1`")
             first.query("UPDATE hauberk.slow SET n = 2 WHERE id = 300")
-            demand("its client is told", send(first, "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY").result() == 1062)
+            demand("its client is told",
+                   send(first, "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY").result() == 1062)
         with step("a lock for a backup waits for the end"), second.connect() as backup:
             with unfinished(cluster) as answer:
                 wait("n2 has finished", lambda: "finished at n1, n2" in tool(cluster, "status")[1])
@@ -152,13 +158,15 @@ def kill_in_statement(cluster, victims):
         for one in victims:
             one.kill()
     for one in victims:
-        told = subprocess.run([cluster.tool, "position", "--config", one.folder / "my.cnf"], capture_output=True)
+        told = subprocess.run([cluster.tool, "position", "--config", one.folder / "my.cnf"],
+                              capture_output=True)
         demand(f"hauberk position has no doubt about {one.name}: {told.stderr}", told.returncode == 0)
         one.restart()
     return rows
 
 
-@fault("nonblocking-crash", "servers are killed while commits pass an ALTER: all happens once, without a copy",
+@fault("nonblocking-crash",
+       "servers are killed while commits pass an ALTER: all happens once, without a copy",
        options="pc.durable=yes;repl.nonblocking_ddl=yes")
 def nonblocking_crash(cluster, _):
     first, _, third = cluster.servers
@@ -181,7 +189,8 @@ def nonblocking_crash(cluster, _):
             for one in third.folder.glob(f"data/{files}"):
                 one.unlink()
             if files == "hauberk.*":
-                (third.folder / "data/grastate.dat").write_text(f"version: 2.1\nuuid: {history}\nseqno: {position}\n")
+                (third.folder / "data/grastate.dat").write_text(
+                    f"version: 2.1\nuuid: {history}\nseqno: {position}\n")
                 third.restart()
                 third.wait_end()
             third.restart()
@@ -189,7 +198,8 @@ def nonblocking_crash(cluster, _):
             demand("it has taken one", cluster.full_copies() == copies + count - 3)
 
 
-@fault("nonblocking-logged", "a binary log needs the value with_binlog, has the ALTER once, and does not overflow",
+@fault("nonblocking-logged",
+       "a binary log needs the value with_binlog, has the ALTER once, and does not overflow",
        options="repl.nonblocking_ddl=yes", config="log_bin=log\nlog_slave_updates=ON")
 def nonblocking_logged(cluster, _):
     first, second, third = cluster.servers
@@ -198,7 +208,7 @@ def nonblocking_logged(cluster, _):
         first.query("OPTIMIZE TABLE hauberk.written")
         demand("it does", "needs the value with_binlog" in first.log())
     for one in cluster.servers:
-        one.query("SET GLOBAL wsrep_provider_options = 'repl.nonblocking_ddl=with_binlog'")
+        one.set_option("repl.nonblocking_ddl", "with_binlog")
     with step("n3 is killed while commits pass"):
         kill_in_statement(cluster, [third]).check(cluster.servers[:2])
         check_end(cluster, 1)
@@ -208,7 +218,8 @@ def nonblocking_logged(cluster, _):
             demand(f"{one.name} has logged it once", sum(SLOW_ALTER in row for row in events) == 1)
     with step("commits at the client's server wait once its file has 2 GiB"):
         with unfinished(cluster) as answer:
-            os.truncate(first.folder / "data" / first.value("SHOW MASTER STATUS"), 3 << 30)  # it takes no room
+            binary_log = first.folder / "data" / first.value("SHOW MASTER STATUS")
+            os.truncate(binary_log, 3 << 30)  # it takes no room
             wait("its log says so", lambda: "binary log has 2 GiB" in first.log())
         demand("the statement ends", answer.result() is None)
         check_end(cluster, 2)
@@ -217,7 +228,8 @@ def nonblocking_logged(cluster, _):
 SETTINGS = """SECRET_KEY = "test"
 INSTALLED_APPS = [f"django.contrib.{{one}}" for one in
                   ("auth", "contenttypes", "sessions", "sites", "flatpages", "redirects")]
-DATABASES = {{"default": {{"ENGINE": "django.db.backends.mysql", "NAME": "site", "USER": "root", "HOST": "{}"}}}}
+DATABASES = {{"default": {{"ENGINE": "django.db.backends.mysql", "NAME": "site", "USER": "root",
+                         "HOST": "{}"}}}}
 """
 
 
@@ -229,18 +241,21 @@ def nonblocking_django(cluster, _):
     (cluster.folder / "site_settings.py").write_text(SETTINGS.format(first.folder / "sock"))
 
     def migrate(*words):
-        done = subprocess.run(["/usr/bin/python3", "-B", "-m", "django", "migrate", "--settings=site_settings", *words],
+        done = subprocess.run(["/usr/bin/python3", "-B", "-m", "django", "migrate",
+                               "--settings=site_settings", *words],
                               cwd=cluster.folder, capture_output=True, text=True)
         demand(f"it works:\n{done.stdout}{done.stderr}", done.returncode == 0)
         return done.stdout.count("... OK")
 
     first.query("CREATE DATABASE site CHARACTER SET utf8mb4")
     migrate("auth", "0001")
-    first.query("INSERT INTO site.auth_user (password, last_login, is_superuser, username, first_name, last_name, email,"
-                " is_staff, is_active, date_joined) SELECT MD5(seq), NOW(), 0, seq, '', '', '', 0, 1, NOW()"
+    first.query("INSERT INTO site.auth_user (password, last_login, is_superuser, username, first_name,"
+                " last_name, email, is_staff, is_active, date_joined)"
+                " SELECT MD5(seq), NOW(), 0, seq, '', '', '', 0, 1, NOW()"
                 " FROM site.seq_1_to_100000")
     with load(cluster, second) as rows:
-        for name, words in (("all migrations", ()), ("those of auth backwards", ("auth", "0001")), ("all again", ())):
+        for name, words in (("all migrations", ()), ("those of auth backwards", ("auth", "0001")),
+                            ("all again", ())):
             with step(name) as now:
                 began, passed = time.monotonic(), second.log().count(PASSES)
                 count = migrate(*words)

@@ -77,6 +77,7 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(15)) give_restore_up();
   if (group_.is_mariadb && chance_.percent(30)) restart_under_open_streams();
   if (group_.is_mariadb && chance_.percent(30)) force_under_open_streams();
+  if (group_.is_mariadb && !group_.is_durable && chance_.percent(30)) bootstrap_without_state_file();
 }
 
 void administrator::level() {
@@ -197,6 +198,9 @@ void administrator::try_galera() {
 
 // After an interruption it repeats its command, or only starts the node as a service manager would.
 void administrator::start_first() {
+  const bool has_two_with_data = std::ranges::count(group_.nodes, false, &node::is_arbitrator) > 1;
+  if (!group_.is_mariadb && !group_.cannot_write_empty_state && has_two_with_data && chance_.percent(10))
+    return force_twice(*group_.nodes.front());
   expects_ = chance_.percent(50);
   expect_members();
   keeps_bootstrap_ = !expects_ && !group_.is_mariadb && chance_.percent(50);

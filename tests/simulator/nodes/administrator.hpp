@@ -111,6 +111,7 @@ class administrator {
 
   // last_node.cpp
   void stop_all_and_bootstrap();
+  void bootstrap_without_state_file();
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);
@@ -151,6 +152,7 @@ class administrator {
   void force_under_open_streams();
   void bootstrap_unasked_before_change();
   void leave_force_option_in();
+  void force_twice(node& forced);
   void leave_empty_address_in();
   void restart_during_split(node& founder, const std::vector<node*>& others);
   void give_up_for(node& founder, const std::vector<node*>& others);

@@ -5,7 +5,8 @@ import re
 import sys
 
 MEASURED = re.compile(r"(startup/|history/|engine/(history_file/|state_file/|start\.|founding\.)"
-                      r"|api/entering\.|machine/(runner|snapshot)|wsrep/(folder/|core/stays\.)).*")
+                      r"|api/entering\.|machine/(runner|snapshot)"
+                      r"|wsrep/(folder/|core/stays\.|provider_start\.)).*")
 LEAST_PERCENT = 90
 
 runs = collections.defaultdict(collections.Counter)  # by file and line

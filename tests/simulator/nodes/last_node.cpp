@@ -61,6 +61,25 @@ void administrator::stop_all_and_bootstrap() {
   bootstrap_alone(last);
 }
 
+// Operators of Galera remove gvwstate.dat before a bootstrap. The others are merely behind.
+void administrator::bootstrap_without_state_file() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  group_.time.say("", "-- the operator begins to bootstrap the last server without its state file --");
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  stop_under_load(order);
+  node& last = *order.back();
+  last.disk.remove(state_file());
+  last.reach(moment::file_deleted);
+  start(last, {.bootstraps = true});
+  group_.run_until([&] { return last.serves(); }, stop_max);
+  for (node* one : order) start(*one);
+  if (!await_level(60s)) fail("no_person", "servers that are behind stay out:" + group_.describe());
+  judge(false, false);
+}
+
 // It may serve only if it has all, and its readers show that.
 void administrator::bootstrap_alone(node& one) {
   one.reach(moment::bootstrapped_wrongly);

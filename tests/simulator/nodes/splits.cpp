@@ -332,8 +332,13 @@ void administrator::leave_force_option_in() {
   for (node* one : group_.nodes) one->history_options.names_all_keys = true;
   level();
   for (node* one : others) stop_in_order(*one);
-  node& forced = *others.back();
-  others.pop_back();
+  force_twice(*others.back());
+}
+
+void administrator::force_twice(node& forced) {
+  std::vector<node*> others = shuffled();
+  std::erase(others, &forced);
+  std::stable_partition(others.begin(), others.end(), [](node* one) { return one->is_arbitrator; });
   start(forced, {.forces = true});
   group_.run_until([&] { return forced.serves(); }, stop_max);
   bring_up(force::needless);

@@ -346,6 +346,19 @@ TEST_F(two_lines, a_bootstrap_does_not_undo_a_force_that_it_has_missed) {
   EXPECT_TRUE(is_refused(80));
 }
 
+TEST_F(two_lines, a_node_that_has_fetched_a_launch_is_not_held_to_its_older_view_number) {
+  force(node_);
+  group_ = {};
+  group_.history = node_.history;  // its founder has no state file
+  group_.fork(chance_.id(), 90);
+  group_.add_launch({chance_.id(), 90});
+  EXPECT_FALSE(is_refused(80));
+  record known;
+  known.decided = outline_of(node_);
+  known.line = {group_.launches, {group_.history, 91}};
+  EXPECT_EQ(group_.refusal_for(known.terms({{node_.history, 80}}), 1000), "");
+}
+
 TEST_F(two_lines, a_group_that_has_run_on_does_not_undo_a_restore) {
   node_.fork(chance_.id(), 50);
   node_.add_launch({chance_.id(), 50});

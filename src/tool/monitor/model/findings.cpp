@@ -205,10 +205,11 @@ class examination {
                    : fmt::format(
                          "Start it. If it runs already or does not start, read its {} and check the network.",
                          log_name());
+    const auto running = std::ranges::count_if(
+        now_.members, [](const member_status& one) { return one.is != standing::missing; });
     const std::string no_longer_expected =
-        now_.expected.members == 0
-            ? "remove its address from the configuration"
-            : fmt::format("pass `--members {}`", std::max<std::size_t>(now_.size(), 1));
+        now_.expected.members == 0 ? "remove its address from the configuration"
+                                   : fmt::format("pass `--members {}`", std::max<std::ptrdiff_t>(running, 1));
     const std::string for_good =
         is_keeper(member.name) ? "evict it with `hauberk member evict`, or add another node in its place"
                                : no_longer_expected;
