@@ -250,6 +250,10 @@ void administrator::rewrite_position_after_crash() {
   for (int tries = 0; tries < 20 && !has_crashed; ++tries) write_for(100ms);
   group_.aim = nullptr;
   group_.run_for(100ms);
+  // Within non-blocking DDL only that file vouches for the tables, and no other server may have data to give.
+  const bool loses_only_proof =
+      std::ranges::count(group_.nodes, false, &node::is_arbitrator) == 1 && !older &&
+      first.disk.read("grastate.dat").value_or("").find(" sound.") != std::string::npos;
   if (has_crashed) first.disk.write("grastate.dat", older.value_or(written_by_hand(first.data().at)));
   const bool tidies_up =
       has_crashed && !older && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);
@@ -257,7 +261,7 @@ void administrator::rewrite_position_after_crash() {
   for (const auto& [name, content] : tidies_up ? first.disk.back_up() : volume::image())
     if (name.ends_with("gvwstate.dat") || (removes_all && name.starts_with("hauberk.")))
       first.disk.remove(name);
-  bring_up(force::needless);
+  bring_up(loses_only_proof ? force::allowed : force::needless);
   judge(false, false);
 }
 
