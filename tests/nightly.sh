@@ -117,14 +117,14 @@ report() {
 # The monitor's alert rules, and its page in a browser while a group suffers. One group runs an older commit.
 monitor() {
   local older
-  older=$(tests/older.sh 1f13ede)
+  older=$(tests/upgrade/older.sh 1f13ede)
   HAUBERK_OLDER=$older/bin/hauberk with_tool tests/monitor/run.sh
 }
 
 # Servers change from the provider of that commit to this one: in order, after crashes, and amid random faults.
 upgrade_servers() {  # COMMIT
   local older name without=()
-  older=$(tests/older.sh "$1")/libhauberk_wsrep.so
+  older=$(tests/upgrade/older.sh "$1")/libhauberk_wsrep.so
   release hauberk_wsrep hauberk_tool
   for name in mixed older-folders; do tests/mariadb/run.sh fault $name $provider --older "$older"; done
   servers machines --only upgrade --older "$older"
@@ -157,8 +157,8 @@ make_archive() {
   archive=
   for one in build/portable/hauberk-*."$(uname -m)".tar.gz; do [ "$archive" -nt "$one" ] || archive=$one; done
 }
-containers() { make_archive; tests/containers.sh "$archive"; }
-on_11_8() { make_archive; tests/debian13.sh "$1" "$archive" "${@:2}"; }  # COMMAND [ARGUMENT…]
+containers() { make_archive; tests/containers/run.sh "$archive"; }
+on_11_8() { make_archive; tests/platforms/debian13.sh "$1" "$archive" "${@:2}"; }  # COMMAND [ARGUMENT…]
 
 # The faults that depend most on the server's version: its recovery, its locks, its scripts and its tools.
 faults_on_11_8() {  # K/N
@@ -168,7 +168,7 @@ faults_on_11_8() {  # K/N
     history-as-binlog true-states lag verdict revoke shipped-options shutdown renamed arbitrated behind-history large-transaction)
   make_archive
   for name in $(printf '%s\n' "${chosen[@]}" | share_of "$1"); do
-    tests/debian13.sh fault "$archive" "$name" || failed+=("$name")
+    tests/platforms/debian13.sh fault "$archive" "$name" || failed+=("$name")
   done
   [ ${#failed[@]} -eq 0 ] || { echo "FAILED: ${failed[*]}"; return 1; }
 }
@@ -194,7 +194,7 @@ step simulator-provider "$node_seeds; $node_seeds --durable"
 step simulator-service "$node_seeds --service"
 step simulator-operator "$node_seeds --operator; $node_seeds --operator --durable; $node_seeds --operator --service"
 step simulator-coverage tests/simulator/nodes/coverage.sh
-shares mutants 4 "tests/mutants.sh --share"
+shares mutants 4 "tests/mutants/run.sh --share"
 step model "need spin; tests/model/check.sh"
 step history torn_history
 step service "need iproute2 nftables e2fsprogs; release hauberk_tool replicated_map; tests/examples/map_faults.py build/release --rounds 100"
@@ -210,19 +210,19 @@ shares files 2 file_by_file
 step lint-style style
 shares lint 16 lint
 step embed "need; tests/consumer/embed.sh"
-for part in g++ clang++ mariadb keys; do step debian13-$part "tests/debian13.sh $part"; done
-step portable "cmake/portable.sh; tests/portable.sh"
+for part in g++ clang++ mariadb keys; do step debian13-$part "tests/platforms/debian13.sh $part"; done
+step portable "cmake/portable.sh; tests/platforms/portable.sh"
 step containers containers
-step arm64-build "tests/arm64.sh build"
-step arm64-tests "tests/arm64.sh"
-step scan "need testssl.sh; release shared_folder; with_tool tests/scan.sh"
+step arm64-build "tests/platforms/arm64.sh build"
+step arm64-tests "tests/platforms/arm64.sh"
+step scan "need testssl.sh; release shared_folder; with_tool tests/security/scan.sh"
 step report report
-step prometheus "with_tool tests/prometheus.sh"
+step prometheus "with_tool tests/monitor/prometheus.sh"
 step monitor monitor
 while read -r commit; do
-  step "upgrade-$commit-nodes" "with_tool tests/upgrade.sh $commit"
+  step "upgrade-$commit-nodes" "with_tool tests/upgrade/run.sh $commit"
   ! git cat-file -e "$commit:src/wsrep" 2>/dev/null || step "upgrade-$commit-servers" "upgrade_servers $commit"
-done < <(grep -v '^#' tests/released)
+done < <(grep -v '^#' tests/upgrade/released)
 shares mariadb-faults 8 faults
 for part in cuts durable machines switch tools options; do step mariadb-$part "servers $part"; done
 shares mariadb-suites-all 2 "suites all"

@@ -31,7 +31,7 @@ apt=(apt-get -o "Dir::Etc::SourceList=$PWD/apt/sources.list" -o Dir::Etc::Source
 "${apt[@]}" update || echo "going on with the mirrors that have answered"
 "${apt[@]}" source "${sources[@]}" || { echo "if a version is gone from the mirror, run apt upgrade"; exit 1; }
 "${apt[@]}" download libssl3 libssl-dev liblz4-dev libzstd-dev \
-  libgtest-dev libgmock-dev libboost-context1.74{.0,-dev}  # for tests/arm64.sh
+  libgtest-dev libgmock-dev libboost-context1.74{.0,-dev}  # for tests/platforms/arm64.sh
 for package in *.deb; do dpkg-deb --extract "$package" "$prefix"; done
 
 cmake -S protobuf-*/ -B protobuf -G Ninja -Dprotobuf_{BUILD_TESTS,WITH_ZLIB}=OFF

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# The steps of tests/containers.sh, which runs this file in namespaces of its own.
+# The steps of tests/containers/run.sh, which runs this file in namespaces of its own.
 #   steps.sh WORK PAGE DOCKER-COMPOSE      the last is empty for podman-compose
 set -euo pipefail
 work=$1 page=$2 compose=$3
 servers=(db1 db2 db3)
-[ $$ = 1 ] || { echo "run tests/containers.sh instead" >&2; exit 2; }
+[ $$ = 1 ] || { echo "run tests/containers/run.sh instead" >&2; exit 2; }
 
 # ---- a Podman of our own ----
 

@@ -1,5 +1,5 @@
 // Bugs made on purpose: one wrong turn each, to prove that the tests would notice it. They stand in
-// mutants.patch, which tests/mutants.sh applies to a copy of the sources; there one of them can be chosen
+// mutants.patch, which tests/mutants/run.sh applies to a copy of the sources; there one of them can be chosen
 // when a test program starts (`hauberk_sim --mutant NAME`). The sources themselves know nothing of them.
 #pragma once
 

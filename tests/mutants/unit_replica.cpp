@@ -1,4 +1,4 @@
-// With HAUBERK_MUTANT=NAME in its environment the program tests that mutant instead (tests/mutants.sh).
+// With HAUBERK_MUTANT=NAME in its environment the program tests that mutant instead (tests/mutants/run.sh).
 #include <cstdio>
 #include <cstdlib>
 

@@ -17,7 +17,7 @@ bool choose_mutant([[maybe_unused]] std::string_view name) {
   std::fprintf(stderr, "no mutant is called %.*s: --mutants lists them\n", static_cast<int>(name.size()),
                name.data());
 #else
-  std::fprintf(stderr, "this build has no mutants: tests/mutants.sh makes one that has\n");
+  std::fprintf(stderr, "this build has no mutants: tests/mutants/run.sh makes one that has\n");
 #endif
   return false;
 }

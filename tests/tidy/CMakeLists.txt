@@ -22,7 +22,7 @@ add_test(NAME layers COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layers.sh ${CMAKE_CXX_C
   ${CMAKE_CURRENT_BINARY_DIR}/layers.txt)
 
 add_test(NAME format COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/format.sh)
-add_test(NAME mutants.patch COMMAND ${PROJECT_SOURCE_DIR}/tests/mutants.sh --check)
+add_test(NAME mutants.patch COMMAND ${PROJECT_SOURCE_DIR}/tests/mutants/run.sh --check)
 add_test(NAME reference COMMAND ${PROJECT_SOURCE_DIR}/cmake/reference.sh ${PROJECT_BINARY_DIR}/reference)
 set_tests_properties(format reference PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(tidy layers format mutants.patch reference PROPERTIES LABELS house ${HAUBERK_COMPUTES})

@@ -16,12 +16,12 @@ if(HAUBERK_TOOL)
   target_compile_definitions(tool_processes PRIVATE HAUBERK_BINARY="$<TARGET_FILE:hauberk_tool>")
   add_dependencies(tool_processes hauberk_tool)
 
-  add_test(NAME scan COMMAND ${PROJECT_SOURCE_DIR}/tests/scan.sh quick)
+  add_test(NAME scan COMMAND ${PROJECT_SOURCE_DIR}/tests/security/scan.sh quick)
   set_tests_properties(scan PROPERTIES LABELS tool TIMEOUT 120 COST 100 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>"
     PASS_REGULAR_EXPRESSION "scan: all as it should be" SKIP_REGULAR_EXPRESSION "scan: SKIPPED")
 
   foreach(check outage own_name paths)
-    add_test(NAME ${check} COMMAND ${PROJECT_SOURCE_DIR}/tests/${check}.sh)
+    add_test(NAME ${check} COMMAND ${PROJECT_SOURCE_DIR}/tests/network/${check}.sh)
     set_tests_properties(${check} PROPERTIES LABELS tool TIMEOUT 120 SKIP_RETURN_CODE 77
       ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
   endforeach()

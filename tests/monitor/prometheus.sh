@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # A real Prometheus server, from Debian, scrapes three real nodes and answers a question about them.
-#   HAUBERK=build/release/bin/hauberk tests/prometheus.sh
+#   HAUBERK=build/release/bin/hauberk tests/monitor/prometheus.sh
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 hauberk=$(realpath "${HAUBERK:-build/release/bin/hauberk}")
 work=$(mktemp -d)
 started=()

@@ -2,9 +2,9 @@
 # Three nodes under load go from a released commit to this one and back, one node after the other: no message is lost
 # or doubled, no view is missing, none is ever without a quorum, and all digests are equal. If that commit has
 # durable groups, one of these does the same, and so does a service.
-#   HAUBERK=build/release/bin/hauberk tests/upgrade.sh [COMMIT…]      default: all of tests/released
+#   HAUBERK=build/release/bin/hauberk tests/upgrade/run.sh [COMMIT…]      default: all of tests/upgrade/released
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 hauberk=$(realpath "${HAUBERK:-build/release/bin/hauberk}")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -17,15 +17,15 @@ build_counter() {  # SOURCE BUILD PROGRAM
 }
 
 commits=("$@")
-[ $# -gt 0 ] || mapfile -t commits < <(grep -v '^#' tests/released)
+[ $# -gt 0 ] || mapfile -t commits < <(grep -v '^#' tests/upgrade/released)
 for commit in "${commits[@]}"; do
-  built=$(tests/older.sh "$commit")
+  built=$(tests/upgrade/older.sh "$commit")
   older=$built/bin/hauberk
   kinds=("")
   [[ $("$older" options) != *pc.durable* ]] || kinds+=(pc.durable=yes)
   for options in "${kinds[@]}"; do
     echo "upgrade: from $commit${options:+, with $options}"
-    python3 -B tests/upgrade.py "$older" "$(protocol_of "$commit")" "$hauberk" "$(protocol_of)" \
+    python3 -B tests/upgrade/upgrade.py "$older" "$(protocol_of "$commit")" "$hauberk" "$(protocol_of)" \
       "$(mktemp -d -p "$work")" "$options"
   done
   [ -e "$built/source/include/hauberk/service.hpp" ] || continue

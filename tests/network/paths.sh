@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Ways to a peer that are there and lead nowhere: names of which no server answers, among those of members; a network that
 # loses large packets and says nothing; a process that is frozen. As root, in a network of its own.
-#   HAUBERK=build/release/bin/hauberk tests/paths.sh
+#   HAUBERK=build/release/bin/hauberk tests/network/paths.sh
 set -euo pipefail
 
 hauberk=$(realpath "${HAUBERK:?the path of the tool}")

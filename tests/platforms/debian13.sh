@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Tests Hauberk on Debian 13, in a folder of this machine: build/debian13, 4 GiB, kept for the next time. Needs root.
-#   tests/debian13.sh [g++ | clang++ | mariadb | keys] [ctest arguments…]
+#   tests/platforms/debian13.sh [g++ | clang++ | mariadb | keys] [ctest arguments…]
 # builds and tests with both compilers; then Debian's MariaDB 11.8 runs the story and the quick list of its suites with
 # our provider, and keys.sh runs. Warnings are no errors there, as for any user.
-#   tests/debian13.sh story | chaos | machines ARCHIVE [ARGUMENT…]    that command of tests/mariadb/run.sh
-#   tests/debian13.sh fault ARCHIVE NAME [ARGUMENT…]                  likewise
+#   tests/platforms/debian13.sh story | chaos | machines ARCHIVE [ARGUMENT…]    that command of tests/mariadb/run.sh
+#   tests/platforms/debian13.sh fault ARCHIVE NAME [ARGUMENT…]                  likewise
 # compile nothing, and test the provider and the tool in the ARCHIVE of cmake/portable.sh. Several can run at once.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 exec </dev/null
 
 # ---- in Debian 13 ----
@@ -26,7 +26,7 @@ test_source() {  # STEP [ctest arguments…]
   elif [ "$1" = keys ]; then
     cmake/install-deps.sh --only openssl softhsm2 pkcs11-provider openssl-provider-fips
     build g++ hauberk_tool
-    tests/keys.sh build/gcc/bin/hauberk
+    tests/security/keys.sh build/gcc/bin/hauberk
   else
     build "$1"
     tests/ctest.sh "build/$c" "${@:2}"
@@ -100,4 +100,4 @@ exec /usr/bin/env -i --chdir "$1" HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin 
 END
 )
 unshare --mount bash -ec "$enter" "$folder" "$checkout" ${BASE_PORT:+"BASE_PORT=$BASE_PORT"} \
-  tests/debian13.sh --inside "$steps" "$@"
+  tests/platforms/debian13.sh --inside "$steps" "$@"

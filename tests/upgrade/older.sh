@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Builds the tool of an older commit, and its provider if it has one, and prints the build folder. That is kept for
 # the next time. Nothing is optimised, since the tests that use it ask what it does and not how fast.
-#   tests/older.sh COMMIT
+#   tests/upgrade/older.sh COMMIT
 set -euo pipefail
-cd "$(dirname "$0")/.."
-commit=${1:?usage: tests/older.sh COMMIT}
+cd "$(dirname "$0")/../.."
+commit=${1:?usage: tests/upgrade/older.sh COMMIT}
 folder=$PWD/build/older/$commit
 
 build() {

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # One name stands for all members, as in a headless service: a node that dials it may find itself first, and has
 # to go on to the others. As root, with a network and an /etc/hosts of its own.
-#   HAUBERK=build/release/bin/hauberk tests/own_name.sh
+#   HAUBERK=build/release/bin/hauberk tests/network/own_name.sh
 set -euo pipefail
 
 hauberk=$(realpath "${HAUBERK:?the path of the tool}")

@@ -2,7 +2,7 @@
 # A switch restarts: the network of a running group is gone for a while, without a word to anybody, and then it is
 # back. The group has to be so, too, at once: not when the kernel tries its old connections again, which may take
 # as long as the outage did. As root, in a network of its own.
-#   HAUBERK=build/release/bin/hauberk tests/outage.sh [SECONDS]
+#   HAUBERK=build/release/bin/hauberk tests/network/outage.sh [SECONDS]
 set -euo pipefail
 
 hauberk=$(realpath "${HAUBERK:?the path of the tool}")

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Checks what cmake/portable.sh has put into build/portable: the symbols, the RPM, and the files at work with this
-# machine's MariaDB. tests/debian13.sh runs the same archive with a newer one.
-#   tests/portable.sh [x86_64 | aarch64]        the files of another architecture are only read
+# machine's MariaDB. tests/platforms/debian13.sh runs the same archive with a newer one.
+#   tests/platforms/portable.sh [x86_64 | aarch64]        the files of another architecture are only read
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 exec </dev/null
 fail() { echo "FAILED: $*" >&2; exit 1; }
 ok() { echo "ok      $*"; }

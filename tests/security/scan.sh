@@ -3,7 +3,7 @@
 # a group's traffic has in clear: broadcasts, also while it goes over from plaintext to TLS, and the stream that
 # copies a state. Ends with 0 when all of it is as it should be; says what is not, and in its last line what it
 # could not look at.
-#   HAUBERK=build/release/bin/hauberk tests/scan.sh [quick]      quick leaves testssl out (a minute of processor time a profile)
+#   HAUBERK=build/release/bin/hauberk tests/security/scan.sh [quick]      quick leaves testssl out (a minute of processor time a profile)
 # As root it runs in a network of its own; only root may capture. Needs sslscan, tcpdump, openssl, the example
 # shared_folder beside the tool and, without quick, testssl.
 set -euo pipefail
@@ -38,7 +38,7 @@ eventually() {  # COMMAND…: within 20 s
   done
   return 1
 }
-. "$(dirname "$0")/../examples/ports.sh"
+. "$(dirname "$0")/../../examples/ports.sh"
 
 "$hauberk" certs --ca --node db1 db2 tester --dir "$folder" >/dev/null
 

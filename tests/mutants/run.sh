@@ -2,16 +2,16 @@
 # Proves that the tests notice bugs: builds a copy of the sources with bugs made on purpose (tests/mutants), lets
 # the simulator's seeds, the directed scenarios and the replica's unit tests look for each, and says who noticed
 # it, where, and at what price. Exit 1 if one goes unnoticed.
-#   tests/mutants.sh [NAME…]        all, or these
-#   tests/mutants.sh --quick        those that are noticed within seconds, by hand; tests/nightly.sh runs all
-#   tests/mutants.sh --share K/N    the K-th of N even shares: every N-th mutant, beginning with the K-th
-#   tests/mutants.sh --tree         only makes the copy, build/mutants: to change the bugs in it, and then
-#   tests/mutants.sh --save         writes what differs there into tests/mutants/mutants.patch
-#   tests/mutants.sh --check        whether each bug still has its place in the sources
+#   tests/mutants/run.sh [NAME…]        all, or these
+#   tests/mutants/run.sh --quick        those that are noticed within seconds, by hand; tests/nightly.sh runs all
+#   tests/mutants/run.sh --share K/N    the K-th of N even shares: every N-th mutant, beginning with the K-th
+#   tests/mutants/run.sh --tree         only makes the copy, build/mutants: to change the bugs in it, and then
+#   tests/mutants/run.sh --save         writes what differs there into tests/mutants/mutants.patch
+#   tests/mutants/run.sh --check        whether each bug still has its place in the sources
 # HAUBERK_MUTANT_SEEDS (1000) and HAUBERK_MUTANT_SECONDS (300) are what a mutant may survive before it counts as
 # unnoticed.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 exec </dev/null
 
 tree=build/mutants
@@ -33,14 +33,14 @@ make_tree() {
   cp tests/mutants/unit_replica.cpp "$tree/tests/loopback/group_mutant.cpp"
   patch --directory "$tree" --strip 1 --fuzz 0 --no-backup-if-mismatch --silent <"$patch" || {
     echo "mutants: the sources have changed where a bug of $patch stands: see the .rej files in $tree, put each where" \
-      "it belongs now (or drop it), then tests/mutants.sh --save" >&2
+      "it belongs now (or drop it), then tests/mutants/run.sh --save" >&2
     exit 1
   }
 }
 case ${1:-} in
   --check)
     patch --directory . --strip 1 --fuzz 0 --dry-run --silent <"$patch" && exit
-    echo "mutants: a bug of $patch has lost its place in the sources: run tests/mutants.sh --tree" >&2
+    echo "mutants: a bug of $patch has lost its place in the sources: run tests/mutants/run.sh --tree" >&2
     exit 1 ;;
   --tree) make_tree; exit ;;
   --save)
@@ -62,7 +62,7 @@ while [[ ${1:-} == -* ]]; do
     share=${BASH_REMATCH[1]} shares=${BASH_REMATCH[2]}
     shift
   else
-    echo "usage: tests/mutants.sh [--quick] [--share K/N] [NAME…] | --tree | --save | --check; 1 <= K <= N" >&2
+    echo "usage: tests/mutants/run.sh [--quick] [--share K/N] [NAME…] | --tree | --save | --check; 1 <= K <= N" >&2
     exit 2
   fi
   shift

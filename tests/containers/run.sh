@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
 # Follows docs/containers.md with Podman, on a base image from Debian's packages, and checks the cluster's data after
 # each step. Needs root, and no registry. Its storage is in build/containers, and is removed at the end.
-#   tests/containers.sh ARCHIVE [DOCKER-COMPOSE]     ARCHIVE is from cmake/portable.sh; the default is podman-compose
+#   tests/containers/run.sh ARCHIVE [DOCKER-COMPOSE]     ARCHIVE is from cmake/portable.sh; the default is podman-compose
 # HAUBERK_ENTRYPOINT=FILE puts another entrypoint into the base image, such as that of the official image.
 set -euo pipefail
-[[ $# == [12] && -f $1 ]] || { echo "usage: tests/containers.sh ARCHIVE [DOCKER-COMPOSE]" >&2; exit 2; }
-[ "$(id -u)" = 0 ] || { echo "tests/containers.sh needs root" >&2; exit 2; }
+[[ $# == [12] && -f $1 ]] || { echo "usage: tests/containers/run.sh ARCHIVE [DOCKER-COMPOSE]" >&2; exit 2; }
+[ "$(id -u)" = 0 ] || { echo "tests/containers/run.sh needs root" >&2; exit 2; }
 archive=$(realpath "$1") compose=${2:+$(realpath "$(command -v "$2")")}
-entrypoint=$(realpath "${HAUBERK_ENTRYPOINT:-$(dirname "$0")/containers/entrypoint.sh}")
-cd "$(dirname "$0")/.."
+entrypoint=$(realpath "${HAUBERK_ENTRYPOINT:-$(dirname "$0")/entrypoint.sh}")
+cd "$(dirname "$0")/../.."
 exec </dev/null
 
 # The containers run under runc, because crun does not support a machine that has both versions of cgroups.

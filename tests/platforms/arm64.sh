@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Hauberk for arm64, under qemu-user on Debian 12 for x86-64. The emulator keeps the memory order of its host, so this
 # finds no missing barrier: ThreadSanitizer does.
-#   tests/arm64.sh build        the portable archive, and the tests
-#   tests/arm64.sh              the unit tests, some seeds, the demo, and groups and files of both architectures
+#   tests/platforms/arm64.sh build        the portable archive, and the tests
+#   tests/platforms/arm64.sh              the unit tests, some seeds, the demo, and groups and files of both architectures
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 exec </dev/null
 fail() { echo "FAILED: $*" >&2; exit 1; }
 build=$PWD/build/portable-aarch64 native=$PWD/build/release
@@ -44,7 +44,7 @@ protocol=$(git grep -hoP 'protocol_max = \K[0-9]+' -- 'src/engine/*policy.hpp')
 change() {  # FIRST OTHER
   local folder
   folder=$(mktemp -d -p "$work")
-  python3 -B tests/upgrade.py "$1" "$protocol" "$2" "$protocol" "$folder" pc.durable=yes
+  python3 -B tests/upgrade/upgrade.py "$1" "$protocol" "$2" "$protocol" "$folder" pc.durable=yes
   [ "$(cat "$folder"/*.log | grep -c 'hauberk.history has positions 1 to ')" = 6 ] ||
     fail "not each of the six restarts has found its whole history file"
   "$1" log "$folder/n1/hauberk.history" --messages >"$work/messages"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Groups whose keys stay in a PKCS #11 token, as docs/certificates.md says, and groups under OpenSSL's FIPS provider.
-# Needs the packages softhsm2, pkcs11-provider and openssl-provider-fips of Debian 13; tests/debian13.sh runs it there.
-#   tests/keys.sh TOOL
+# Needs the packages softhsm2, pkcs11-provider and openssl-provider-fips of Debian 13; tests/platforms/debian13.sh runs it there.
+#   tests/security/keys.sh TOOL
 set -euo pipefail
-tool=$(realpath "$1") page=$(realpath "$(dirname "$0")/../docs/certificates.md")
+tool=$(realpath "$1") page=$(realpath "$(dirname "$0")/../../docs/certificates.md")
 work=$(mktemp -d)
 nodes=()
 trap 'kill "${nodes[@]}" 2>/dev/null || true; wait; rm -r "$work"' EXIT

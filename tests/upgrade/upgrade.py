@@ -1,4 +1,4 @@
-# What tests/upgrade.sh does with its two programs: upgrade.py BEFORE PROTOCOL NOW PROTOCOL FOLDER OPTIONS
+# What tests/upgrade/run.sh does with its two programs: upgrade.py BEFORE PROTOCOL NOW PROTOCOL FOLDER OPTIONS
 import hashlib, json, os, signal, socket, subprocess, sys, time
 
 before, protocol_before, now, protocol_now, work, more_options = sys.argv[1:]
