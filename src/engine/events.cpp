@@ -189,12 +189,7 @@ void core::deliver(replica::change_event& one) {
 
 void core::deliver(replica::farewell_event& one) {
   numbers_.count.group = strand_.replica->current();
-  if (!past_.to_replica.is_under_way()) past_.own.feed_rest();
   if (one.reason == errc::ok) {
-    // A server or a service saves its state later. After a power cut in between, that state would pass for a
-    // restored one, unless the history file leads on from it.
-    const bool is_state_compared = settings_.reader == replica::reader::mariadb || settings_.takes_copies;
-    if (is_state_compared && kept_.is_last_with_data()) past_.own.sync_rest();
     const recovered_position delivered{numbers_.count.group.history, numbers_.count.group.delivered};
     const position_t applied = ask_progress_ ? ask_progress_().applied : delivered.position;
     if (const auto done = kept_.save_departure(settings_.meshing.self, delivered, applied); !done)
@@ -209,6 +204,7 @@ void core::deliver(replica::farewell_event& one) {
                                   : one.text),
       {{"farewell", one.reason == errc::ok ? "left" : "out"}});
   is_ended_ = true;
+  if (!past_.to_replica.is_under_way()) past_.own.feed_rest();
   delivery_.stage(std::move(one));
 }
 

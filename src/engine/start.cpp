@@ -146,7 +146,7 @@ result<void> core::start() {
   // Other programs may rightly come back with less, and a service without a state has advice of its own.
   const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
                                      (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
-  if (keeps_what_it_applies && kept_.saved().is_safe && !has_own_tables_on_file())
+  if (keeps_what_it_applies && kept_.saved().is_safe && !settings_.was_stop_cut && !has_own_tables_on_file())
     identity.left_with = kept_.saved().applied;
   if (has_lost_tables_since_crash()) {
     // A history file that ends before the last view is damaged or replaced, and says too little.

@@ -210,6 +210,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const bool has_gone_back = found.is_restored || (found.is_apart && was_sound_at_stop);
   const bool may_be_other_tables = here ? has_lost_its_file || has_gone_back : has_lost_tables;
   const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
+  if (node_.folder.is_leaving() && !may_be_other_tables) settings += "pc.stop_was_cut=yes\n";
   const bool restores = plan->may_found && here && is_true(*how.get("pc.restored"));
   auto prepared = restores ? node_.folder.begin_restore() : result<void>();
   if (prepared && plan->takes_over) prepared = forget_groups(how, node_.host.folder);
@@ -300,6 +301,7 @@ abi::status provider::disconnect() {
     // Without a quorum nobody can let it go: waiting for that would only hold the server up.
     const auto view = group->current_view();
     const bool has_quorum = !view || view->primary;
+    node_.folder.begin_leaving();
     const auto left = group->leave(has_quorum ? 10s : 0s);
     if (!left && has_quorum) node_.host.log(log_level::warning, left.error().text);
   }

@@ -208,16 +208,6 @@ void history_file::feed_rest() {
     while (take(by)) continue;
 }
 
-void history_file::sync_rest() {
-  if (is_keeper() || !writer_.is_open()) return;
-  const auto synced = std::make_shared<std::promise<void>>();
-  thread_->run([this, synced] {
-    writer_.sync();
-    synced->set_value();
-  });
-  (void)synced->get_future().wait_for(ends_within);
-}
-
 bool history_file::take(replica::view_ptr by) {
   if (history::is_older(*by, opened_.decided)) {
     fed_at_ = strand_.now + looks_again;

@@ -69,8 +69,6 @@ class history_file {
   void feed();
   /// All of it: nothing comes after that.
   void feed_rest();
-  /// Waits until that is on the disk, for a limited time. A keeper's entries are there already.
-  void sync_rest();
   /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,
   /// later. `before`: as there; nothing if the donor has confirmed the end of this file.
   void take_brought(const replica::past& what, const replica::view_ptr& of, std::optional<uuid> before);

@@ -153,11 +153,6 @@ void history_writer::save_left_out(position_t first, position_t last) {
     fail(done.error());
 }
 
-void history_writer::sync() {
-  if (!ring_) return;
-  if (const auto done = ring_->sync(); !done) fail(done.error());
-}
-
 void history_writer::sync_the_proof(position_t delivered) {
   if (!ring_ || !keeper_->has_id()) return;
   ring_->note_delivered(delivered);

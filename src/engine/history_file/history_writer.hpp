@@ -80,7 +80,6 @@ class history_writer {
   /// Drops its id and its entries. Those behind `shared` are saved, see `save_lost`.
   void forget(position_t shared, const std::string& why);
   void save_left_out(position_t first, position_t last);
-  void sync();
   /// See `history::ring`. `delivered`: in the history of its last entry; 0 = not known.
   void sync_the_proof(position_t delivered);
   void scrub();

@@ -126,17 +126,12 @@ result<void> kept_state::save_departure(const uuid& process, const recovered_pos
   saved_.left_at = delivered;
   saved_.last_message = last_message_;
   saved_.applied = std::min(applied, last_message_);
-  saved_.is_safe = is_last_with_data();
-  return writer_->save_now(saved_);
-}
-
-bool kept_state::is_last_with_data() const {
-  const replica::record& known = saved_.known;
   const auto is_ahead = [&](const replica::member& m) {
     return m.seat != known.seat() && !m.arbitrator && m.weight_wanted > 0;
   };
-  return known.decided && !known.pending && known.decided->find(known.seat()) != nullptr &&
-         std::ranges::none_of(known.decided->members, is_ahead);
+  saved_.is_safe = known.decided && !known.pending && known.decided->find(known.seat()) != nullptr &&
+                   std::ranges::none_of(known.decided->members, is_ahead);
+  return writer_->save_now(saved_);
 }
 
 }  // namespace hauberk::engine

@@ -59,8 +59,6 @@ class kept_state {
   void save_anchors(const guard& by);
   /// A clean leave with all up to `delivered`: on the disk when this returns. Errors: bad_file.
   result<void> save_departure(const uuid& process, const recovered_position& delivered, position_t applied);
-  /// No other member could go on with the data if this one left now.
-  [[nodiscard]] bool is_last_with_data() const;
   /// The disk has had so much time for one write, and a little more: this process may just have woken.
   [[nodiscard]] bool is_stuck(base::duration patience);
   /// When that may be so.

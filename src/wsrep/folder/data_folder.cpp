@@ -147,6 +147,15 @@ bool data_folder::end_restore() const {
 
 bool data_folder::is_restoring() const { return !os::is_missing(restore_mark()); }
 
+// Without the mark, a crash costs at most a wait for the operator.
+void data_folder::begin_leaving() const { static_cast<void>(os::write_file(leaving_mark(), "")); }
+
+void data_folder::end_leaving() const {
+  if (is_leaving()) static_cast<void>(os::remove_file(leaving_mark()));
+}
+
+bool data_folder::is_leaving() const { return !os::is_missing(leaving_mark()); }
+
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();

@@ -40,6 +40,12 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool end_restore() const;
   [[nodiscard]] bool is_restoring() const;
 
+  // The state file notes how far this server has applied when it leaves, and the tables are synced only
+  // later. After a crash in between they would pass for restored ones, so a file marks that time.
+  void begin_leaving() const;
+  void end_leaving() const;
+  [[nodiscard]] bool is_leaving() const;
+
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
   [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
@@ -95,6 +101,7 @@ class data_folder final : private folder_disk {
   const table_files files_of_tables;
 
  private:
+  [[nodiscard]] std::string leaving_mark() const { return host_.folder + "/hauberk.leaving.gvwstate.dat"; }
   [[nodiscard]] std::string restore_mark() const { return host_.folder + "/" + restore_mark_name; }
   [[nodiscard]] std::optional<std::string> unreadable_database() const;
   [[nodiscard]] std::optional<std::string> unreadable_table() const;

@@ -107,6 +107,7 @@ void node::carry_out(effect::order what) {
     case stop_joining:
       return void(joining.request_stop());
     case leave_group:
+      if (out.to()) folder.begin_leaving();
       return out.leave();
     case forget_group:
       out.use(nullptr);

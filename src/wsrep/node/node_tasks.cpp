@@ -86,6 +86,7 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
     return false;
   }
   if (image.status != abi::primary) return true;
+  if (!life().is_leaving() && !has_failed()) folder.end_leaving();
   std::vector<uuid> servers;
   for (const server_card& one : image.members)
     if (!one.server.is_nil()) servers.push_back(one.server);
@@ -118,7 +119,8 @@ void node::show_last(const effect::show_last& what, void* applier, bool& is_last
   const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
   folder.with([&](folder_state& data) {
     if (!is_known) return data.lose_track();
-    static_cast<void>(data.stop(what.at, what.last_message, what.was_alone));  // else it looks like a crash
+    if (data.stop(what.at, what.last_message, what.was_alone))
+      folder.end_leaving();  // else it looks like a crash
   });
   decide(&failures::come_to_rest, what.is_failure);
   if (!host.show({.status = abi::disconnected}, applier))
