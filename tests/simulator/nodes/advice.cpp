@@ -263,8 +263,12 @@ void administrator::stop_wrong_line(node& /*at*/) {
 void administrator::keep_newer_group(node& at) {
   const bool has_nothing_to_keep =
       lacks_state(at) && std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
+  // The only server cannot go on without it, and there is no other state that its entries would apply to.
+  const bool is_witness_of_only_server =
+      at.is_arbitrator && group_.nodes.size() == 2 && std::ranges::none_of(group_.nodes, &node::serves);
   const bool is_running_one_right =
-      has_nothing_to_keep || (done_[at.index].is_rolled_back && !done_[at.index].has_lost_files) ||
+      has_nothing_to_keep || is_witness_of_only_server ||
+      (done_[at.index].is_rolled_back && !done_[at.index].has_lost_files) ||
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   if (is_running_one_right) return accept_running_group(at);
