@@ -202,7 +202,7 @@ TEST_F(ProviderLife, a_refusal_names_a_bootstrap_option_that_was_left_in) {
   all_.at(1) = make(1, ";pc.bootstrap=yes");
   take_complaints();
   EXPECT_FALSE(at(1).start(address(), false));
-  EXPECT_THAT(take_complaints(), Contains(testing::HasSubstr("pc.bootstrap in wsrep_provider_options")));
+  EXPECT_THAT(take_complaints(), Contains(testing::HasSubstr("'pc.bootstrap' in wsrep_provider_options")));
 }
 
 // As after a crash of all, where operators and their tools choose the one with the most.

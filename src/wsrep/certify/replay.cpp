@@ -24,11 +24,14 @@ class index_replay {
     const position_t at = got != nullptr ? got->position : std::get<filler>(one).position;
     if (!std::exchange(has_begun_, true)) begin(at - 1);
     const bool is_read = got != nullptr && read(got->payload, set_);
+    // Several servers may send the END of non-blocking DDL, and only the first one counts.
+    const wire::Progress& progress = set_.said.progress();
+    const bool ends_change = is_read && progress.stage() == wire::Progress::END &&
+                             std::exchange(ended_change_, progress.change()) != progress.change();
     if (at > tables_) {
       // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;
       if (is_read && !set_.is_note()) look_ahead(set_.said);
-      const bool ends_change = set_.said.progress().stage() == wire::Progress::END;
       const bool is_change =
           is_read && ((set_.said.flags() & abi::isolated) != 0 || set_.said.creates_table() || ends_change);
       if (at == made_.first_possible_change && !is_change) ++made_.first_possible_change;
@@ -112,6 +115,7 @@ class index_replay {
   std::optional<wire::Checkpoint> checkpoint_;  // until its position is reached
   rebuilt_index made_;
   received_set set_;
+  position_t ended_change_ = 0;
   std::size_t paths_ahead_ = 0;  // behind the tables
   bool has_begun_ = false, has_skip_ahead_ = false;
 };

@@ -136,6 +136,18 @@ TEST_F(Replay, a_sender_is_the_same_by_its_id_and_by_its_name) {
   EXPECT_EQ(made->index.judge(13, made->senders.number_of("b", 0), update_of(1, 10)).what, verdict::refused);
 }
 
+TEST_F(Replay, only_the_first_end_of_a_change_may_have_been_cut) {
+  wire::Message end;
+  end.mutable_progress()->set_change(9);
+  end.mutable_progress()->set_stage(wire::Progress::END);
+  add("a", update_of(1, 10));
+  add("a", end);
+  add("b", end);
+  add("b", update_of(2, 13));
+  EXPECT_EQ(rebuild(11, checkpoint())->first_possible_change, 12U);
+  EXPECT_EQ(rebuild(12, checkpoint())->first_possible_change, 15U);
+}
+
 TEST_F(Replay, does_not_lead_into_what_was_skipped) {
   add("a", update_of(1, 10));
   add("b", update_of(2, 11));
