@@ -85,7 +85,7 @@ class data_folder final : private folder_disk {
   /// Once the server has opened its tables. The donor's script of a server that was killed may still wait for
   /// that, and block the next SST.
   void dismiss_orphaned_script() const;
-  /// By a copy, which brings its own position.
+  /// By a copy, which brings its own position, or by the server that has opened them.
   void expect_other_tables();
   /// The tables are still as a grastate.dat of an operator has found them. If a change of the schema is next,
   /// a crash may have cut it, and the files that said so are gone.

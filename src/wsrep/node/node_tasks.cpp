@@ -85,6 +85,7 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
     fail("the server did not accept a view");
     return false;
   }
+  folder.expect_other_tables();  // they are open now, also those of a founder that was never introduced
   if (image.status != abi::primary) return true;
   if (!life().is_leaving() && !has_failed()) folder.end_leaving();
   std::vector<uuid> servers;
