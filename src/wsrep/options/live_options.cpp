@@ -71,6 +71,10 @@ constexpr auto lasting_keys = std::to_array<std::string_view>(
     {key_file_key, "socket.ssl_cert", "socket.ssl_key", "socket.ssl_ca", "socket.ssl_crl", "socket.ssl_watch",
      "gmcast.allowed", "handshake.timeout", "handshake.pending_max", "gcs.read_lease"});
 
+/// The provider sets these by itself for some starts, so they differ after a server has connected again.
+constexpr auto keys_of_one_start =
+    std::to_array<std::string_view>({"pc.accept_history", "pc.overrule", "pc.stop_was_cut"});
+
 std::string assignment(const std::string& key, const std::string& value) {
   return value.empty() ? key + "=\"\"\n" : option_line(key, value);
 }
@@ -208,7 +212,12 @@ result<void> live_options::set(std::string_view assignments, group& in) {
     std::string key, before, wanted;
   };
   std::vector<lasting_change> may_last;
-  for (const auto& [key, value] : split_options(assignments)) {
+  const auto all = split_options(assignments);
+  // Tools write back the whole line that they have read earlier.
+  const bool is_whole_line =
+      std::ranges::any_of(all, [](const auto& one) { return one.first == "group.name"; });
+  for (const auto& [key, value] : all) {
+    if (is_whole_line && std::ranges::count(keys_of_one_start, key) != 0) continue;
     if (key == "evs.evict") {
       evicted.push_back(value);
     } else if (key == "pc.bootstrap" && is_true(value) && in.wait_primary(0ms)) {
