@@ -22,9 +22,8 @@ namespace {
 
 // Else the advice to start as usual would lead to the same refusal.
 constexpr const char* how_to_drop_bootstrap_option =
-    ". 'pc.bootstrap' in wsrep_provider_options asks for a bootstrap at every start: to start as usual, "
-    "remove "
-    "it";
+    ". 'pc.bootstrap' in wsrep_provider_options asks for a bootstrap at every start: "
+    "to start as usual, remove it";
 
 bool has_bootstrap_option(const config& how) {
   const std::string value = *how.get("pc.bootstrap");

@@ -120,8 +120,8 @@ void node::show_last(const effect::show_last& what, void* applier, bool& is_last
   const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
   folder.with([&](folder_state& data) {
     if (!is_known) return data.lose_track();
-    if (data.stop(what.at, what.last_message, what.was_alone))
-      folder.end_leaving();  // else it looks like a crash
+    // A stop that cannot be written looks like a crash.
+    if (data.stop(what.at, what.last_message, what.was_alone)) folder.end_leaving();
   });
   decide(&failures::come_to_rest, what.is_failure);
   if (!host.show({.status = abi::disconnected}, applier))
