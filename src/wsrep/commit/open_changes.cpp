@@ -145,7 +145,7 @@ std::optional<ddl_outcome> open_changes::verdict_on(position_t change) const {
 }
 
 position_t open_changes::blocker_of(transaction& one) const {
-  if (!has_any_) return 0;
+  if (!has_any_ || one.is_echo()) return 0;
   const std::lock_guard hold(mutex_);
   const bool follows_any = follows_any_change(one.flags, one.creates_table);
   for (const auto& [at, each] : open_)

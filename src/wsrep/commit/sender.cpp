@@ -92,6 +92,7 @@ abi::status sender::await_open_tables(transaction& one) {
   return abi::ok;
 }
 
+// An echo waits for no applier: its client holds locks, and an abort of that client would not end the wait.
 abi::status sender::send(const std::shared_ptr<transaction>& one) {
   counted_.blocked.add(blocked_);
   std::optional<os::instant> refused_since;
@@ -101,7 +102,7 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
     if (!group) return abi::connection_failed;
     if ((one->flags & abi::isolated) != 0 && !await_link(*group)) return abi::connection_failed;
     std::size_t size = note_bytes;
-    if (one->is_aborted || admit_(since)) {
+    if (one->is_aborted || one->is_echo() || admit_(since)) {
       const std::lock_guard in_order(sending_);
       // It would fail here alone.
       if ((one->flags & abi::isolated) != 0 && is_statement_killed(names_)) return abi::connection_failed;
@@ -111,8 +112,7 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
         const std::lock_guard hold(mutex_);
         waiting_[number] = {one, os::now()};
       }
-      const bool is_echo = one->flags == 0 && !one->has_parts;  // a part in the middle has no flags either
-      const auto ticket = broadcast(*group, one->content, number, is_echo ? nullptr : one.get());
+      const auto ticket = broadcast(*group, one->content, number, one->is_echo() ? nullptr : one.get());
       if (ticket) return abi::ok;
       const std::lock_guard hold(mutex_);
       if (waiting_.erase(number) == 0) return abi::connection_failed;  // given up meanwhile

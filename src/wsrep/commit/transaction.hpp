@@ -76,6 +76,9 @@ struct transaction {
   bool has_failed = false;     ///< its replay did, as applying it did at the other servers
   bool is_given_up = false;    ///< its position is passed by who reads the stream
 
+  /// It has nothing, and is sent to learn where the log ends. A part in the middle has no flags either.
+  [[nodiscard]] bool is_echo() const noexcept { return flags == 0 && !has_parts; }
+
   /// Waits until `end` is known, or it is aborted; reads the group's events meanwhile, if need be.
   fate wait(bool is_abortable, reading_duty& duty);
   /// For who waits, when `is_aborted` has been set.

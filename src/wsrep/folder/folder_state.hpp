@@ -36,6 +36,7 @@ struct table_before {
   std::uint64_t binary_log = 0;    ///< a hash of its newest file's name and size; 0: there is none
   std::uint64_t milliseconds = 0;  ///< since 1970
   std::string path;                ///< of the table's files within the data folder, without their endings
+  std::uint64_t writer = 0;        ///< how the versions end that the server's process gives to definitions
 
   bool operator==(const table_before&) const = default;
 };

@@ -70,16 +70,18 @@ std::vector<std::string> members_of(std::string_view text) {
 
 std::string line_of(const std::optional<table_before>& before) {
   if (!before) return {};
-  const std::string path = line_of(std::vector{before->path}).substr(members_key.size());
-  return fmt::format("{} {} {} {} {} {}{}", before_key, before->at, before->tables, before->definition,
-                     before->binary_log, before->milliseconds, path);
+  std::string path = line_of(std::vector{before->path}).substr(members_key.size());
+  path.pop_back();  // the end of that line
+  return fmt::format("{} {} {} {} {} {}{} {}\n", before_key, before->at, before->tables, before->definition,
+                     before->binary_log, before->milliseconds, path, before->writer);
 }
 
 std::optional<table_before> table_before_of(std::string_view text) {
   std::istringstream words{std::string(text)};
   table_before made;
   std::string path;
-  words >> made.at >> made.tables >> made.definition >> made.binary_log >> made.milliseconds >> path;
+  words >> made.at >> made.tables >> made.definition >> made.binary_log >> made.milliseconds >> path >>
+      made.writer;
   const std::vector<std::string> names = members_of(path);
   if (names.size() != 1) return std::nullopt;
   made.path = names.front();

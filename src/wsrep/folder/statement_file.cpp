@@ -13,7 +13,8 @@ std::optional<saved_statement> statement_file::load(position_t at) const {
     made.table = table_before{.definition = said.definition(),
                               .binary_log = said.binary_log(),
                               .milliseconds = said.milliseconds(),
-                              .path = said.path()};
+                              .path = said.path(),
+                              .writer = said.writer()};
   return made;
 }
 
@@ -27,6 +28,7 @@ bool statement_file::save(const saved_statement& one) const {
     made.set_definition(one.table->definition);
     made.set_binary_log(one.table->binary_log);
     made.set_milliseconds(one.table->milliseconds);
+    made.set_writer(one.table->writer);
   }
   return file_.save(made.SerializeAsString());
 }

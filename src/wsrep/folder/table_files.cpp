@@ -1,6 +1,7 @@
 #include "wsrep/folder/table_files.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <charconv>
 #include <vector>
@@ -33,6 +34,26 @@ std::uint64_t hash_of_log(const std::string& path) {
   const std::string text = path + " " + std::to_string(os::size_of(path));
   return hash_part(0, text.data(), text.size());
 }
+
+constexpr std::size_t uuid_bytes = 16, time_bytes = 8;
+
+/// A UUID of the server begins with the time. Each process draws 14 bits of the rest anew.
+std::uint64_t writer_of(const void* uuid) {
+  return hash_part(0, static_cast<const char*>(uuid) + time_bytes, uuid_bytes - time_bytes);
+}
+
+/// The version of a definition is such a UUID. It is the first field behind the header: a type, a length, and
+/// the value.
+std::optional<std::uint64_t> writer_of_definition(std::string_view bytes) {
+  constexpr std::size_t header_bytes = 64;
+  constexpr std::string_view version_field("\x00\x10", 2);
+  constexpr std::size_t version_at = header_bytes + version_field.size();
+  const bool has_version =
+      bytes.size() >= version_at + uuid_bytes && bytes.substr(header_bytes).starts_with(version_field);
+  return has_version ? std::optional(writer_of(&bytes[version_at])) : std::nullopt;
+}
+
+std::uint64_t hash_of(std::string_view bytes) { return hash_part(0, bytes.data(), bytes.size()); }
 
 }  // namespace
 
@@ -73,9 +94,8 @@ std::optional<std::string> table_files::path_of(const table_statement& statement
   return database != "mysql" && has_own_file(path) ? std::optional(path) : std::nullopt;
 }
 
-std::optional<std::uint64_t> table_files::hash_of_definition(const std::string& path) const {
-  const std::optional<std::string> bytes = os::read_file(folder_ + "/" + path + ".frm");
-  return bytes ? std::optional(hash_part(0, bytes->data(), bytes->size())) : std::nullopt;
+std::optional<std::string> table_files::read_definition(const std::string& path) const {
+  return os::read_file(folder_ + "/" + path + ".frm");
 }
 
 bool table_files::has_temporary_definition_beside(const std::string& path) const {
@@ -90,40 +110,45 @@ std::uint64_t table_files::size_of_binary_log() const {
 // A definition that is left from an earlier crash would look like that of this statement.
 std::optional<table_before> table_files::look_before(const abi::buffer& events) const {
   const auto statement = table_statement::of(last_statement(events), last_default_database(events));
-  if (!statement || names_.position_in_tables == nullptr) return std::nullopt;
+  if (!statement || names_.position_in_tables == nullptr || names_.make_uuid == nullptr) return std::nullopt;
   const std::optional<std::string> path = path_of(*statement);
   if (!path || has_temporary_definition_beside(*path)) return std::nullopt;
-  const std::optional<std::uint64_t> definition = hash_of_definition(*path);
+  const std::optional<std::string> definition = read_definition(*path);
   const std::optional<recovered_position> tables = from_abi(names_.position_in_tables());
   const std::vector<std::string> logs = binary_logs(names_.binary_log_index());
   const bool is_log_unknown = logs.empty() && (*names_.has_binary_log || *names_.gtids.is_on);
   if (!definition || !tables || is_log_unknown) return std::nullopt;
+  std::array<unsigned char, uuid_bytes> own_uuid{};
+  names_.make_uuid(own_uuid.data());
   return table_before{.tables = tables->position,
-                      .definition = *definition,
+                      .definition = hash_of(*definition),
                       .binary_log = logs.empty() ? 0 : hash_of_log(logs.back()),
                       .milliseconds = os::milliseconds_since_1970(),
-                      .path = *path};
+                      .path = *path,
+                      .writer = writer_of(own_uuid.data())};
 }
 
 table_effect table_files::effect_since(const table_before& before, bool is_recovered) const {
-  const std::optional<std::uint64_t> definition = hash_of_definition(before.path);
+  const std::optional<std::string> definition = read_definition(before.path);
   if (!definition || !has_own_file(before.path)) return table_effect::unknown;
   // A power cut can take back the renaming of the new definition, although InnoDB has the new table. The
   // recovery removes that file if it undoes or completes the statement.
   if (is_recovered && has_temporary_definition_beside(before.path)) return table_effect::unknown;
-  if (*definition == before.definition) {
+  if (hash_of(*definition) == before.definition) {
     // A statement that changes nothing must not be logged twice. Each start begins another file.
     const auto is_as_before = [&](const std::string& log) { return hash_of_log(log) == before.binary_log; };
     const bool is_unlogged =
         before.binary_log == 0 || std::ranges::any_of(binary_logs(names_.binary_log_index()), is_as_before);
     return is_unlogged ? table_effect::none : table_effect::unknown;
   }
-  // A statement writes its definition first. A later one is an operator's, as by OPTIMIZE TABLE without
-  // wsrep.
+  // An operator may have rebuilt the table since, as by OPTIMIZE TABLE without wsrep. That was another
+  // process. And a statement writes its definition first, which tells two processes that drew the same bits
+  // apart.
   constexpr std::uint64_t tick = 20, start_max = 2000;  // ms
   const std::uint64_t written = os::milliseconds_of_last_write(folder_ + "/" + before.path + ".frm");
-  const bool is_of_statement =
+  const bool is_of_its_time =
       written + tick >= before.milliseconds && written <= before.milliseconds + start_max;
+  const bool is_of_statement = is_of_its_time && writer_of_definition(*definition) == before.writer;
   return is_of_statement ? table_effect::whole : table_effect::unknown;
 }
 

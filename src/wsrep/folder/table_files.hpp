@@ -39,7 +39,7 @@ class table_files {
 
  private:
   [[nodiscard]] bool has_own_file(const std::string& path) const;
-  [[nodiscard]] std::optional<std::uint64_t> hash_of_definition(const std::string& path) const;
+  [[nodiscard]] std::optional<std::string> read_definition(const std::string& path) const;
 
   const server_exports& names_;
   std::string folder_;

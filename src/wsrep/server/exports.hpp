@@ -90,6 +90,7 @@ struct server_exports {
   const volatile bool* is_shutting_down = nullptr;
   const char* const* sst_method = nullptr;
   abi::gtid (*position_in_tables)() = nullptr;  ///< once they are open
+  void (*make_uuid)(unsigned char* into) = nullptr;
   // The memory of its variables.
   char* (*copy_text)(unsigned key, const char* text, unsigned long flags) = nullptr;
   void (*free_text)(const void* text) = nullptr;

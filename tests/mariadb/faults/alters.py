@@ -1,5 +1,6 @@
 # What a change of one table leaves after a crash, and the ways of docs/schema-changes.md.
 import contextlib
+import os
 import pathlib
 import re
 import subprocess
@@ -113,10 +114,12 @@ def alter_crash(cluster, _):
         with altering(first):
             wait("n3 copies the rows", lambda: copies_rows(third))
             third.kill()
+        began = next(third.folder.glob("data/hauberk/#sql-*.frm")).stat().st_mtime
         third.start("--wsrep-on=OFF")
         wait("it runs", third.status)
         third.query("ALTER TABLE hauberk.slow FORCE, ALGORITHM=COPY", timeout=120)
         third.stop()
+        os.utime(third.folder / "data/hauberk/slow.frm", (began, began))  # as on the fastest machine
         third.restart()
         cluster.wait_synced(120)
         cluster.check_equal()

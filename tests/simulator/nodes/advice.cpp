@@ -242,9 +242,15 @@ void administrator::replay_all_commands(node& at) {
   at.reach(moment::replayed_by_advice);
 }
 
+// If it has restored all, it keeps the line that reaches furthest.
 void administrator::stop_wrong_line(node& /*at*/) {
+  const auto is_restored = [this](node* one) { return done_[one->index].is_rolled_back; };
+  const auto rank = [](node* one) { return history_of(*one).rank(); };
+  const node* const kept = std::ranges::all_of(group_.nodes, is_restored)
+                               ? *std::ranges::max_element(group_.nodes, {}, rank)
+                               : nullptr;
   for (node* one : group_.nodes)
-    if (done_[one->index].is_rolled_back) stop_in_order(*one);
+    if (is_restored(one) && one != kept) stop_in_order(*one);
   const auto runs = [this] { return std::ranges::any_of(group_.nodes, &node::serves); };
   if (group_.run_until(runs, reads_logs_after)) return;
   for (node* one : group_.nodes) {

@@ -54,6 +54,7 @@ struct fragments {
 struct definition {
   transaction_id last_alter = 0;
   std::uint64_t written_at = 0;  ///< milliseconds since 1970
+  std::uint64_t writer = 0;      ///< counts the starts of its server
 };
 using definitions = std::array<definition, rows_max / rows_per_table>;
 

@@ -232,7 +232,8 @@ class CutChange : public FolderState {
                       .definition = ~std::uint64_t{0},
                       .binary_log = 0,
                       .milliseconds = 5,
-                      .path = "d/seqno"};
+                      .path = "d/seqno",
+                      .writer = 6};
 };
 
 TEST_F(CutChange, without_an_effect_leaves_whole_data_but_the_file_doubts_until_that_is_sure) {
@@ -240,6 +241,7 @@ TEST_F(CutChange, without_an_effect_leaves_whole_data_but_the_file_doubts_until_
   for (int crashes = 0; crashes < 2; ++crashes) {
     folder_state again = start(7);
     EXPECT_EQ(again.cut_table().value_or(table_before()).definition, before.definition);
+    EXPECT_EQ(again.cut_table().value_or(table_before()).writer, before.writer);
     again.presume(table_effect::none);
     EXPECT_FALSE(again.is_apart());
     ASSERT_TRUE(again.open());

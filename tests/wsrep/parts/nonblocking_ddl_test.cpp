@@ -87,10 +87,19 @@ TEST(NonblockingDdl, a_table_is_touched_by_a_key_or_by_its_map) {
     EXPECT_LE(mapped_tables({events.data(), size}).size(), 2U);
 }
 
+TEST(NonblockingDdl, a_part_waits_for_the_statement_and_an_echo_does_not) {
+  open_changes changes;
+  changes.begin(7, {});
+  transaction part(1), echo(0);
+  part.has_parts = true;
+  EXPECT_EQ(changes.blocker_of(part), 7U);
+  EXPECT_EQ(changes.blocker_of(echo), 0U);
+}
+
 TEST(NonblockingDdl, the_file_of_a_statement_is_of_one_position) {
   const test::temp_dir folder;
   const statement_file file(folder.path());
-  const saved_statement one{7, std::string("a\0\nb", 4), {1, 2}, table_before{0, 0, 3, 4, 5, "d/t"}};
+  const saved_statement one{7, std::string("a\0\nb", 4), {1, 2}, table_before{0, 0, 3, 4, 5, "d/t", 6}};
   ASSERT_TRUE(file.save(one));
   EXPECT_EQ(file.load(7), one);
   EXPECT_EQ(file.load(8), std::nullopt);

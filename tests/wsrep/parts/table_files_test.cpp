@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
@@ -57,11 +58,18 @@ class TableFiles : public DataFolder {
     names.binary_log_name = &log_name;
     names.binary_log_index_name = &index_name;
     names.position_in_tables = [] { return to_abi(recovered_position{uuid{{1}}, 7}); };
+    names.make_uuid = [](unsigned char* into) {
+      std::ranges::copy(std::string_view("earlier own tail"), into);
+    };
     for (const char* name : {"d/t", "a@002db/t", "mysql/t"}) {
       put(std::string(name) + ".frm", "first");
       put(std::string(name) + ".ibd");
     }
   }
+  static std::string definition(const std::string& version) {
+    return std::string(65, '\0') + '\x10' + version;
+  }
+  void redefine(const std::string& bytes) const { std::ofstream(at("d/t.frm")) << bytes; }
   /// With the default database `d`.
   abi::buffer events(const std::string& statement) {
     constexpr std::size_t head_bytes = 19, fixed_bytes = 13;
@@ -102,7 +110,7 @@ TEST_F(TableFiles, CountOnlyForInnodbOutsideTheSystemsDatabase) {
 TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
   const table_before noted = before();
   EXPECT_EQ(files.effect_since(noted, true), table_effect::none);
-  put("d/#sql-alter-1-2.frm");
+  put("d/#sql-alter-1-2.frm", definition("later   own tail"));
   EXPECT_EQ(files.effect_since(noted, false), table_effect::none);
   EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
   EXPECT_EQ(before().path, "");
@@ -114,10 +122,20 @@ TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
 
 TEST_F(TableFiles, TakeNoEarlierOrLaterDefinitionForThatOfTheStatement) {
   const table_before noted = before();
-  put("d/t.frm", "more");
+  redefine(definition("later   own tail"));
+  ASSERT_EQ(files.effect_since(noted, true), table_effect::whole);
   const auto written = std::filesystem::last_write_time(at("d/t.frm"));
   for (const int minutes : {-1, 1}) {
     std::filesystem::last_write_time(at("d/t.frm"), written + std::chrono::minutes(minutes));
+    EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
+  }
+}
+
+TEST_F(TableFiles, TakeNoDefinitionOfAnotherProcessForThatOfTheStatement) {
+  const table_before noted = before();
+  for (const std::string& bytes :
+       {definition("later   new tail"), definition("later   own"), std::string()}) {
+    redefine(bytes);
     EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
   }
 }

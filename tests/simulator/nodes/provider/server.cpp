@@ -3,11 +3,16 @@
 #include <sstream>
 #include <utility>
 
+#include "base/format.hpp"
 #include "wsrep/os/http_port.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/os/table_sync.hpp"
 
 namespace hauberk::simulator::nodes {
+
+std::string uuid_of(std::uint64_t time, std::uint64_t writer) {
+  return fmt::format("{:08}{:08}", time, writer);
+}
 
 // The manual's way to force.
 void server::start_program(process& in, const start_order& how) {
@@ -24,16 +29,19 @@ void server::start_program(process& in, const start_order& how) {
   cannot_alter = how.cannot_alter;
   cannot_apply = how.cannot_apply;
   innodb.fails_a_sync = false;
+  ++starts;
   show_definitions();
   databases_.emplace_back(in, how);
 }
 
 // Only DDL changes the size of this binary log.
 void server::show_definitions() {
+  const std::string header = std::string(65, '\0') + '\x10';
   std::size_t logged = 0;
   for (std::size_t table = 0; table < innodb.now.in_files.size(); ++table) {
     const definition& one = innodb.now.in_files.at(table);
-    disk.show("t" + std::to_string(table) + ".frm", std::to_string(one.last_alter), one.written_at);
+    disk.show("t" + std::to_string(table) + ".frm", header + uuid_of(one.last_alter, one.writer),
+              one.written_at);
     disk.show("t" + std::to_string(table) + ".ibd", "");
     logged += innodb.now.altered.at(table).last_alter;
   }
@@ -45,6 +53,14 @@ void server::complete_alters() {
   innodb.now.in_files = innodb.now.altered;
   disk.hide(temporary_definition);
   show_definitions();
+}
+
+void server::rebuild_tables() {
+  say("the operator rebuilds its tables without wsrep");
+  ++starts;
+  for (definition& one : innodb.now.altered) one = {one.last_alter, last_ddl_at, starts};
+  complete_alters();
+  innodb.sync();
 }
 
 void server::cut_power() {

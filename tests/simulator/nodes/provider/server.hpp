@@ -14,6 +14,9 @@ namespace hauberk::simulator::nodes {
 inline constexpr const char* position_file = "grastate.dat";
 inline constexpr const char* temporary_definition = "#sql-alter.frm";
 
+/// Sixteen bytes, as in the version of a definition.
+[[nodiscard]] std::string uuid_of(std::uint64_t time, std::uint64_t writer);
+
 /// InnoDB's files and the binary log, which are no real ones.
 class tablespace {
  public:
@@ -50,7 +53,9 @@ class server final : public node {
        cannot_open = false;        ///< see `start_order`
   bool was_outvoted = false;       ///< by the log of its last process
   bool has_left_outvoted = false;  ///< and that process has lived to see its last view
-  copy_line* taking = nullptr;     ///< of the script that its process has started to take a copy
+  std::uint64_t starts = 0;
+  std::uint64_t last_ddl_at = 0;  ///< milliseconds since 1970
+  copy_line* taking = nullptr;    ///< of the script that its process has started to take a copy
 
   void cut_power() override;
   void sync_folder() override;
@@ -68,6 +73,9 @@ class server final : public node {
   void show_definitions();
   /// The new definitions take the place of the old ones.
   void complete_alters();
+  /// While it is down, an operator runs it without wsrep, for an OPTIMIZE TABLE of each. By the clock that
+  /// takes no time.
+  void rebuild_tables();
   /// After a regular stop. Galera would believe `seqno`, and then skip all that the tables seem to have.
   void check_for_galera() const;
 

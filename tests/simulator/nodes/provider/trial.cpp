@@ -65,16 +65,21 @@ bool is_quorum(const node& one, const node& witness) {
   return file.can_claim() && file.newest().keepers.has_majority(is_it);
 }
 
-/// The other keepers are a quorum without it.
-bool is_minority(const node& one) {
+/// The other keepers are a quorum without it. Nothing while it is down, or its file does not tell.
+std::optional<bool> is_minority(const node& one) {
   const replica::file_state file = history_of(one);
   const auto is_other = [&](const replica::keeper& each) { return each.name != one.name; };
-  return !file.can_claim() || file.newest().keepers.agreed(is_other);
+  return file.can_claim() ? std::optional(file.newest().keepers.agreed(is_other)) : std::nullopt;
 }
 
 bool has_saved_lost(const server& one) {
   return std::ranges::any_of(one.disk.names(),
                              [](const std::string& name) { return name.starts_with("lost-"); });
+}
+
+bool has_cut_alter(const server& one) {
+  return !one.is_up() &&
+         one.disk.read(position_file).value_or("").find("# before the change") != std::string::npos;
 }
 
 /// As operators of Galera try.
@@ -264,6 +269,8 @@ class trial {
         if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
           servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
+        if (site_.is_stormy && has_cut_alter(servers_[i]) && chance_.percent(15))
+          servers_[i].rebuild_tables();
         servers_[i].start();
       });
     }
@@ -367,7 +374,7 @@ class trial {
     server& one = servers_[whom];
     mariadb* const database = one.database();
     if (whom == bad_disk_) note_keepers(one);
-    const bool may_damage = whom == bad_disk_ && is_minority(one);  // P21
+    const bool may_damage = whom == bad_disk_ && was_minority_;  // P21
     if (how == blow::kill) one.kill();
     if (how == blow::cut_power) one.cut_power();
     if (how <= blow::cut_power && may_damage && chance_.percent(50)) damage(one);
@@ -394,6 +401,7 @@ class trial {
   }
 
   void note_keepers(const node& bad) {
+    was_minority_ = is_minority(bad).value_or(was_minority_);
     for (const server& witness : servers_) was_quorum_ = was_quorum_ || is_quorum(bad, witness);
   }
 
@@ -484,6 +492,7 @@ class trial {
   std::uint64_t percent_blackouts_ = 0;
   std::optional<std::size_t> bad_disk_;
   bool was_quorum_ = false;
+  bool was_minority_ = true;  // when its file was last seen
   bool outlasts_history_ =
       false;  // the next partition, in which clients write more than a history file holds
   int cuts_ = 0;

@@ -1,4 +1,5 @@
 // The names that the provider looks up in the server.
+#include <algorithm>
 #include <cstring>
 #include <map>
 
@@ -76,6 +77,8 @@ void* mariadb::find_symbol(const std::string& name) {
       {"my_strdup", address_of(+[](unsigned /*key*/, const char* text, unsigned long /*flags*/) {
          return ::strdup(text);
        })},
+      {"my_uuid",
+       address_of(+[](unsigned char* into) { std::ranges::copy(uuid_of(0, self().home_.starts), into); })},
       {"my_free", address_of(+[](const void* /*text*/) {})},
       {"server_id", &server_id_},
       {"wsrep_gtid_domain_id", &gtid_domain_},

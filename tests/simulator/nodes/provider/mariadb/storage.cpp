@@ -187,7 +187,8 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
         std::ranges::count(one.rows, home.around.book[other].rows.front()) != 0)
       data.ended_elsewhere[other] = which;
   for (const std::size_t row : one.rows) seize(me, row, about.at.position, true);
-  const definition made{which, wsrep::os::milliseconds_since_1970()};
+  home.last_ddl_at = wsrep::os::milliseconds_since_1970();
+  const definition made{which, home.last_ddl_at, home.starts};
   home.reach(moment::change_begun);
   if (one.may_be_passed) rebuild_table(me, about);
   wait([] { return false; }, stalled_until);
