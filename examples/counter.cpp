@@ -15,11 +15,17 @@ struct counter : hauberk::state_machine {
 
 int main(int count, char** arguments) {
   const auto options = hauberk::config::parse(count == 2 ? arguments[1] : "");
-  if (!options) return std::cerr << options.error().text << '\n', 2;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 2;
+  }
 
   counter state;
   auto service = hauberk::service::start(*options, state);
-  if (!service) return std::cerr << service.error().text << '\n', 1;
+  if (!service) {
+    std::cerr << service.error().text << '\n';
+    return 1;
+  }
 
   for (std::string line; std::getline(std::cin, line);) {
     if (!line.empty()) {

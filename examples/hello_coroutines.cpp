@@ -40,9 +40,15 @@ asio::awaitable<void> listen(hauberk::async_group& group) {
 
 int main(int count, char** arguments) {
   const auto options = hauberk::config::parse(count == 2 ? arguments[1] : "");
-  if (!options) return std::cerr << options.error().text << '\n', 2;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 2;
+  }
   auto joined = hauberk::group::join(*options);
-  if (!joined) return std::cerr << joined.error().text << '\n', 1;
+  if (!joined) {
+    std::cerr << joined.error().text << '\n';
+    return 1;
+  }
 
   asio::io_context context;
   hauberk::async_group group(context.get_executor(), std::move(*joined));

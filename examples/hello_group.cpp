@@ -12,11 +12,17 @@ static std::atomic<bool> is_time_to_go = false;
 
 int main(int count, char** arguments) {
   const auto options = hauberk::config::parse(count == 2 ? arguments[1] : "");
-  if (!options) return std::cerr << options.error().text << '\n', 2;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 2;
+  }
 
   // Blocks until this node is a member of a group that has a quorum.
   auto group = hauberk::group::join(*options);
-  if (!group) return std::cerr << group.error().text << '\n', 1;
+  if (!group) {
+    std::cerr << group.error().text << '\n';
+    return 1;
+  }
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_time_to_go = true; });
 
   if (const auto sent = group->broadcast("hello from " + *options->get("node.name")); !sent)

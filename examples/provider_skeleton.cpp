@@ -433,9 +433,15 @@ void report(const std::string& name, const table& rows, position_t now) {
 }  // namespace
 
 int main(int count, char** words) {
-  if (count < 2 || count > 3) return std::cerr << "usage: provider_skeleton 'OPTION=VALUE; …' [DONOR,…]\n", 2;
+  if (count < 2 || count > 3) {
+    std::cerr << "usage: provider_skeleton 'OPTION=VALUE; …' [DONOR,…]\n";
+    return 2;
+  }
   const auto options = hauberk::config::parse(words[1]);
-  if (!options) return std::cerr << options.error().text << '\n', 2;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 2;
+  }
   std::vector<std::string> donors;
   std::istringstream list(count == 3 ? words[2] : "");
   for (std::string name; std::getline(list, name, ',');) donors.push_back(name);
@@ -443,8 +449,10 @@ int main(int count, char** words) {
   table rows;
   for (int i = 0; i < accounts; ++i) rows.write(account(i), {0, 50});  // position 0 is the same everywhere
   provider here(rows);
-  if (const auto joined = here.join(*options, donors); !joined)
-    return std::cerr << joined.error().text << '\n', 1;
+  if (const auto joined = here.join(*options, donors); !joined) {
+    std::cerr << joined.error().text << '\n';
+    return 1;
+  }
 
   sigset_t stop;  // taken by one thread, blocked in all
   sigemptyset(&stop);

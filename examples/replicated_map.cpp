@@ -159,7 +159,10 @@ int run(unsigned short port, const hauberk::config& options) {
   hauberk::host hooks;
   hooks.before_copy = [](auto&&...) { std::cout << "the map is copied from another node" << std::endl; };
   auto service = hauberk::service::start(options, map, hooks);
-  if (!service) return std::cerr << service.error().text << '\n', 1;
+  if (!service) {
+    std::cerr << service.error().text << '\n';
+    return 1;
+  }
   node here{map, *service};
 
   sigset_t stop;  // taken by one thread, blocked in all
@@ -185,15 +188,21 @@ int run(unsigned short port, const hauberk::config& options) {
 
 int main(int count, char** words) {
   unsigned short port = 0;
-  if (count != 3 || !parse(words[1], port))
-    return std::cerr << "usage: replicated_map PORT 'OPTION=VALUE; …'\n", 2;
+  if (count != 3 || !parse(words[1], port)) {
+    std::cerr << "usage: replicated_map PORT 'OPTION=VALUE; …'\n";
+    return 2;
+  }
   auto options = hauberk::config::parse(words[2]);
-  if (!options) return std::cerr << options.error().text << '\n', 2;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 2;
+  }
   if (options->get("node.state_dir")->empty())
     options = hauberk::config::parse("pc.durable=no; " + options->given());
   try {
     return run(port, *options);
   } catch (const std::exception& why) {
-    return std::cerr << "node at port " << port << ": " << why.what() << '\n', 1;
+    std::cerr << "node at port " << port << ": " << why.what() << '\n';
+    return 1;
   }
 }

@@ -374,12 +374,18 @@ hauberk::farewell serve(hauberk::group& seat, const fs::path& folder, additions&
 }  // namespace
 
 int main(int count, char** words) {
-  if (count != 3) return std::cerr << "usage: shared_folder FOLDER 'OPTION=VALUE; …' <names of files\n", 2;
+  if (count != 3) {
+    std::cerr << "usage: shared_folder FOLDER 'OPTION=VALUE; …' <names of files\n";
+    return 2;
+  }
   const fs::path folder = words[1];
   fs::create_directories(folder);
   std::signal(SIGTERM, [](int) { is_over = true; });
   auto options = hauberk::config::parse(words[2]);
-  if (!options) return std::cerr << options.error().text << '\n', 1;
+  if (!options) {
+    std::cerr << options.error().text << '\n';
+    return 1;
+  }
   hauberk::host hooks;
   hooks.take_state = [&](hauberk::stream& from, const hauberk::recovered_position& at) {
     return take(from, at, folder);
