@@ -207,8 +207,8 @@ std::string assembly::lost_data() const {
     if (!knows_base || c.said->left_with <= most) continue;
     return fmt::format(
         "{0} was the last to run, with position {1}, and now the newest data end at {2}: the data of {0} "
-        "were restored or removed. Put the newest ones back, with the files that were beside them, and "
-        "restart it",
+        "were restored or removed, or it has crashed before it had saved them. Put the newest ones back if "
+        "you have them, with the files that were beside them, and restart it",
         c.name, c.said->left_with, most);
   }
   return {};
