@@ -18,13 +18,13 @@ SLOW_ALTER = "ALTER TABLE hauberk.slow ADD INDEX (n), ALGORITHM=COPY"
 LOGGED = "log_bin=log\nlog_slave_updates=ON\nwsrep_gtid_mode=ON\nwsrep_gtid_domain_id=7\nserver_id=1"
 
 
-def make_slow_table(server):
+def make_slow_table(server, rest=")"):
     """The sums stand for many rows."""
     with server.connect(database="hauberk") as client:
         client.query("CREATE TABLE slow (id INT PRIMARY KEY, n INT,"
-                     " CHECK (SHA2(REPEAT(LPAD(id, 10), 200000), 512) <> ''))")
+                     " CHECK (SHA2(REPEAT(LPAD(id, 10), 200000), 512) <> '')" + rest)
         client.query("SET check_constraint_checks = 0")
-        client.query("INSERT INTO slow SELECT seq, seq FROM seq_1_to_300")
+        client.query("INSERT INTO slow (id, n) SELECT seq, seq FROM seq_1_to_300")
 
 
 @contextlib.contextmanager

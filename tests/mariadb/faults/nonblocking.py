@@ -1,6 +1,7 @@
 # repl.nonblocking_ddl: other tables commit during an ALTER.
 import concurrent.futures
 import contextlib
+import itertools
 import os
 import pathlib
 import subprocess
@@ -148,6 +149,45 @@ def nonblocking(cluster, _):
         third.restart()
         cluster.wait_synced(120)
         cluster.check_equal()
+
+
+# Each with the rest of its definition, and with writes that may reach it.
+KINDS = {
+    "refers to itself": (", up INT REFERENCES slow (id) ON DELETE CASCADE)",
+                         ["INSERT INTO slow (id, n, up) VALUES ({id}, 0, 1)"]),
+    "keeps its history": (") WITH SYSTEM VERSIONING", ["INSERT INTO slow (id, n) VALUES ({id}, 0)"]),
+    "draws from a sequence": (", drawn BIGINT DEFAULT NEXTVAL(numbers))",
+                              ["INSERT INTO slow (id, n) VALUES ({id}, 0)", "DO NEXTVAL(numbers)",
+                               "INSERT INTO numbered VALUES ({id}, NEXTVAL(numbers))"]),
+    "has a full-text index": (", words TEXT, FULLTEXT (words))",
+                              ["INSERT INTO slow (id, n, words) VALUES ({id}, 0, 'some words')"]),
+    "has a virtual column": (", twice INT AS (2 * n) VIRTUAL, INDEX (twice))",
+                             ["INSERT INTO slow (id, n) VALUES ({id}, 1)"]),
+}
+
+
+@fault("nonblocking-kinds", "commits pass the ALTER of tables with rarer features",
+       options="repl.nonblocking_ddl=yes", config="system_versioning_alter_history=KEEP")
+def nonblocking_kinds(cluster, _):
+    first = cluster.servers[0]
+    first.query("CREATE SEQUENCE hauberk.numbers INCREMENT BY 0 NOCACHE ENGINE=InnoDB")
+    first.query("CREATE TABLE hauberk.numbered (id INT PRIMARY KEY, drawn BIGINT)")
+    ids = itertools.count(1000)
+    for kind, (rest, writes) in KINDS.items():
+        with step(f"a table that {kind}"):
+            make_slow_table(first, rest)
+            with unfinished(cluster) as answer:
+                sent = [send(one, write.format(id=next(ids))) for one in cluster.servers for write in writes]
+                for one in cluster.servers:
+                    with Writer(one) as rows:
+                        rows.wait_more()
+            demand("the statement succeeds", answer.result() is None)
+            demand("each write succeeds, or meets another", {one.result() for one in sent} <= {None, 1213})
+            wait("all have the index", lambda: all(
+                "KEY `n`" in one.query("SHOW CREATE TABLE hauberk.slow")[0][1] for one in cluster.servers))
+            demand("no applier has met its locks", not any("BF-BF" in one.log() for one in cluster.servers))
+            cluster.check_equal()
+            first.query("DROP TABLE hauberk.slow")
 
 
 def kill_in_statement(cluster, victims):
