@@ -262,7 +262,9 @@ position_t departure::may_have(const view& now) const {
 
 std::vector<std::string> record::departed() const {
   std::vector<std::string> names;
-  std::ranges::transform(departures, std::back_inserter(names), &departure::name);
+  for (const departure& one : departures)
+    if (!is_empty() && one.upto.history == newest()->history) names.push_back(one.name);
+  if (names.empty()) std::ranges::transform(departures, std::back_inserter(names), &departure::name);
   return names;
 }
 

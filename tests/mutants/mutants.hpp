@@ -382,6 +382,7 @@
   M(start_first_force_forgotten, "a pc.bootstrap=force that has begun a service counts as new later")       \
   M(start_fetched_launch_refused, "a joiner is refused for its view number once it has fetched a launch")   \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
+  M(provider_rebuilt_is_altered, "takes a table that an operator has rebuilt for an altered one")           \
   M(provider_cut_stop_unmarked, "tables that have lost power in a stop pass for restored ones")             \
   M(provider_half_copy_awaited, "the group waits for what a server with half a copy has on file")           \
   M(start_empty_address_counts, "gcomm:// at a server without grastate.dat overrules newer data")           \

@@ -71,7 +71,7 @@ void clients::add_data(abi::handle& handle, const abi::buffer& data) {
 }
 
 void clients::describe(const transaction& one, abi::meta& about) const {
-  about.at = {to_abi(of_.history()), static_cast<abi::seqno>(one.at)};
+  about.at = {to_abi(one.history), static_cast<abi::seqno>(one.at)};
   about.from = {to_abi(of_.host.card.server), one.id, one.client};
   about.depends_on = static_cast<abi::seqno>(one.after);
 }
@@ -443,7 +443,7 @@ bool clients::await_barrier(position_t change) {
 void clients::end_turn(transaction& one, bool is_applied) {
   if (is_applied && one.source) of_.folder.doubt_for_a_while();  // its replica notes the position next
   if (is_applied && one.is_ended_by_applier) {
-    of_.host.rest(of_.position());
+    of_.rest();
     of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
     one.released.put(true);
     of_.applied.wait(one.at);

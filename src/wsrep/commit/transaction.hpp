@@ -62,6 +62,7 @@ struct transaction {
   std::atomic<bool> is_last_part{false};
 
   // The reader says these before it settles it.
+  uuid history;  ///< in which it was ordered: the reader may be in the next one before it commits
   std::optional<nonblocking_terms> nonblocking;
   bool needs_statement = false;      ///< see `open_changes::is_needed_by`
   bool is_ended_by_applier = false;  ///< see `ending_task`

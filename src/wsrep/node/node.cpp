@@ -308,8 +308,11 @@ bool node::note_void_part(std::uint64_t transaction) {
 
 bool node::has_void_parts() { return !undropped_void_streams().empty(); }
 
+// The reader may be in a later history than the tables.
+void node::rest() { host.rest({folder.with(&folder_state::history), applied.passed()}); }
+
 bool node::end_change(bool is_applied) {
-  host.rest(position());
+  rest();
   const bool is_kept = is_applied && keep(&folder_state::end_change);
   schema.end_change();
   return is_kept;

@@ -135,6 +135,8 @@ class node {
   [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events,
                                   const std::function<bool(std::optional<table_before>)>& note);
   [[nodiscard]] bool end_change(bool is_applied);
+  /// `server::rest` at the position of the tables.
+  void rest();
   /// Sends what `open_changes` owes. False: there was no room, or no quorum.
   bool tell_progress();
   /// For `hauberk status`: non-blocking DDL. No events: it is over.

@@ -283,6 +283,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     const bool may_void_parts = (said.flags() & abi::isolated) != 0 &&
                                 (of_.running.has_one_with_parts() || !of_.voided.unapplied().empty());
     mine->is_ended_by_applier = said.creates_table() || may_void_parts;
+    mine->history = of_.history();
     mine->needs_statement = among.needs_statement;
     mine->nonblocking = among.nonblocking;
     const bool is_awaited = mine->settle(end, at, has_passed ? judged.after : order_.index().known_after());

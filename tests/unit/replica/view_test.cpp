@@ -128,5 +128,16 @@ TEST(chain, forgets_the_oldest_but_not_the_root) {
   EXPECT_TRUE(v.continues(v.forks.front()));
 }
 
+TEST(record, forgets_who_has_been_away_for_a_whole_history_if_others_can_tell) {
+  view last;
+  last.history = uuid{{2}};
+  record known;
+  known.decided = std::make_shared<const view>(last);
+  known.departures = {{"old name", 3, {uuid{{1}}, 10}}};
+  EXPECT_EQ(known.departed(), std::vector<std::string>{"old name"});
+  known.departures.push_back({"new name", 7, {last.history, 20}});
+  EXPECT_EQ(known.departed(), std::vector<std::string>{"new name"});
+}
+
 }  // namespace
 }  // namespace hauberk::replica
