@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
@@ -203,7 +204,7 @@ bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted)
   of_.schema.begin_pause();
   const bool is_in_turn = of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
                           of_.applied.wait(at - 1) == gate::end::passed &&
-                          of_.commits.await_statement(is_aborted);
+                          await_statement(of_, at, is_aborted);
   of_.schema.end_pause();
   if (!is_in_turn) return false;
   of_.schema.keep_turn(at);
@@ -225,7 +226,7 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   const bool is_in_turn = one->creates_table
                               ? begin_creation(at, is_aborted)
                               : of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
-                                    (!one->needs_statement || of_.commits.await_statement(is_aborted)) &&
+                                    (!one->needs_statement || await_statement(of_, at, is_aborted)) &&
                                     of_.commits.admit(at, is_aborted);
   if (is_in_turn && one->source && (one->flags & abi::ends) != 0)
     of_.keep(&folder_state::pass_change_of_source);
@@ -311,7 +312,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   describe(*one, about);
   if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
   if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
-  if (one->needs_statement) static_cast<void>(of_.commits.await_statement());
+  if (one->needs_statement && !await_statement(of_, one->at)) return in_doubt();
   if (one->source) of_.source.record_for_replay(*one->source);
   bool is_last = false;
   const int code = of_.host.apply(applier, handle, one->flags, one->content.data(), about, is_last);
@@ -387,7 +388,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
   auto beside = one->nonblocking ? std::make_unique<nonblocking_ddl>(of_, false) : nullptr;
   const auto begin = [&] {
-    if (one->needs_statement) static_cast<void>(of_.commits.await_statement());
+    if (one->needs_statement && !await_statement(of_, one->at)) return false;
     if (!beside) return of_.begin_change(one->at, one->content.data(), one->source.has_value());
     one->nonblocking->may_meet_parts = one->is_ended_by_applier;
     return beside->begin(one->at, one->content.data(), *one->nonblocking);

@@ -59,6 +59,7 @@ class node {
   std::atomic<std::uint64_t> appliers_begun{0};
   schema_hold schema;
   commit_hold commits;
+  os::mutex awaiting_verdict;  ///< see ddl_verdict.cpp
   running_ddl ddl{host.names};
   baton turn;  ///< taken for each event, and for as long as the server wants all to hold still
   os::mailbox<abi::status> connected;  ///< what `connect` returns

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/format.hpp"
-#include "wsrep/core/error_codes.hpp"
+#include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/shutdown.hpp"
@@ -165,36 +165,6 @@ void nonblocking_ddl::end(std::optional<ddl_outcome> outcome) {
   if (!is_kept) return;
   of_.out.changes.note_own(statement_.at, outcome);
   of_.tell_progress();
-}
-
-std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change) {
-  const open_changes& changes = of.out.changes;
-  const auto knows = [&] { return changes.is_member() || changes.verdict_on(change); };
-  of.decide(&votes::look_ahead);
-  while (!knows() && !of.has_failed() && !of.ask(&votes::is_stopping)) os::sleep(5ms);
-  of.decide(&votes::end_look_ahead);
-  if (!knows())
-    of.fail("this server stops before it has read how a change of the schema has ended in the cluster");
-  const std::optional<ddl_outcome> verdict = changes.verdict_on(change);
-  if (!verdict || !verdict->has_failed) return std::nullopt;
-  of.host.log(log_level::info,
-              fmt::format("skips the change at position {}, which has failed in the cluster with error {}",
-                          change, verdict->error));
-  return verdict;
-}
-
-bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own) {
-  const std::optional<ddl_outcome> verdict = of.out.changes.verdict_on(statement.at);
-  const bool is_of_machine = own.has_failed && !follows_from_data(own.error);
-  if (!is_of_machine || !verdict || own.agrees_with(*verdict) || !statement.table) return false;
-  of.keep(&folder_state::take_back_outcome);
-  of.decide(
-      &failures::fail_and_restart,
-      fmt::format("the DDL at position {} has failed with error {} here, and succeeded in the cluster. This "
-                  "server ends. Remove that cause, and start it again: it takes a copy of the state, or runs "
-                  "the statement again if no other server has more",
-                  statement.at, own.error));
-  return true;
 }
 
 }  // namespace hauberk::wsrep

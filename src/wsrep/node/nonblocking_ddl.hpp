@@ -57,13 +57,4 @@ class nonblocking_ddl {
   std::optional<os::thread> escort_;
 };
 
-/// How the statement at `change` has failed in the cluster; mostly nothing. A server that catches up reads on
-/// for that: the cause may not be here, and a success would make it differ.
-[[nodiscard]] std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change);
-
-/// True if the statement has failed here for a cause that can be removed, and has succeeded in the cluster.
-/// The server then ends, with data that can still go on. Nothing that depends on the statement may have been
-/// applied.
-[[nodiscard]] bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own);
-
 }  // namespace hauberk::wsrep

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/shutdown.hpp"
@@ -101,7 +102,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     at.lose(set.at);
     return at.fail("this server stops before it has read its position as a replica");
   }
-  if (set.needs_statement) static_cast<void>(at.commits.await_statement());
+  if (set.needs_statement && !await_statement(at, set.at)) return;
   if (is_change && stops_at_unnoted_change(at, set)) return;
   if (stops_at_lost_stream(at, set)) return;
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};

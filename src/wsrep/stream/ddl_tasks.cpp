@@ -5,7 +5,7 @@
 
 #include "base/assert.hpp"
 #include "base/format.hpp"
-#include "wsrep/core/error_codes.hpp"
+#include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 
 namespace hauberk::wsrep {
@@ -33,21 +33,6 @@ void run_late(node& at, const saved_statement& statement, void* applier, bool& i
   if (!is_applied) at.fail("the server could not run that DDL. The error is above");
   run.end(is_applied ? outcome : std::nullopt);
   is_last = is_last || run.is_replaced();
-}
-
-std::string words_for(const ddl_outcome& outcome) {
-  return outcome.has_failed ? fmt::format("failed with error {}", outcome.error) : "succeeded";
-}
-
-// If the rows have differed before, an operator may want to see them before a copy replaces them.
-void give_up_data(node& at, position_t change, const ddl_outcome& own, const ddl_outcome& verdict) {
-  const std::string what = fmt::format("the DDL at position {} has {} here, and {} in the cluster", change,
-                                       words_for(own), words_for(verdict));
-  if (follows_from_data(own.has_failed ? own.error : verdict.error))
-    return at.decide(&failures::fail_for_good, "Inconsistency detected: " + what);
-  at.keep(&folder_state::distrust);
-  at.decide(&failures::fail_and_restart,
-            what + ". This server ends, and takes a copy of the state at its next start");
 }
 
 }  // namespace
@@ -101,10 +86,7 @@ task closing_task(node& at, position_t change, const ddl_outcome& verdict, const
     HAUBERK_ASSERT(own.has_value(), "the END of DDL is applied before its statement");
     if (!own->agrees_with(verdict)) {
       at.lose(where.position);
-      const bool is_first_to_need_it = at.out.changes.await_barrier(change, os::now()) == where.position;
-      const std::optional<saved_statement> statement = at.folder.statements.load(change);
-      if (is_first_to_need_it && statement && ends_to_try_again(at, *statement, *own)) return;
-      return give_up_data(at, change, *own, verdict);
+      return leave_for_outcome(at, change, *own, verdict);
     }
     if (!at.keep([&](folder_state& data) { return data.begin_closing(where.position); }) ||
         !at.write_position(where, applier, is_last) || !at.folder.close_change()) {
