@@ -218,6 +218,8 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   const auto at = static_cast<position_t>(about.at.position);
   of_.counted.commit_window.add(at - std::min(at, of_.committed.passed()));
   transaction* one = own(handle);
+  // After a replay that was given up, the server would write this position without its transaction.
+  if (one != nullptr && one->is_replayed && of_.committed.is_lost(at)) return abi::node_failed;
   if (one == nullptr || one->is_replayed) {
     const bool is_admitted = of_.committed.wait(at - 1) == gate::end::passed && of_.commits.admit(at);
     return is_admitted ? abi::ok : abi::node_failed;

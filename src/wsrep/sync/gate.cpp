@@ -74,6 +74,11 @@ void gate::lose(position_t at) {
   wake_all(to_wake);
 }
 
+bool gate::is_lost(position_t at) {
+  const std::lock_guard hold(mutex_);
+  return at >= lost_;
+}
+
 gate::end gate::wait(position_t upto, const std::atomic<bool>* stop, os::instant until) {
   if (passed() >= upto) return end::passed;
   os::wake_word& mine = os::wake_word::mine();

@@ -26,6 +26,7 @@ class gate {
   void pass(position_t at);
   /// This position will never pass: who waits for it, or for a later one, need not.
   void lose(position_t at);
+  [[nodiscard]] bool is_lost(position_t at);
   [[nodiscard]] position_t passed() const noexcept { return passed_.load(std::memory_order_acquire); }
 
   /// Waits until everything up to `upto` has passed. Who sets `stop` calls `look_again`.

@@ -269,7 +269,7 @@ class trial {
         if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
           servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
-        if (site_.is_stormy && has_cut_alter(servers_[i]) && chance_.percent(15))
+        if (site_.is_stormy && has_cut_alter(servers_[i]) && chance_.percent(40))
           servers_[i].rebuild_tables();
         servers_[i].start();
       });
