@@ -42,11 +42,13 @@ bool is_failure_shared(node& of) {
 
 }  // namespace
 
-std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change) {
+std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change, bool has_parts) {
   const open_changes& changes = of.out.changes;
   read_on_until(of, [&] { return changes.is_member() || changes.verdict_on(change); });
   const std::optional<ddl_outcome> verdict = changes.verdict_on(change);
   if (!verdict || !verdict->has_failed) return std::nullopt;
+  // It may have ended streamed transactions before it failed. Here it does the same, and fails the same way.
+  if (has_parts && follows_from_data(verdict->error)) return std::nullopt;
   of.host.log(log_level::info,
               fmt::format("skips the change at position {}, which has failed in the cluster with error {}",
                           change, verdict->error));

@@ -9,8 +9,10 @@
 namespace hauberk::wsrep {
 
 /// How the statement at `change` has failed in the cluster; mostly nothing. A server that catches up reads on
-/// for that: the cause may not be here, and a success would make it differ.
-[[nodiscard]] std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change);
+/// for that: the cause may not be here, and a success would make it differ. `has_parts`: a streamed
+/// transaction is open.
+[[nodiscard]] std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change,
+                                                            bool has_parts = false);
 
 /// For the write set at `dependent`, which has to come behind the statement. False: `stop` is set, or the
 /// server has failed, and that position is lost.

@@ -9,7 +9,6 @@
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
-#include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
@@ -305,11 +304,6 @@ bool node::note_void_part(std::uint64_t transaction) {
   std::vector<aborted_stream> all = undropped_void_streams();
   all.push_back({host.card.server, transaction});
   return keep([&](folder_state& data) { return data.set_void_streams(all); });
-}
-
-bool node::may_store_parts() {
-  const bool has_had_parts = !folder.with(&folder_state::servers_with_parts).empty();
-  return has_had_parts && (!host.names.replication.is_whole || has_fragments(host.names).value_or(true));
 }
 
 bool node::has_void_parts() { return !undropped_void_streams().empty(); }

@@ -117,8 +117,6 @@ class node {
   /// At the end of each change. An error that is not harmless is put to the vote. False, and the server has
   /// failed, where the others had none, or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
-  /// Of a streamed transaction that is open. For a thread that runs alone.
-  [[nodiscard]] bool may_store_parts();
   /// Before an applier runs DDL: see `votes::skips`. A server that catches up may have to wait.
   [[nodiscard]] bool has_failed_in_vain(position_t at);
   /// An applier begins or ends a part of a transaction other than its first. If that fails, the server

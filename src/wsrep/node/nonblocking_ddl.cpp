@@ -23,7 +23,9 @@ constexpr auto look_for_end = 5ms;
 }  // namespace
 
 bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms) {
-  const bool has_parts = of_.may_store_parts();
+  const bool may_have_parts = !of_.folder.with(&folder_state::servers_with_parts).empty();
+  const bool has_parts = may_have_parts && (of_.host.card.lets_commits_pass == passing::never ||
+                                            has_fragments(of_.host.names).value_or(true));
   std::string why = obstacle(terms, has_parts);
   statement_ = {at, {static_cast<const char*>(events.bytes), events.size}, terms.closed};
   const auto note = [&](std::optional<table_before> before) {
@@ -38,9 +40,7 @@ bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonb
     why = "after a crash the files of its table would not show its effect";
   if (!why.empty()) {
     of_.host.log(log_level::info, fmt::format("commits here wait for the DDL at position {}: {}", at, why));
-    // Before it failed at the others, it may have ended streamed transactions there. Only running it shows
-    // that.
-    if (terms.is_past && !has_parts) failure_ = failure_in_cluster(of_, at);
+    if (terms.is_past) failure_ = failure_in_cluster(of_, at, has_parts);
     if (of_.has_failed()) of_.schema.end_change();
     return !of_.has_failed();
   }

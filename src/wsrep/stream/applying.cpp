@@ -83,17 +83,6 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   return true;
 }
 
-// The statement may have ended them at the others before it failed. Here they would keep their locks.
-bool stops_at_skip_beside_parts(node& at, const remote_set& set) {
-  if (at.folder.with(&folder_state::is_apart) || !at.may_store_parts()) return false;
-  at.lose(set.at);
-  at.keep(&folder_state::distrust);
-  at.decide(&failures::fail_and_restart,
-            "that change may have ended a streamed transaction that is still open here. This server ends, "
-            "and takes a copy of the state at its next start");
-  return true;
-}
-
 void fail_to_apply(node& at, position_t position) {
   if (at.has_failed()) return;  // it has said why
   at.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(position) +
@@ -122,10 +111,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     skipped = without_last_statement(data);
     data = {skipped.data(), skipped.size()};
   };
-  if (is_ddl && !set.nonblocking && at.has_failed_in_vain(set.at)) {
-    if (stops_at_skip_beside_parts(at, set)) return;
-    skip();
-  }
+  if (is_ddl && !set.nonblocking && at.has_failed_in_vain(set.at)) skip();
   std::optional<nonblocking_ddl> beside;
   const auto begin = [&] {
     return set.nonblocking ? beside.emplace(at, true).begin(set.at, data, *set.nonblocking)
