@@ -24,10 +24,12 @@ class index_replay {
     const position_t at = got != nullptr ? got->position : std::get<filler>(one).position;
     if (!std::exchange(has_begun_, true)) begin(at - 1);
     const bool is_read = got != nullptr && read(got->payload, set_);
-    // Several servers may send the END of non-blocking DDL, and only the first one counts.
+    // Several servers may send the END of non-blocking DDL, and only the first one counts. One that catches
+    // up may send it after later statements.
     const wire::Progress& progress = set_.said.progress();
-    const bool ends_change = is_read && progress.stage() == wire::Progress::END &&
-                             std::exchange(ended_change_, progress.change()) != progress.change();
+    const bool ends_change =
+        is_read && progress.stage() == wire::Progress::END && progress.change() > ended_change_;
+    if (ends_change) ended_change_ = progress.change();
     if (at > tables_) {
       // The own skip of a server that is apart covers such a one.
       if (is_read && set_.said.has_skip() && !(is_apart_ && set_.said.skip().alone())) has_skip_ahead_ = true;

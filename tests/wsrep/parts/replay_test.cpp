@@ -146,6 +146,9 @@ TEST_F(Replay, only_the_first_end_of_a_change_may_have_been_cut) {
   add("b", update_of(2, 13));
   EXPECT_EQ(rebuild(11, checkpoint())->first_possible_change, 12U);
   EXPECT_EQ(rebuild(12, checkpoint())->first_possible_change, 15U);
+  end.mutable_progress()->set_change(8);
+  add("c", end);
+  EXPECT_EQ(rebuild(12, checkpoint())->first_possible_change, 16U) << "it is late, and of an earlier change";
 }
 
 TEST_F(Replay, does_not_lead_into_what_was_skipped) {
