@@ -82,6 +82,11 @@ bool has_cut_alter(const server& one) {
          one.disk.read(position_file).value_or("").find("# before the change") != std::string::npos;
 }
 
+/// A server is Synced while it runs non-blocking DDL again whose client is gone.
+bool has_open_change(const server& one) {
+  return one.disk.read(position_file).value_or("").find("# open change") != std::string::npos;
+}
+
 /// As operators of Galera try.
 void spare_copy(server& one) {
   const bool names_no_position =
@@ -153,7 +158,7 @@ class trial {
     demand_whole();
     for_all([](mariadb& one) { one.run(statement::rows); });
     is_quiet_ = true;
-    demand([this] { return say_synced(); });
+    demand([this] { return say_synced() && std::ranges::none_of(servers_, has_open_change); });
     site_.book.close(servers_.front().innodb.now, !is_forced && site_.loses_nothing());
     for_all([](mariadb& one) {
       if (!one.store().is_clean()) fail("parts", one.store().home.name + " keeps parts or locks for ever");
