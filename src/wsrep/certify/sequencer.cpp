@@ -246,6 +246,11 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   skip.set_may_lose(may_be_acknowledged);
 }
 
+void sequencer::lose_skip() {
+  skipped_for_ = 0;
+  go_on();
+}
+
 bool sequencer::holds_transaction_from(position_t first) const {
   return std::ranges::any_of(kept_, [first](const kept& each) {
     const auto* const one = std::get_if<kept_message>(&each);

@@ -110,6 +110,9 @@ class sequencer {
     return note_ && view_ != 0 && !is_over_ ? &*note_ : nullptr;
   }
   void note_sent() noexcept { note_.reset(); }
+  /// The note with its skip will never be ordered. Only that is a reason for another one: two would void what
+  /// lies between them.
+  void lose_skip();
 
   /// A checkpoint, once, if one is due. Ask at each note: it may be saved when the tables have that position
   /// on the disk. The sequencer sees to it that a note comes.

@@ -130,11 +130,11 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
   }
 }
 
-abi::status sender::send(write_set& content) {
+abi::status sender::send(write_set& content, cookie_t cookie) {
   const std::shared_ptr<group> group = to();
   if (!group) return abi::connection_failed;
   const std::lock_guard in_order(sending_);
-  const auto ticket = broadcast(*group, content, 0, nullptr);
+  const auto ticket = broadcast(*group, content, cookie, nullptr);
   return ticket ? abi::ok : status_of(ticket.error());
 }
 

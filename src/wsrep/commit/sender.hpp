@@ -52,8 +52,8 @@ class sender {
   abi::status send(const std::shared_ptr<transaction>& one);
   /// The part of that which waits for non-blocking DDL.
   [[nodiscard]] abi::status await_open_tables(transaction& one);
-  /// Sends what nobody waits for.
-  abi::status send(write_set& content);
+  /// Sends what nobody waits for. `cookie`: for its `outcome`; no transaction may have it.
+  abi::status send(write_set& content, cookie_t cookie = 0);
 
   /// For a client that the group has refused for lack of a quorum: waits a moment for one. False: no further
   /// try is worth it. `since`: the first one.

@@ -15,6 +15,8 @@ using namespace std::chrono_literals;
 
 /// A smaller payload is copied: held, it would keep many times its size in memory.
 constexpr std::size_t held_bytes_min = 64U << 10U;
+/// Those of transactions count up from 1.
+constexpr cookie_t skip_cookie = ~cookie_t{0};
 
 std::optional<binlog_gtid> source_of(const wire::Message& said) {
   if (!said.has_source()) return std::nullopt;
@@ -121,7 +123,7 @@ void stream_reader::pay() {
     if (std::ranges::count(of_.folder.with(&folder_state::part_senders), of_.host.card.server) == 0)
       rest.set_no_parts_before(news.view);
     nothing.seal(rest);
-    owes = of_.out.send(nothing) == abi::connection_failed;
+    owes = of_.out.send(nothing, rest.has_skip() ? skip_cookie : 0) == abi::connection_failed;
     if (!owes) {
       order_.note_sent();
       of_.decide(&views::note_sent);
@@ -169,6 +171,7 @@ void stream_reader::take(event& one) {
 // It may have been a rollback, for which clients wait.
 void stream_reader::take(const outcome& mine) {
   if (mine.cookie == 0) of_.voided.lose_sent();
+  if (mine.cookie == skip_cookie && mine.result == outcome_kind::never) order_.lose_skip();
   of_.out.lose(mine.cookie, mine.result);
 }
 

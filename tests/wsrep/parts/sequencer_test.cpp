@@ -287,6 +287,17 @@ TEST_F(CutSequencer, applies_what_lies_before_the_change_and_skips_the_rest) {
   EXPECT_THAT(taken, ElementsAre("passed 11", "view 16", "not apart"));
 }
 
+TEST_F(CutSequencer, sends_its_skip_again_only_if_that_is_lost) {
+  begin(12);
+  ASSERT_TRUE(is_enough(9));
+  order.note_sent();
+  order.take(filler{15});
+  EXPECT_EQ(order.note(), nullptr);
+  order.lose_skip();
+  ASSERT_NE(order.note(), nullptr);
+  EXPECT_TRUE(order.note()->has_skip());
+}
+
 /// An operator has forced it, in a group that is not durable.
 class ChosenSequencer : public CutSequencer {
  protected:
