@@ -78,6 +78,7 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(30)) restart_under_open_streams();
   if (group_.is_mariadb && chance_.percent(30)) force_under_open_streams();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(30)) bootstrap_without_state_file();
+  if (!group_.is_mariadb && chance_.percent(40)) bootstrap_with_mislaid_snapshot();
 }
 
 void administrator::level() {

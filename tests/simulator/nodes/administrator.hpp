@@ -112,6 +112,7 @@ class administrator {
   // last_node.cpp
   void stop_all_and_bootstrap();
   void bootstrap_without_state_file();
+  void bootstrap_with_mislaid_snapshot();
   void bootstrap_alone(node& one);
   void crash_behind_others(node& last, const std::vector<node*>& others);
   void bootstrap_with_older_data(node& last, const backup& older);

@@ -80,6 +80,31 @@ void administrator::bootstrap_without_state_file() {
   judge(false, false);
 }
 
+// Where the others are arbitrators, no former member shows that there was a state. The operator finds the
+// snapshot again.
+void administrator::bootstrap_with_mislaid_snapshot() {
+  std::vector<node*> order = shuffled();
+  std::stable_partition(order.begin(), order.end(), [](node* one) { return one->is_arbitrator; });
+  group_.time.say("", "-- the operator begins to bootstrap the last member without its snapshot --");
+  done_.clear();
+  write_for(1s);
+  level();
+  for (node* one : order) stop_in_order(*one);
+  node& last = *order.back();
+  const std::optional<std::string> snapshot = last.disk.read(snapshot_file());
+  if (snapshot) {
+    last.disk.remove(snapshot_file());
+    last.reach(moment::file_deleted);
+    start(last, {.bootstraps = true});
+    if (group_.run_until([&] { return last.serves() || !last.is_up(); }, 20s) && last.serves())
+      fail("silent_loss", last.name + " serves without its state");
+    stop_in_order(last);
+    last.disk.write(snapshot_file(), *snapshot);
+  }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // It may serve only if it has all, and its readers show that.
 void administrator::bootstrap_alone(node& one) {
   one.reach(moment::bootstrapped_wrongly);
