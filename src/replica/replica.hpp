@@ -141,6 +141,7 @@ struct identity {
   bool ignores_split_brain = false;  ///< its owner chooses between two sides that were forced
   /// It would have a state file if it had been a member with its state: see `join::is_unproven`.
   bool has_to_prove_line = false;
+  bool has_other_state = false;  ///< than it left with, so its state file proves nothing about that
   /// Another replication system has moved its position, which may thus be the highest and lack commits.
   bool has_foreign_state = false;
   /// False: a bootstrap or force here may stem from an option that was left in, and counts as

@@ -5,6 +5,7 @@
 
 #include "wsrep/calls/health.hpp"
 #include "wsrep/folder/change_over.hpp"
+#include "wsrep/node/table_lock_watch.hpp"
 #include "wsrep/node/undo_watch.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
@@ -57,12 +58,15 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     node_.host.log(log_level::error, how.error().text);
     return abi::node_failed;
   }
-  // It would begin from nothing, and so give up its history file and what other servers have beyond its
-  // tables.
-  if (to.founds && !found_.failure.empty() && !node_.look_at_data().here) {
-    node_.host.log(log_level::error, "this server does not bootstrap: " + found_.failure);
+  // After a crash it would begin from nothing, and so give up its history file and what other servers have
+  // beyond its tables. Otherwise these may be older ones, and a bootstrap erases the position that shows it.
+  const bool lacks_position = !node_.look_at_data().here || node_.folder.has_unchecked_tables();
+  if (!found_.failure.empty() && lacks_position && (to.founds || has_bootstrap_option(*how))) {
+    node_.host.log(log_level::error, "this server does not bootstrap: " + found_.failure +
+                                         (to.founds ? "" : how_to_drop_bootstrap_option));
     return abi::node_failed;
   }
+  if (to.founds) node_.folder.trust_tables();  // the operator has given their position
   if (!node_.folder.is_usable() || !open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
   exposed_history_ = exposed_history_file(node_.host, *how);
   if (!exposed_history_.empty())
@@ -250,7 +254,9 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
   std::optional<undo_watch> undo(node_);
+  std::optional<table_lock_watch> lock_watch(node_);
   const bool needs_copy = events.run();
+  lock_watch.reset();
   undo.reset();
   for_signals_ = nullptr;
   if (!needs_copy) return false;

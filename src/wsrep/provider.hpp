@@ -68,6 +68,7 @@ class provider {
 
   /// With the position of the tables, if the server was given none and grastate.dat has none.
   [[nodiscard]] abi::start with_position(abi::start from);
+  void note_unchecked(const std::optional<saved_position>& saved, const abi::start& from);
   void drop_exposed_history() const;
   /// One stay in the group. True: the server has left, and needs a copy.
   bool stay(std::string settings, bool founds, const donor_list& donors, std::atomic<stage>& now);

@@ -1,6 +1,7 @@
 // What the provider makes of the data folder when the server loads it.
 #include "wsrep/provider.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <stdexcept>
 
@@ -27,6 +28,18 @@ bool is_binary_log_ahead(const server_exports& names, position_t tables) {
   return is_synced && !index.empty() && last_logged_commit(index).value_or(0) > tables;
 }
 
+// The last server to stop writes safe_to_bootstrap: 1 itself. With other tables that must not pass for the
+// choice of an operator, which overrules all checks.
+bool is_consent_outdated(const position_file& file, const recovered_position& tables, const char* options) {
+  const std::optional<saved_position> saved = file.load(), at_stop = file.load_of_stop();
+  const auto says_restored = [](const auto& one) {
+    return one.first == "pc.restored" && is_true(one.second);
+  };
+  if (std::ranges::any_of(split_options(options != nullptr ? options : ""), says_restored)) return false;
+  const bool is_own_consent = saved && saved == at_stop && saved->may_found;
+  return is_own_consent && (tables.history != saved->history || tables.position < saved->tables);
+}
+
 std::runtime_error unwritable_position_file(const std::string& folder) {
   return std::runtime_error("grastate.dat in " + folder + " cannot be written: " + os::last_cause());
 }
@@ -36,6 +49,7 @@ std::runtime_error unwritable_position_file(const std::string& folder) {
 provider::provider(const abi::start& from, const certify_sizes& sizes)
     : sizes_(sizes), cache_(settled_cache(from)), node_(with_position(from)), options_(node_.host.options) {
   const std::optional<saved_position> saved = node_.folder.file.load();
+  if (found_.is_unchecked) note_unchecked(saved, from);
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   if (saved && saved->is_own && (saved->says_doubt() || saved->history.is_nil()) &&
       !node_.folder.file.save(*saved))
@@ -89,6 +103,16 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
   node_.decide(&stays::load, saved, cache_.exists(), was_member);
 }
 
+// A file of Galera or of an operator may rightly be ahead of the tables, so it promises nothing.
+void provider::note_unchecked(const std::optional<saved_position>& saved, const abi::start& from) {
+  const auto given = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
+  const std::optional<position_t> at_stop = saved && saved->is_own ? saved->tables : std::nullopt;
+  if (given || at_stop)
+    node_.folder.check_tables_later(given ? given->position : *at_stop);
+  else
+    found_.failure.clear();
+}
+
 abi::start provider::with_position(abi::start from) {
   const auto given = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
   const std::string folder = from.folder != nullptr ? from.folder : "";
@@ -107,6 +131,11 @@ abi::start provider::with_position(abi::start from) {
   if (tables && noted && noted->open && noted->history == tables->history) {
     found_.position = to_abi(recovered_position{tables->history, noted->open->correct(tables->position)});
     from.recovered = &*found_.position;
+  }
+  if (tables && is_consent_outdated(position_file(folder), *tables, from.options)) {
+    saved_position unchosen = *saved;
+    unchosen.may_found = false;
+    if (!position_file(folder).save(unchosen)) throw unwritable_position_file(folder);
   }
   // The file keeps its UUID, since the right tables may come back. Only this provider erases their position
   // while the file names one, and it writes `tables` then.

@@ -125,7 +125,8 @@ void joining::ask() {
   // members of any version understand.
   if (my_.identity.needs_copy && ask.recovered.history.is_nil()) ask.recovered = {my_.identity.process, 0};
   if (is_line_known()) ask.line = recorder_.known().line;
-  const bool is_state_known = !recorder_.known().is_empty() && is_line_known();
+  const bool is_state_known =
+      !recorder_.known().is_empty() && is_line_known() && !my_.identity.has_other_state;
   ask.is_unproven = my_.identity.has_to_prove_line && !is_state_known &&
                     my_.identity.accepted_history != recovered_.history;
   const recovered_position at_stake{recovered_.history, my_.identity.guards_state ? recovered_.position : 0};

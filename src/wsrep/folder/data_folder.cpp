@@ -31,7 +31,8 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
   if (const std::optional<table_before>& cut = state_.cut_table())
     state_.presume(files_of_tables.effect_since(*cut, false));
   const std::optional<saved_position> saved = file.load();
-  if (saved && !saved->is_own && os::is_missing(host.folder + "/galera.cache")) state_.note_typed();
+  const bool is_by_hand = saved && !saved->is_own && os::is_missing(host.folder + "/galera.cache");
+  if (is_by_hand || state_.has_older_tables()) state_.note_typed();
   // With some SST methods the server has opened its tables already, and holds their lock.
   const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
   if (!are_tables_open) stamp_ = stamp_of_tables();
@@ -49,6 +50,38 @@ bool data_folder::were_tables_replaced() {
   const std::lock_guard hold(mutex_);
   const std::optional<std::string> at_start = std::exchange(stamp_, std::nullopt);
   return at_start && *at_start != stamp_of_tables();
+}
+
+void data_folder::check_tables_later(position_t at_least) {
+  const std::lock_guard hold(mutex_);
+  unchecked_from_ = at_least;
+}
+
+bool data_folder::has_unchecked_tables() {
+  const std::lock_guard hold(mutex_);
+  return unchecked_from_.has_value();
+}
+
+void data_folder::trust_tables() {
+  const std::lock_guard hold(mutex_);
+  unchecked_from_.reset();
+}
+
+bool data_folder::check_tables(const recovered_position& here) {
+  const std::lock_guard hold(mutex_);
+  const position_t at_least =
+      std::min(std::exchange(unchecked_from_, std::nullopt).value_or(0), here.position);
+  const recovered_position tables = from_abi(host_.names.position_in_tables()).value_or(recovered_position());
+  if (tables.history == here.history && tables.position >= at_least && tables.position <= here.position)
+    return true;
+  host_.log(log_level::error,
+            "this server has started as if its tables were at " + to_string(here.history) + ":" +
+                std::to_string(here.position) + ", and they are at " + to_string(tables.history) + ":" +
+                std::to_string(tables.position) +
+                ". It ends, and takes a copy at its next start. Remove wsrep_start_position if that is set");
+  // As after a crash in DDL: without a position that is read or given, it claims nothing.
+  static_cast<void>(state_.run() && state_.distrust());
+  return false;
 }
 
 bool data_folder::settle_cut_change(const std::function<bool()>& write_position) {
@@ -159,6 +192,7 @@ bool data_folder::is_leaving() const { return !os::is_missing(leaving_mark()); }
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();
+  unchecked_from_.reset();
 }
 
 bool data_folder::are_tables_as_typed() {

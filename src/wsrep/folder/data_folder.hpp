@@ -73,6 +73,13 @@ class data_folder final : private folder_disk {
   void sync_tables_or_fail();
   /// Before the server opens its tables: InnoDB's files are no longer those whose position was read.
   [[nodiscard]] bool were_tables_replaced();
+  // Where their position could not be read before the start.
+  /// They should be between that position and `folder_state::here`.
+  void check_tables_later(position_t at_least);
+  [[nodiscard]] bool has_unchecked_tables();
+  void trust_tables();
+  /// Once the server has opened them, and has written nothing. False, and says so, if they are others.
+  [[nodiscard]] bool check_tables(const recovered_position& here);
   /// Once it has opened them. False: a change that a crash has cut short has not ended as was presumed.
   /// `write_position`: has the server write `folder_state::here` to its tables.
   [[nodiscard]] bool settle_cut_change(const std::function<bool()>& write_position);
@@ -121,8 +128,9 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
-  os::table_sync changed_files_;      // under `mutex_`, too
-  std::optional<std::string> stamp_;  // of the tables, from the start until they are opened or copied
+  os::table_sync changed_files_;              // under `mutex_`, too
+  std::optional<std::string> stamp_;          // of the tables, from the start until they are opened or copied
+  std::optional<position_t> unchecked_from_;  // likewise
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves
   os::mutex doubts_mutex_;

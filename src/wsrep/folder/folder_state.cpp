@@ -285,10 +285,16 @@ bool folder_state::begin_vote(position_t at) {
   return save();
 }
 
+// A disk snapshot may have been taken within that change, and be restored without this file.
+void folder_state::note_on_disk(position_t change) {
+  if (now_.joined_at != 0) now_.joined_at = std::max(now_.joined_at, change);
+}
+
 bool folder_state::end_change() {
   if (!is_changing_) return true;
   if (!disk_.sync_changes()) return false;
   is_changing_ = false;
+  if (now_.change && !is_apart_) note_on_disk(*now_.change);
   return save();
 }
 
@@ -378,6 +384,7 @@ bool folder_state::begin_closing(position_t end) {
 
 bool folder_state::end_closing() {
   if (!disk_.sync_tables()) return false;
+  if (now_.open) note_on_disk(now_.open->reached);
   now_.open.reset();
   return save();
 }

@@ -106,7 +106,8 @@ struct saved_position {
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their parts
   bool is_outvoted = false;               ///< why `history` is nil: most servers have other data
   bool is_half_copy = false;              ///< likewise: a copy has begun to replace them
-  /// Without `position`: the first view of this run, which the tables on the disk have. 0 = not known.
+  /// Without `position`: the first view of this run, or its last change of the schema. The tables on the
+  /// disk have that. 0 = not known.
   position_t joined_at = 0;
   /// The doubt has no other cause than a change of that table.
   std::optional<table_before> before{};
@@ -164,7 +165,7 @@ class folder_state {
   }
   /// There are data of a group, and nobody has said how far they go.
   [[nodiscard]] bool is_unplaced() const noexcept { return is_unplaced_; }
-  /// The server has crashed, and its tables are from before that run.
+  /// The server has crashed, and its tables are older than any that it can have left.
   [[nodiscard]] bool has_older_tables() const noexcept { return has_older_tables_; }
   /// Most servers have other data.
   [[nodiscard]] bool is_spoiled() const noexcept { return is_spoiled_; }
@@ -181,7 +182,7 @@ class folder_state {
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
 
-  /// At the start: neither provider has written the file.
+  /// At the start: neither provider has written the file for these tables.
   void note_typed() noexcept { now_.typed_at = here_ ? std::optional(here_->position) : std::nullopt; }
   [[nodiscard]] bool was_typed() const noexcept { return now_.typed_at.has_value(); }
   /// Tables that say this are still as that file has found them.
@@ -306,6 +307,7 @@ class folder_state {
  private:
   void note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered);
   void compare(const recovered_position& recovered);
+  void note_on_disk(position_t change);
   [[nodiscard]] bool counts_on_history() const { return !now_.members.empty() || tries_again(); }
   [[nodiscard]] bool is_in_change() const { return is_changing_ || aftermaths_ != 0 || cut_table_; }
   bool enter_change(position_t at, bool is_of_source, std::optional<table_before> before);

@@ -33,6 +33,8 @@ void node::introduce(const recovered_position& here, void* applier) {
   view_image image{.at = here, .members = {host.card}};
   decide(&server_life::catch_up);
   const bool is_connected = host.connected(image);
+  if (is_connected && folder.has_unchecked_tables() && host.open_tables(here) && !folder.check_tables(here))
+    os::end_for_restart();
   // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
   // takes the members that it was shown before for a group that had died.
   const auto servers = folder.with([&](folder_state& data) { return data.keep_parts(here.position); });

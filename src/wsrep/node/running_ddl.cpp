@@ -9,6 +9,8 @@ namespace hauberk::wsrep {
 void running_ddl::begin_for_client(position_t at, const abi::buffer& events, bool is_compared) {
   events_ = events;
   is_compared_ = is_compared;
+  const void* const own = names_.session_id == nullptr ? nullptr : names_.own_session();
+  session_ = own == nullptr ? 0 : names_.session_id(own);
   at_ = at;
 }
 

@@ -28,11 +28,17 @@ class running_ddl {
   /// Returns the outcome of such a one.
   std::optional<ddl_outcome> end();
 
+  // For any thread.
+  [[nodiscard]] bool is_running() const noexcept { return at_ != 0; }
+  /// The id of the one that runs it, or has run the last.
+  [[nodiscard]] std::uint64_t session() const noexcept { return session_; }
+
   /// At the end of any change, with what the server says of it. Nothing if it has succeeded.
   [[nodiscard]] std::optional<apply_error> error_at(position_t at, const abi::buffer* words) const;
 
  private:
   const server_exports& names_;
+  std::atomic<std::uint64_t> session_{0};
   std::atomic<position_t> at_{0};  // only the thread at this position uses the rest
   abi::buffer events_{nullptr, 0};
   bool is_compared_ = false, has_other_name_case_ = false;

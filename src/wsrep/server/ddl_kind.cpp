@@ -241,4 +241,10 @@ ddl_kind ddl_kind::of(std::string_view statement) {
   return {.only_drops = alters && words.take({"TABLE"}) && is_single_drop(words), .is_atomic = true};
 }
 
+table_locks table_locks_of(std::string_view statement) {
+  sql_words words(statement);
+  if (!words.take({"LOCK"}) || !words.take({"TABLE", "TABLES"})) return table_locks::none;
+  return words.take_through("READ") ? table_locks::some_to_read : table_locks::to_write;
+}
+
 }  // namespace hauberk::wsrep

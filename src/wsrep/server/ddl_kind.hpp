@@ -1,6 +1,7 @@
 // What a statement can mean for the schema, as far as its first words and its commas tell.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,6 +37,10 @@ struct table_statement {
 
 /// It is of one of those four kinds, whether or not it is a `table_statement`.
 [[nodiscard]] bool may_rebuild_table(std::string_view statement);
+
+enum class table_locks : std::uint8_t { none, to_write, some_to_read };
+/// Those that it asks for, if it is a LOCK TABLES.
+[[nodiscard]] table_locks table_locks_of(std::string_view statement);
 
 /// The first clause by which that statement concerns more than its table and the present relatives of that,
 /// or leaves other files than an InnoDB table's. Empty if it has none.

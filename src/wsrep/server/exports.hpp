@@ -104,6 +104,7 @@ struct server_exports {
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
   void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
   void* (*own_session)() = nullptr;
+  unsigned long (*session_id)(const void* session) = nullptr;
   int (*kill_level)(const void* session) = nullptr;
   unsigned (*error_number)(const void* session) = nullptr;
   const char* (*error_text)(const void* session) = nullptr;

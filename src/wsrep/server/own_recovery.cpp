@@ -119,10 +119,10 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
         "this server again");
   if (text.empty() && given) {
     say(abi::log_warning,
-        "this server goes by wsrep_start_position, and cannot check it, because mariadbd --wsrep-recover has "
-        "failed under the server's account: " +
+        "this server goes by wsrep_start_position until it has opened its tables, because mariadbd "
+        "--wsrep-recover has failed under the server's account: " +
             first_error_in(*output));
-    return {};
+    return {.is_unchecked = true};
   }
   if (text.empty()) {
     const std::string failure =
@@ -132,8 +132,8 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
         ". Remove that cause, or run that command yourself and start the server with "
         "--wsrep-start-position=UUID:SEQNO";
     if (!may_have_crashed) {
-      say(abi::log_warning, "this server goes by its other files alone: " + failure);
-      return {};
+      say(abi::log_warning, "this server goes by its other files until it has opened its tables: " + failure);
+      return {.failure = failure, .is_unchecked = true};
     }
     say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
     return {.failure = failure};

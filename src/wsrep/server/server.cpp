@@ -148,6 +148,15 @@ bool server::show(const view_image& now, void* applier) const {
   return true;
 }
 
+// Without an applier the server stores no view, and no position. A debug build insists on one. With the
+// members of the next view it would take the group for one that has died.
+bool server::open_tables(const recovered_position& at) const {
+  if (names.position_in_tables == nullptr || names.ddl.is_debug_build) return false;
+  const view_image image{.at = at, .members = {card, server_card::unknown()}};
+  gtids_.before(image);
+  return call_.view(call_.server, nullptr, native_view(image, card.server).get(), nullptr, 0) == 0;
+}
+
 // DDL that is not logged, as after an error, leaves its GTID with the applier. With that MariaDB logs an
 // event without a checksum for the next fragment, at which its replicas stop.
 int server::apply(void* applier, const abi::handle& handle, std::uint32_t flags, const abi::buffer& data,

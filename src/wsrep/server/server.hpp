@@ -49,6 +49,8 @@ class server {
   // Each false or not 0 where the server could not.
   [[nodiscard]] bool connected(const view_image& to) const;
   [[nodiscard]] bool show(const view_image& now, void* applier) const;
+  /// After `connected`, and before the first view: it writes nothing to them. False: it has not done so.
+  [[nodiscard]] bool open_tables(const recovered_position& at) const;
   [[nodiscard]] bool synced() const { return call_.synced(call_.server) == 0; }
   /// Its request for a copy of the state; empty: it cannot take one while it runs.
   [[nodiscard]] std::optional<std::string> request_copy() const;

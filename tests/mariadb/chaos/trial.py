@@ -102,12 +102,15 @@ class Trial:
         if (logs.positions(r"position (\d+) failed here .* no server says how it ended")
                 - logs.positions(r"other tables commit during the DDL at position (\d+)")):
             return True
-        # A power cut has met the renaming of the table's files, or has taken
-        # the end of history files, which only a durable cluster syncs.
+        # A crash has taken the end of history files, for which only the
+        # commits of a durable cluster wait.
+        if (not self.given.durable
+                and any(one.startswith(("power", "kill")) for one in stage.story)
+                and logs.count("no node in reach can send what follows") > 0):
+            return True
+        # A power cut has met the renaming of the table's files.
         return (any(one.startswith("power") for one in stage.story)
-                and (logs.count("its effect is not known") > 0
-                     or (not self.given.durable
-                         and logs.count("no node in reach can send what follows") > 0)))
+                and logs.count("its effect is not known") > 0)
 
     def counts(self) -> collections.Counter:
         """Since the last call."""

@@ -105,6 +105,41 @@ def check_reasons(server):
         demand(f"the log says: {reason}", reason in server.log()[known:])
 
 
+def interrupted(answer):
+    return answer.result(60) == 1317
+
+
+@fault("table-locks", "a LOCK TABLES that waits while it holds what replication needs is interrupted")
+def table_locks(cluster, _):
+    first, _, third = cluster.servers
+    make_slow_table(first)
+    for name in "ab":
+        first.query(f"CREATE TABLE hauberk.{name} (id INT PRIMARY KEY)")
+    copies = cluster.full_copies()
+    with step("it holds one table that an applier needs, and waits for a client that commits behind that"):
+        with third.connect(database="hauberk") as client:
+            client.query("BEGIN")
+            client.query("INSERT INTO b VALUES (1)")
+            locker = send(third, "LOCK TABLES a WRITE, b WRITE")
+            wait("it waits", lambda: is_waiting(third, "metadata lock"))
+            first.query("INSERT INTO hauberk.a VALUES (1)")
+            commit = clients.submit(client.query, "COMMIT")
+            demand("it is interrupted", interrupted(locker))
+            commit.result(60)
+    for value in ("yes", "no"):
+        with step(f"it waits to read the table of an ALTER, with repl.nonblocking_ddl={value}"):
+            for one in cluster.servers:
+                one.set_option("repl.nonblocking_ddl", value)
+            answer = send(first, SLOW_ALTER)
+            wait("the rows are being copied", lambda: copies_rows(third), every=0.01)
+            writer = send(third, "UPDATE slow SET n = n WHERE id = 1")
+            wait("a writer waits", lambda: is_waiting(third, "metadata lock"), every=0.01)
+            demand("it is interrupted", interrupted(send(third, "LOCK TABLES a READ LOCAL, slow READ LOCAL")))
+            demand("the others succeed", answer.result() is None and writer.result() in (None, 1213))
+    check_end(cluster, 2)
+    demand("no server has taken a copy", cluster.full_copies() == copies)
+
+
 @fault("nonblocking",
        "other tables commit during an ALTER, also with one applier; its own and their relatives wait",
        config="wsrep_slave_threads=1\nloose-plugin-wsrep-provider=ON")

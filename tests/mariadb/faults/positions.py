@@ -11,6 +11,7 @@ import hot_rows
 import writer
 from client import Lost, SqlError
 from faults import fault, load
+from server import ACCOUNT
 from steps import demand, step, wait
 
 
@@ -207,6 +208,51 @@ def no_recovery(cluster, given):
     with step("n1 stops in order"):
         first.stop()
         demand("it has freed its memory", "Memory not freed" not in first.log())
+
+
+@fault("unread-tables", "a server that cannot read its position before the start notices older tables")
+def unread_tables(cluster, _):
+    first, _, third = cluster.servers
+    data, older = third.folder / "data", third.folder / "older"
+
+    def start_unread(*arguments):
+        """Only root may read its options, and the run that recovers has the server's account."""
+        options = third.folder / "root.cnf"
+        options.touch(0o600)
+        options.write_text((third.folder / "my.cnf").read_text())
+        command = [cluster.program, f"--defaults-file={options}", f"--user={ACCOUNT}", *arguments]
+        third.process = subprocess.Popen(command, cwd=third.folder, env=cluster.environment,
+                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    demand("it runs as root", ACCOUNT)
+    first.query("CREATE TABLE hauberk.plain (id INT PRIMARY KEY)")
+    count(third)
+    copies = cluster.full_copies()
+    with step("after a regular stop it needs no copy"):
+        third.stop()
+        subprocess.run(["cp", "-a", data, older], check=True)
+        start_unread()
+        cluster.wait_synced()
+        demand("the recovery has failed", "until it has opened its tables" in third.log())
+        demand("it has taken none", cluster.full_copies() == copies)
+    with step("it gets older tables, and keeps its other files"):
+        first.query("INSERT INTO hauberk.plain VALUES (1)")
+        count(third)
+        third.stop()
+        subprocess.run(["cp", "-a", data / "grastate.dat", *data.glob("hauberk.*"), older], check=True)
+        shutil.rmtree(data)
+        older.rename(data)
+    with step("it does not bootstrap"):
+        start_unread("--wsrep-new-cluster")
+        third.wait_end()
+        demand("it says why", "does not bootstrap" in third.log())
+    with step("it ends once it has opened them, and then takes a copy"):
+        start_unread()
+        third.wait_end()
+        demand("it says why", "has started as if its tables were at" in third.log())
+        start_unread()
+        cluster.wait_synced()
+        demand("it has the row", count(third) == 1)
 
 
 @fault(

@@ -1,6 +1,7 @@
 #include "simulator/nodes/administrator.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "simulator/nodes/engine_probe.hpp"
 
@@ -79,6 +80,8 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(30)) force_under_open_streams();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(30)) bootstrap_without_state_file();
   if (!group_.is_mariadb && chance_.percent(40)) bootstrap_with_mislaid_snapshot();
+  if (group_.is_mariadb && chance_.percent(25)) restore_tables_without_recovery();
+  if (group_.is_mariadb && chance_.percent(25)) restore_tables_from_within_change();
 }
 
 void administrator::level() {
@@ -135,6 +138,9 @@ void administrator::take_over_from_galera() {
     for (node* one : group_.nodes)
       if (one != &ahead && !one->is_arbitrator) leave_by_galera(*one, left, one == &first);
   }
+  std::optional<backup> abandoned;
+  if (!has_guessed_wrong && &ahead != &first && !ahead.is_arbitrator)
+    abandoned = abandon_take_over(ahead, left);
   start(first, {.bootstraps = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
   if (has_guessed_wrong) write_for(1s);
@@ -149,11 +155,33 @@ void administrator::take_over_from_galera() {
       fail("take_over", one->name + (has_more ? " loses transactions in silence"
                                               : " has all transactions, and takes a copy"));
   }
+  if (abandoned) {  // it is taken for a backup of this cluster, which has the same UUID
+    write_for(2s);
+    level();
+    stop_in_order(ahead);
+    ahead.replace_data(abandoned->data);
+    ahead.disk.write("grastate.dat", abandoned->files.at("grastate.dat"));
+    bring_up();
+  }
   if (chance_.percent(50)) return;
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();
   bring_up();
   judge(false, false);
+}
+
+// It tries the change at one server, and goes back to what Galera has left. Returns what it gives up.
+administrator::backup administrator::abandon_take_over(node& one, const tables& left) {
+  start(one, {.forces = true});
+  group_.run_until([&] { return one.serves(); }, stop_max);
+  write_at({&one}, 300ms);
+  stop_in_order(one);
+  backup attempt{one.disk.back_up(), one.data()};
+  group_.book.forget_positions();
+  group_.book.go_on_from(left);
+  one.disk.restore({});
+  leave_by_galera(one, left, false);
+  return attempt;
 }
 
 // It tries Galera at one server that is down, which goes on under the cluster's UUID. Then it may tidy up.

@@ -51,6 +51,7 @@ class administrator {
   // administrator.cpp
   void start_first();
   void take_over_from_galera();
+  [[nodiscard]] backup abandon_take_over(node& one, const tables& left);
   void try_galera();
   void expect_members();
   void play_round();
@@ -135,6 +136,8 @@ class administrator {
   void roll_backup_forward(bool is_interrupted = false);
   void interrupt_restore(node& at);
   void give_restore_up();
+  void restore_tables_without_recovery();
+  void restore_tables_from_within_change();
   void restart_under_open_streams();
   void boot_old_machine(bool loses_tables = false);
   void bootstrap_with_restore_option_left();

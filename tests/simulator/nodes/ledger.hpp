@@ -112,6 +112,8 @@ class ledger {
   void excuse_loss() { is_loss_excused_ = true; }
   /// The clients learn that only these are left.
   void go_on_from(const tables& left);
+  /// A cluster of Galera is taken over once more, and gives its next positions another meaning.
+  void forget_positions() { shown_.clear(); }
   /// How many transactions these have.
   [[nodiscard]] std::size_t count(const tables& has) const;
   /// Of a service: that member has applied this command, and then has these.

@@ -349,4 +349,56 @@ void administrator::bootstrap_with_restore_option_left() {
   judge(false, false);
 }
 
+// A server gets older tables, keeps its other files, and cannot read the position before it starts.
+void administrator::restore_tables_without_recovery() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2) return;
+  group_.time.say("", "-- the operator begins to restore tables that cannot be read before the start --");
+  node& restored = *servers.back();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  const tables older = chance_.percent(50) ? restored.data() : backups_.at(restored.index).data;
+  write_for(1s);
+  level();
+  const bool stops_all = chance_.percent(40);
+  if (stops_all)
+    for (node* one : group_.nodes)
+      if (one != &restored) stop_in_order(*one);
+  stop_in_order(restored);
+  const tables newest_tables = restored.data();
+  restored.replace_data(older);
+  restored.reach(moment::data_restored);
+  start(restored, {.bootstraps = stops_all, .fails_recovery = true});
+  if (group_.run_until([&] { return restored.serves() || !restored.is_up(); }, stop_max) && restored.serves())
+    write_for(1s);
+  if (stops_all && !restored.is_up()) restored.replace_data(newest_tables);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// A disk snapshot has met DDL. After a crash the server gets those tables, and keeps its other files.
+void administrator::restore_tables_from_within_change() {
+  node& restored = *group_.nodes.front();
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 3) return;
+  group_.time.say("", "-- the operator begins to restore tables from within DDL --");
+  done_.clear();
+  group_.spares_schema = false;
+  level();
+  std::optional<tables> snapshot;
+  group_.aim = [&](moment what, std::size_t where) {
+    if (what == moment::change_half_done && where == restored.index && !snapshot) snapshot = restored.data();
+  };
+  for (int tries = 0; tries < 20 && !snapshot; ++tries) write_for(100ms);
+  group_.aim = nullptr;
+  if (!snapshot) return;
+  level();
+  restored.kill();
+  restored.replace_data(*snapshot);
+  restored.reach(moment::data_restored);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 }  // namespace hauberk::simulator::nodes

@@ -19,6 +19,7 @@ void* mariadb::find_symbol(const std::string& name) {
          return self().store_.ddl_thread == mine ? mine : self().source_.own_session();
        })},
       {"sync_binlog_period", &around_.binary_log_sync_period},
+      {"thd_get_thread_id", address_of(+[](const void* /*session*/) { return 1UL; })},
       {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
       {"thd_get_error_number", address_of(+[](const void* /*session*/) { return self().store_.ddl_error; })},
       {"thd_get_error_message", address_of(+[](const void* /*session*/) { return ""; })},

@@ -87,9 +87,9 @@ void mariadb::load(const recovered_position& given) {
     self().store_.is_ready = false;
     return 0;
   };
-  from.view = [](void* /*server*/, void* /*applier*/, const abi::view* now, const char* /*state*/,
+  from.view = [](void* /*server*/, void* applier, const abi::view* now, const char* /*state*/,
                  std::size_t /*size*/) {
-    self().show(*now);
+    applier == nullptr ? self().show_without_applier(*now) : self().show(*now);
     return 0;
   };
   from.request_copy = [](void* /*server*/, void** request, std::size_t* size) {
@@ -100,7 +100,7 @@ void mariadb::load(const recovered_position& given) {
   };
   from.apply = [](void* applier, const abi::handle* handle, std::uint32_t flags, const abi::buffer* data,
                   const abi::meta* about, bool* /*is_last*/) {
-    return self().store_.apply({*handle, *about}, flags, *data, applier != nullptr);
+    return self().store_.apply({*handle, *about}, flags, *data, /*is_replay=*/applier != &self());
   };
   from.donate = [](void* /*server*/, void* /*applier*/, const abi::buffer* request, const abi::gtid* at,
                    const abi::buffer* /*state*/, bool /*is_bypassed*/) {
@@ -131,7 +131,7 @@ void mariadb::connect(bool founds) {
 void mariadb::start_applier() {
   ++appliers_;
   process_.start_thread([this] {
-    const bool has_failed = provider_.recv(&provider_, nullptr) != abi::ok;
+    const bool has_failed = provider_.recv(&provider_, this) != abi::ok;
     if (has_failed)
       store_.wait([this] { return link_ == link::disconnected; });  // it may end at its last view
     // The last view interrupts a main thread that still waits for the first one.
@@ -358,6 +358,12 @@ void mariadb::show(const abi::view& now) {
   home_.has_left_outvoted = home_.was_outvoted;
   link_ = link::disconnected;
   store_.notify();
+}
+
+void mariadb::show_without_applier(const abi::view& now) {
+  if (!is_open_) open_tables();
+  if (std::exchange(is_bootstrap_, false)) store_.erase_position();
+  primary_members_ = members_of(now);
 }
 
 // The same members as before are a group that has died and come back.

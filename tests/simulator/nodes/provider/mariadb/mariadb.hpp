@@ -74,6 +74,7 @@ class mariadb {
   // The provider's calls.
   void log(abi::log_level level, const std::string& text);
   void show(const abi::view& now);
+  void show_without_applier(const abi::view& now);
   void show_primary(const abi::view& now);
   void note_synced();
   [[nodiscard]] std::string request_copy();

@@ -1,0 +1,46 @@
+#include "wsrep/node/table_lock_watch.hpp"
+
+#include <chrono>
+#include <utility>
+
+#include "wsrep/server/lock_waits.hpp"
+#include "wsrep/server/shutdown.hpp"
+
+namespace hauberk::wsrep {
+
+void table_lock_watch::run() {
+  using namespace std::chrono_literals;
+  constexpr auto between_looks = 250ms;
+  constexpr int looks_of_standstill = 20;  // an applier may only wait for a session that has its locks
+  if (!of_.host.names.replication.is_whole) return;
+
+  position_t applied = 0;
+  int still_looks = 0;
+  lock_waits earlier;
+  while (!end_.take(os::now() + between_looks)) {
+    const position_t before = std::exchange(applied, of_.applied.passed());
+    const bool is_in_ddl = of_.ddl.is_running();
+    const bool stands_still = applied == before && (is_in_ddl || of_.ask(&views::last) > applied);
+    still_looks = stands_still ? still_looks + 1 : 0;
+    const bool is_long_standstill = still_looks != 0 && still_looks % looks_of_standstill == 0;
+    if (!(is_in_ddl || is_long_standstill) || is_starting(of_.host) || is_shutting_down(of_.host)) {
+      earlier = {};
+      continue;
+    }
+    const lock_waits now = find_lock_waits(of_.host.names, is_in_ddl ? of_.ddl.session() : 0);
+    for (const auto& [session, locks] : now.lockers) {
+      // To read, it holds a weaker lock while it waits, and the DDL needs that at its end.
+      const bool will_meet_ddl =
+          is_in_ddl && locks == table_locks::some_to_read && earlier.lockers.contains(session);
+      const bool may_hold_up_cluster = is_long_standstill && now.has_replicated_work;
+      if ((will_meet_ddl || may_hold_up_cluster) && interrupt_statement(of_.host.names, session))
+        of_.host.log(log_level::warning,
+                     "interrupts the LOCK TABLES of connection " + std::to_string(session) +
+                         ", which waits for a lock, and may hold one that replication needs. For a dump, use "
+                         "--single-transaction");
+    }
+    earlier = now;
+  }
+}
+
+}  // namespace hauberk::wsrep

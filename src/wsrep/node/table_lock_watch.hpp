@@ -1,0 +1,28 @@
+// MariaDB takes no lock away from LOCK TABLES, not even while that statement still waits for its other ones.
+// Its deadlock detector does not know that commits wait for their order, so the server would stand still for
+// good. And where it sees the deadlock, it gives up the DDL, which the other servers complete. So such a
+// statement is interrupted, which changes no data.
+#pragma once
+
+#include "wsrep/node/node.hpp"
+#include "wsrep/os/threads.hpp"
+
+namespace hauberk::wsrep {
+
+/// For one stay in the group.
+class table_lock_watch {
+ public:
+  explicit table_lock_watch(node& of) : of_(of), thread_([this] { run(); }) {}
+  table_lock_watch(const table_lock_watch&) = delete;
+  table_lock_watch& operator=(const table_lock_watch&) = delete;
+  ~table_lock_watch() { end_.put(true); }
+
+ private:
+  void run();
+
+  node& of_;
+  os::mailbox<bool> end_;
+  os::thread thread_;
+};
+
+}  // namespace hauberk::wsrep
