@@ -392,6 +392,10 @@
   M(start_skip_overrules, "a server with pc.overrule=no voids what it cannot apply")                        \
   M(start_short_file_trusted, "a server without tables believes a history file that ends before its view")  \
   M(start_server_drops_in_silence, "a server in memory drops what it could not apply, and says nothing")    \
+  M(start_tables_unchecked, "never compares a position that it could not read before the start")            \
+  M(start_snapshot_in_change, "runs DDL again over tables that were restored from within it")               \
+  M(start_own_consent_counts, "forces with older tables, by the safe_to_bootstrap that it has written")     \
+  M(start_first_attempt_joins, "takes tables of an abandoned take-over for those of this cluster")          \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
   M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \

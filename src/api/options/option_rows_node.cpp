@@ -314,7 +314,8 @@ section membership_options() {
        .meaning = "with pc.bootstrap: nodes that have newer data give them up, without pc.accept_history",
        .manual =
            "At a node that bootstraps or is forced. With `no`, nodes that have newer data keep them and "
-           "refuse to join, until you start them with `pc.accept_history`."},
+           "refuse to join, until you start them with `pc.accept_history`. A server that comes from Galera "
+           "takes an SST all the same."},
       {.key = "pc.accept_history",
        .type = option_type::text,
        .fallback = "",

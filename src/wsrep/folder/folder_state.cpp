@@ -79,11 +79,13 @@ void folder_state::compare(const recovered_position& recovered) {
               (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
                          : ". This server goes on from the tables");
   }
-  if (is_stale && now_.has_stopped && !now_.is_typed)
+  if (is_stale && now_.has_stopped && !now_.is_typed) {
+    is_apart_ = true;
     remark_ = "grastate.dat says that this server was stopped at " + words_for(saved) +
               ", and its tables are at " + words_for(recovered) +
-              ". If a backup was restored without InnoDB's folders (innodb_data_home_dir), this server lacks "
-              "the rows in between: stop it, and remove grastate.dat. It then takes an SST";
+              ". That file was put back, or a backup was restored without InnoDB's folders "
+              "(innodb_data_home_dir). This server takes a copy unless no other has more";
+  }
   if (is_stale && now_.is_typed) note_foreign_commits(now_, recovered);
   here_ = recovered;
   now_.position.reset();

@@ -1,10 +1,12 @@
 // The parts of non-blocking DDL that need no server.
 #include <gmock/gmock.h>
 
+#include <array>
 #include <atomic>
 #include <fstream>
 #include <future>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "support/certificates.hpp"
@@ -15,10 +17,32 @@
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/ddl_support.hpp"
+#include "wsrep/server/lock_waits.hpp"
 #include "wsrep/sync/commit_hold.hpp"
 
 namespace hauberk::wsrep {
 namespace {
+
+TEST(LockWaits, only_sessions_that_wait_for_a_table_count) {
+  constexpr const char* waits = "Waiting for table metadata lock";
+  constexpr std::uint64_t session_of_ddl = 9;
+  lock_waits found;
+  const auto take = [&](const char* id, const char* user, const char* state, const char* statement) {
+    found.take_row(std::array{id, user, "", "shop", "Query", "1", state, statement}, session_of_ddl);
+  };
+  take("1", "app", waits, "/* job */ lock table `read` write");
+  take("2", "app", waits, "LOCK TABLES `a` WRITE,`b` READ /*!32311 LOCAL */");
+  take("3", "app", "Opening tables", "LOCK TABLES a READ");
+  take("4", "app", waits, "SELECT 'LOCK TABLES a READ'");
+  take("5", "system user", nullptr, nullptr);
+  EXPECT_THAT(found.lockers, testing::ElementsAre(testing::Pair(1, table_locks::to_write),
+                                                  testing::Pair(2, table_locks::some_to_read)));
+  EXPECT_FALSE(found.has_replicated_work);
+  take("5", "system user", waits, nullptr);
+  EXPECT_TRUE(std::exchange(found.has_replicated_work, false));
+  take("9", "app", waits, "TRUNCATE a");
+  EXPECT_TRUE(found.has_replicated_work);
+}
 
 TEST(NonblockingDdl, clauses_that_reach_beyond_the_table_are_named) {
   for (const char* const plain :
