@@ -57,6 +57,19 @@ class Reports(GroupTest):
         self.assertIn("one of the keepers", status["findings"][0]["detail"])
         self.assertIn("\ndb3 is missing\n", self.tool("status", "--config=0.cnf", code=8))
 
+    def test_a_keeper_that_is_evicted_while_it_is_away(self):
+        self.configure(more="pc.durable=yes")
+        self.start_all()
+        monitor = self.monitor()
+        eventually(lambda: monitor.wait_well()["durable"] and self.ask_keepers() == [True] * 3)
+        self.nodes[2].kill()
+        monitor.wait(lambda now: kinds(now) == {("member_missing", "db3")})
+        self.tool("member", "evict", "db3", "its disk fails", "--config=0.cnf")
+        monitor.wait(lambda now: now["changes"][0]["kind"] == "evicted")
+        told = " ".join(self.tool("status", "--config=0.cnf", "--members=3", code=8).split())
+        self.assertIn("evicted by db1: its disk fails", told)
+        self.assertIn("lift the ban", told)
+
     def ask_keepers(self):
         done = subprocess.run([TOOL, "status", "--config=0.cnf", "--json"], cwd=self.folder,
                               capture_output=True, text=True, check=False)

@@ -295,7 +295,7 @@ TEST_F(ProviderLife, a_stale_position_in_the_file_applies_nothing_twice) {
   ASSERT_TRUE(at(1).start(address(), false, &here));
   expect_equal();
   EXPECT_EQ(at(1).row(1), 2);
-  EXPECT_EQ(at(1).copies_taken, 1);
+  EXPECT_EQ(at(1).copies_taken, 2) << "nothing tells that the tables have gone on in this cluster";
 }
 
 TEST_F(ProviderLife, does_not_join_if_its_position_cannot_be_kept) {

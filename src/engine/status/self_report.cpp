@@ -1,5 +1,6 @@
 #include "engine/status/self_report.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -20,9 +21,17 @@ void self_report::note(const replica::view_event& event) {
   for (const replica::member& member : view.lost)
     add(links_.connection_of(member.seat.process) ? change_kind::lost_silent : change_kind::lost_disconnected,
         member.name);
-  for (const replica::member& member : view.evicted) {
-    const replica::ban* ban = view.find_ban(member.name);
-    add(change_kind::evicted, member.name, ban == nullptr ? "" : "by " + ban->by + ": " + ban->text);
+  const auto add_eviction = [&](const std::string& name) {
+    const replica::ban* ban = view.find_ban(name);
+    add(change_kind::evicted, name, ban == nullptr ? "" : "by " + ban->by + ": " + ban->text);
+  };
+  for (const replica::member& member : view.evicted) add_eviction(member.name);
+  // A member that had gone before its eviction shows only as a new ban.
+  const replica::view_ptr before = std::exchange(last_view_, event.what);
+  for (const replica::ban& ban : view.bans) {
+    const bool is_new = before && before->find_ban(ban.name) == nullptr;
+    const bool was_member = std::ranges::count(view.evicted, ban.name, &replica::member::name) != 0;
+    if (is_new && !was_member) add_eviction(ban.name);
   }
   for (const replica::seat_id& seat : view.joined)
     if (const replica::member* member = view.find(seat)) add(change_kind::joined, member->name);

@@ -34,6 +34,7 @@ class self_report {
   const links& links_;
   const delivery_spool& spool_;
   std::deque<wire::membership_change> changes_;
+  replica::view_ptr last_view_;  ///< that was noted
   std::string problem_;
   wire::task_report task_;
 };

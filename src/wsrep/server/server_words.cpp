@@ -82,6 +82,10 @@ std::string in_server_words(std::string_view line) {
     reworded += is_passage ? found->of_server : line.substr(0, 1);
     line.remove_prefix(is_passage ? found->of_library.size() : 1);
   }
+  // MariaDB 11.8 refuses that statement as it is shipped.
+  if (reworded.find("SET GLOBAL wsrep_provider_options") != std::string::npos)
+    reworded +=
+        " (after error 1210, set each option as its own variable, such as wsrep_provider_pc_bootstrap)";
   return reworded;
 }
 

@@ -122,7 +122,8 @@ TEST(ServerWords, each_passage_is_in_the_library_and_is_more_than_a_name) {
         [&](const source_string& each) { return each.text.find(one.of_library) != std::string::npos; }))
         << "the library no longer says: " << one.of_library;
     EXPECT_GE(std::ranges::count(one.of_library, ' '), 2) << one.of_library;
-    EXPECT_EQ(in_server_words(one.of_library), one.of_server) << "another passage hides it";
+    EXPECT_THAT(in_server_words(one.of_library), testing::StartsWith(std::string(one.of_server)))
+        << "another passage hides it";
   }
 }
 
@@ -132,6 +133,11 @@ TEST(ServerWords, advice_for_a_server_has_no_word_of_the_library) {
     EXPECT_EQ(library_word_in(replica::words_for(static_cast<advice>(step), replica::reader::mariadb)), "")
         << step;
   EXPECT_EQ(library_word_in(replica::bootstrap_is_refused(replica::reader::mariadb)), "");
+}
+
+TEST(ServerWords, advice_to_set_options_also_works_where_each_is_a_variable) {
+  EXPECT_THAT(in_server_words(replica::words_for(replica::advice::force_running, replica::reader::mariadb)),
+              testing::HasSubstr("wsrep_provider_pc_bootstrap"));
 }
 
 TEST(ServerWords, the_check_finds_new_lines) {

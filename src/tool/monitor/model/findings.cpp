@@ -131,7 +131,8 @@ class examination {
     return std::string(
                "Start the missing members or repair the network, and the group continues by itself. Only "
                "if they are gone for good, force a primary at the member with the newest data: ") +
-           (is_mariadb_ ? "`SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'`."
+           (is_mariadb_ ? "`SET GLOBAL wsrep_provider_options='pc.bootstrap=yes'`, or after error 1210 "
+                          "`SET GLOBAL wsrep_provider_pc_bootstrap=ON`."
                         : "start a service once with `pc.bootstrap=force`, call `group::force_primary` in "
                           "another program, or send USR2 to `hauberk node`.");
   }
