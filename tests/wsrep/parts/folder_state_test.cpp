@@ -149,10 +149,11 @@ TEST_F(FolderState, a_file_with_the_last_message_as_its_seqno_opens_and_is_mende
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n"));
 }
 
-TEST_F(FolderState, tables_that_have_gone_on_count_more_than_the_file) {
+TEST_F(FolderState, tables_that_have_gone_on_beyond_the_stop_count_and_are_in_doubt) {
   ASSERT_TRUE(run().stop(22, 20, false));
+  EXPECT_FALSE(start(22).is_apart());
   EXPECT_EQ(start(23).here(), at(23));
-  EXPECT_FALSE(start(23).is_apart());
+  EXPECT_TRUE(start(23).is_apart());
 }
 
 TEST_F(FolderState, tables_that_have_less_than_at_the_stop_are_in_doubt) {
