@@ -152,6 +152,12 @@ bool folder_state::save() {
   return true;
 }
 
+bool folder_state::keep_typed(const recovered_position& upto) {
+  if (upto.history != now_.history || are_as_typed(upto)) return true;
+  now_.typed_at = upto.position;
+  return save();
+}
+
 bool folder_state::begin_copy() {
   is_copy_ = true;
   is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = has_foreign_commits_ = was_set_back_ = false;

@@ -111,7 +111,8 @@ struct saved_position {
   position_t joined_at = 0;
   /// The doubt has no other cause than a change of that table.
   std::optional<table_before> before{};
-  /// An operator has written this position into the file, and the server has been shown no view since.
+  /// The file was not written for tables at this position, and the server has been shown no view since. It
+  /// moves on with them while they commit nothing.
   std::optional<position_t> typed_at{};
   /// The file then says "in doubt" to those that do not know this line, whatever `is_in_doubt` is.
   std::optional<open_change> open{};
@@ -187,8 +188,10 @@ class folder_state {
   [[nodiscard]] bool was_typed() const noexcept { return now_.typed_at.has_value(); }
   /// Tables that say this are still as that file has found them.
   [[nodiscard]] bool are_as_typed(const recovered_position& tables) const noexcept {
-    return tables.history == now_.history && tables.position == now_.typed_at;
+    return was_typed() && tables.history == now_.history && tables.position <= *now_.typed_at;
   }
+  /// Before such tables get this position, though they commit nothing.
+  [[nodiscard]] bool keep_typed(const recovered_position& upto);
 
   /// At the start: the tables were read, and have no position. So they are not those that the file is about.
   void disown() noexcept { is_unplaced_ = false; }

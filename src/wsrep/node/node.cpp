@@ -318,16 +318,21 @@ bool node::end_change(bool is_applied) {
   return is_kept;
 }
 
-bool node::drop_parts(const aborted_stream& of, const recovered_position& at, void* applier,
-                      bool& is_last) const {
+bool node::pass_without_commit(const recovered_position& at) {
+  return !folder.are_tables_as_typed() || keep([&](folder_state& data) { return data.keep_typed(at); });
+}
+
+bool node::drop_parts(const aborted_stream& of, const recovered_position& at, void* applier, bool& is_last) {
+  if (!pass_without_commit(at)) return false;
   const abi::meta about{
       to_abi(at), {to_abi(of.server), of.transaction, 0}, static_cast<abi::seqno>(at.position - 1)};
   return host.apply(applier, {of.transaction, nullptr}, abi::rolls_back | abi::runs_alone, {nullptr, 0},
                     about, is_last) == 0;
 }
 
-bool node::write_position(const recovered_position& at, void* applier, bool& is_last) const {
+bool node::write_position(const recovered_position& at, void* applier, bool& is_last) {
   if (at.history.is_nil() || at.position == 0) return true;
+  if (!pass_without_commit(at)) return false;
   const abi::meta about{
       to_abi(at), {to_abi(host.card.server), 0, 0}, static_cast<abi::seqno>(at.position - 1)};
   return host.apply(applier, {0, nullptr}, abi::begins | abi::rolls_back, {nullptr, 0}, about, is_last) == 0;

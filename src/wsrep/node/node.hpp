@@ -148,12 +148,15 @@ class node {
   [[nodiscard]] bool note_void_part(std::uint64_t transaction);
   /// The tables may still have the earlier parts of such a one.
   [[nodiscard]] bool has_void_parts();
+  /// Before the tables get this position without a commit. The run that has left them need not have written
+  /// it, so they may still have a change of the schema that follows.
+  [[nodiscard]] bool pass_without_commit(const recovered_position& at);
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
-  [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last) const;
+  [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last);
   /// Likewise, and the server drops what it has of that transaction.
   [[nodiscard]] bool drop_parts(const aborted_stream& of, const recovered_position& at, void* applier,
-                                bool& is_last) const;
+                                bool& is_last);
 
   /// A task for an applier, beside which nothing runs. `at` and `after`: see `task`.
   void queue_alone(std::function<void(void* applier, bool& is_last)> run, position_t at = 0,

@@ -106,6 +106,8 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if (set.needs_statement && !await_statement(at, set.at)) return;
   if (is_change && stops_at_unnoted_change(at, set)) return;
   if (stops_at_lost_stream(at, set)) return;
+  const recovered_position where{from_abi(set.about.at.history), set.at};
+  if ((set.flags & abi::rolls_back) != 0 && !at.pass_without_commit(where)) return at.lose(set.at);
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
   std::string skipped;
   const auto skip = [&] {
@@ -142,8 +144,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
     return failure == 0;
   };
   const auto finish = [&] {
-    return (beside && beside->has_passed()) ||
-           finish_change(at, set.creates_table, {from_abi(set.about.at.history), set.at}, applier, is_last);
+    return (beside && beside->has_passed()) || finish_change(at, set.creates_table, where, applier, is_last);
   };
   const auto with_source = [&](const auto& work) {
     return set.source ? at.source.record(*set.source, work) : work();

@@ -8,11 +8,14 @@ import subprocess
 import time
 
 from client import Lost, SqlError
-from faults import fault, load
+from cluster import Cluster
+from faults import bound, fault, load
 from faults.alters import SLOW_ALTER, copies_rows, indexes, make_slow_table
 from faults.lag import tool
+from faults.volumes import DURABLE
+from machines.waiting import GALERA
 from steps import demand, step, wait
-from writer import Writer
+from writer import Writer, make_table
 
 INSTALL = pathlib.Path(__file__).resolve().parents[1] / "install.sh"
 PASSES = "other tables commit during the DDL"
@@ -338,3 +341,42 @@ def nonblocking_django(cluster, _):
                 now.note(f"{count} migrations; commits passed {passed} statements, and waited"
                          f" {1000 * rows.gap(began)[0]:.0f} ms at most")
                 demand("commits have passed some", passed > 0)
+
+
+def pause_during_alter(cluster, seconds):
+    """How long an ALTER of at least `seconds` took, and the longest time without a commit at any server."""
+    first = cluster.servers[0]
+
+    def alter(rows):  # the sums stand for a large table
+        first.query("CREATE OR REPLACE TABLE hauberk.big (id INT PRIMARY KEY)")
+        first.query(f"INSERT INTO big SELECT seq FROM seq_1_to_{rows}", database="hauberk")
+        with contextlib.ExitStack() as stack:
+            writers = [stack.enter_context(Writer(one)) for one in cluster.servers]
+            for one in writers:
+                one.wait_more()
+            began = time.monotonic()
+            added = "ALTER TABLE big ADD h CHAR(128) AS (SHA2(REPEAT(LPAD(id, 10), 200000), 512)) STORED"
+            demand("the ALTER succeeds", send(first, added).result() is None)
+            took = time.monotonic() - began
+            for one in writers:
+                one.wait_more()
+            return took, max(one.gap(began)[0] for one in writers)
+
+    rows = 200
+    while (measured := alter(rows))[0] < seconds:
+        rows = int(rows * 1.1 * seconds / measured[0])
+    return measured
+
+
+@fault("alter-pause", "other tables wait less than 0.5 s during an ALTER of 30 s; Galera's wait is shown",
+       options=DURABLE + ";repl.nonblocking_ddl=yes")
+def alter_pause(cluster, _):
+    with step("with Hauberk") as now:
+        took, pause = pause_during_alter(cluster, 30)
+        now.note(f"the ALTER took {took:.1f} s, no commits for {pause:.2f} s")
+        bound(pause, 0.5, "other tables", now)
+    with contextlib.closing(Cluster(GALERA)) as galera, step("with Galera") as now:
+        galera.start()
+        make_table(galera.servers[0])
+        took, pause = pause_during_alter(galera, 30)
+        now.note(f"the ALTER took {took:.1f} s, no commits for {pause:.2f} s")

@@ -374,6 +374,11 @@ void administrator::restore_tables_without_recovery() {
   if (group_.run_until([&] { return restored.serves() || !restored.is_up(); }, stop_max) && restored.serves())
     write_for(1s);
   if (stops_all && !restored.is_up()) restored.replace_data(newest_tables);
+  done_[restored.index].is_rolled_back = !stops_all;  // it knows which data are the wrong ones
+  if (!stops_all && !await_level(stop_max) && restored.has_complained_of("move them away, keep its other")) {
+    stop_in_order(restored);
+    restored.replace_data({});
+  }
   bring_up(force::needless);
   judge(false, false);
 }

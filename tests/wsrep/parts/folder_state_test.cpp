@@ -108,6 +108,16 @@ TEST_F(FolderState, a_typed_position_is_remembered_through_a_start_that_fails) {
   EXPECT_FALSE(start(10).was_typed());
 }
 
+TEST_F(FolderState, a_typed_position_moves_on_with_tables_that_commit_nothing) {
+  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 9\n";
+  folder_state failing = start(9);
+  failing.note_typed();
+  ASSERT_TRUE(failing.open() && failing.run() && failing.keep_typed(at(12)));
+  EXPECT_TRUE(start(9).are_as_typed(at(9))) << "a crash has come before they got it";
+  EXPECT_TRUE(start(12).are_as_typed(at(12)));
+  EXPECT_FALSE(start(13).are_as_typed(at(13)));
+}
+
 // Its joiners skip all that is not behind their tables.
 TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   ASSERT_TRUE(run().stop(22, 20, true));
