@@ -218,6 +218,7 @@ struct join_refused {
   bool final = false;
   std::string text;
   std::optional<position_t> shared{};  ///< set: the joiner has followed another line, the same up to here
+  bool keeps_files = false;            ///< with `shared`: that may be so only of its application's state
 
   bool operator==(const join_refused&) const = default;
 };

@@ -230,8 +230,12 @@ replica::join take(taker& with, const Join& from) {
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {
-  return {with.seat(from.seat()), from.reason(), from.final(), with.reason(from.text()),
-          from.has_shared() ? std::optional(from.shared()) : std::nullopt};
+  return {with.seat(from.seat()),
+          from.reason(),
+          from.final(),
+          with.reason(from.text()),
+          from.has_shared() ? std::optional(from.shared()) : std::nullopt,
+          from.keeps_files()};
 }
 
 replica::removed take(taker& with, const Removed& from) {

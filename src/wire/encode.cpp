@@ -225,6 +225,7 @@ void put(Frame& frame, const replica::join_refused& what) {
   into.set_reason(what.reason);
   into.set_final(what.final);
   if (what.shared) into.set_shared(*what.shared);
+  into.set_keeps_files(what.keeps_files);
   put_text(into.mutable_text(), what.text);
 }
 

@@ -144,7 +144,13 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
   const std::optional<position_t> shared =
       taken_over ? taken_over : my_.views.newest->parts_from(c.asked.line);
   if (!shared) return false;
-  if (!my_.primary.is_backed) return true;  // see `has_state`
+  // Only its application's state may be of an abandoned take-over. The quorum may need its history file, with
+  // which it stands in once it knows that it needs a copy.
+  const bool is_counted_keeper = next.keepers.names(c.asked.name) && c.asked.promised == next.keepers.era;
+  const bool has_files_of_this_line =
+      c.asked.line.launches.empty() ? is_counted_keeper : !my_.views.newest->parts_from(c.asked.line);
+  const bool has_no_more = has_files_of_this_line && c.asked.recovered.position <= my_.log.end();
+  if (!my_.primary.is_backed && !has_no_more) return true;  // see `has_state`
   c.is_refused = true;
   if (taken_over) {
     refuse_join(c.asked.seat, errc::state_transfer_needed, true,
@@ -152,7 +158,7 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
                     ", at which the cluster took over from Galera, and no state file shows that the rest is "
                     "this cluster's: it needs a full state transfer from " +
                     donor_for(c.asked.seat, next),
-                shared);
+                shared, has_no_more);
     return true;
   }
   refuse_join(
@@ -377,7 +383,7 @@ void admission::name_missing_link(candidate& c, const member& m) {
 }
 
 void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
-                            std::optional<position_t> shared) {
+                            std::optional<position_t> shared, bool keeps_files) {
   if (reason == errc::state_transfer_needed && !shared)
     out_.say(base::level::info,
              my_.name_of(seat) +
@@ -385,8 +391,8 @@ void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std
   else
     out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
   if (is_final) founding_.await_no_more(my_.name_of(seat));
-  out_.send_to(seat.process,
-               join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text), shared});
+  out_.send_to(seat.process, join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text),
+                                          shared, keeps_files});
 }
 
 }  // namespace hauberk::replica

@@ -73,7 +73,7 @@ class admission {
   [[nodiscard]] const member* missing_link(const uuid& joiner, const view& next);
   void name_missing_link(candidate& c, const member& m);
   void refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
-                   std::optional<position_t> shared = {});
+                   std::optional<position_t> shared = {}, bool keeps_files = false);
 
   const member_state& my_;
   output& out_;

@@ -28,7 +28,7 @@ next_step joining::handle(const peer& from, const join_refused& m) {
     return step::catch_up{from.name + " refused: " + m.text, from.process};
   }
   out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
-  if (m.final && m.shared) return leave_line(*m.shared, from.name + " refused: " + m.text);
+  if (m.final && m.shared && !m.keeps_files) return leave_line(*m.shared, from.name + " refused: " + m.text);
   if (m.final) return step::say_farewell{static_cast<errc>(m.reason), from.name + " refused: " + m.text};
   return {};
 }

@@ -52,28 +52,28 @@ bool data_folder::were_tables_replaced() {
   return at_start && *at_start != stamp_of_tables();
 }
 
-void data_folder::check_tables_later(position_t at_least) {
+void data_folder::check_tables_later(position_t expected) {
   const std::lock_guard hold(mutex_);
-  unchecked_from_ = at_least;
+  unchecked_at_ = expected;
 }
 
 bool data_folder::has_unchecked_tables() {
   const std::lock_guard hold(mutex_);
-  return unchecked_from_.has_value();
+  return unchecked_at_.has_value();
 }
 
 void data_folder::trust_tables() {
   const std::lock_guard hold(mutex_);
-  unchecked_from_.reset();
+  unchecked_at_.reset();
 }
 
 bool data_folder::check_tables(const recovered_position& here) {
   const std::lock_guard hold(mutex_);
-  const position_t at_least =
-      std::min(std::exchange(unchecked_from_, std::nullopt).value_or(0), here.position);
+  // Only views and refused transactions lie between these two.
+  const position_t expected = std::exchange(unchecked_at_, std::nullopt).value_or(0);
+  const auto [lowest, highest] = std::minmax(expected, here.position);
   const recovered_position tables = from_abi(host_.names.position_in_tables()).value_or(recovered_position());
-  if (tables.history == here.history && tables.position >= at_least && tables.position <= here.position)
-    return true;
+  if (tables.history == here.history && tables.position >= lowest && tables.position <= highest) return true;
   host_.log(log_level::error,
             "this server has started as if its tables were at " + to_string(here.history) + ":" +
                 std::to_string(here.position) + ", and they are at " + to_string(tables.history) + ":" +
@@ -192,7 +192,7 @@ bool data_folder::is_leaving() const { return !os::is_missing(leaving_mark()); }
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();
-  unchecked_from_.reset();
+  unchecked_at_.reset();
 }
 
 bool data_folder::are_tables_as_typed() {

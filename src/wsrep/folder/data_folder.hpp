@@ -75,7 +75,7 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool were_tables_replaced();
   // Where their position could not be read before the start.
   /// They should be between that position and `folder_state::here`.
-  void check_tables_later(position_t at_least);
+  void check_tables_later(position_t expected);
   [[nodiscard]] bool has_unchecked_tables();
   void trust_tables();
   /// Once the server has opened them, and has written nothing. False, and says so, if they are others.
@@ -128,9 +128,9 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
-  os::table_sync changed_files_;              // under `mutex_`, too
-  std::optional<std::string> stamp_;          // of the tables, from the start until they are opened or copied
-  std::optional<position_t> unchecked_from_;  // likewise
+  os::table_sync changed_files_;            // under `mutex_`, too
+  std::optional<std::string> stamp_;        // of the tables, from the start until they are opened or copied
+  std::optional<position_t> unchecked_at_;  // likewise
   std::atomic<position_t> replays_after_{0};
   bool has_warned_ = false;  // of the thread that saves
   os::mutex doubts_mutex_;

@@ -212,7 +212,7 @@ def no_recovery(cluster, given):
 
 @fault("unread-tables", "a server that cannot read its position before the start notices older tables")
 def unread_tables(cluster, _):
-    first, _, third = cluster.servers
+    first, second, third = cluster.servers
     data, older = third.folder / "data", third.folder / "older"
 
     def start_unread(*arguments):
@@ -228,10 +228,12 @@ def unread_tables(cluster, _):
     first.query("CREATE TABLE hauberk.plain (id INT PRIMARY KEY)")
     count(third)
     copies = cluster.full_copies()
-    with step("after a regular stop it needs no copy"):
+    with step("after a regular stop it needs no copy, also with views behind the last transaction"):
+        second.stop()
         third.stop()
         subprocess.run(["cp", "-a", data, older], check=True)
         start_unread()
+        second.restart()
         cluster.wait_synced()
         demand("the recovery has failed", "until it has opened its tables" in third.log())
         demand("it has taken none", cluster.full_copies() == copies)

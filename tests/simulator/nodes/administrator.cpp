@@ -23,7 +23,12 @@ void leave_by_galera(node& one, const tables& with, bool is_last) {
 void administrator::work() {
   group_.has_mishap = true;
   omits_recovery_ = group_.is_mariadb && chance_.percent(30);
-  group_.is_mariadb&& chance_.percent(15) ? take_over_from_galera() : start_first();
+  const bool takes_over = group_.is_mariadb && chance_.percent(15);
+  takes_over ? take_over_from_galera() : start_first();
+  // Until it is re-formed, such a cluster has Galera's UUID, and trusts data only beside a state file.
+  if (takes_over) back_up_all();
+  if (takes_over && chance_.percent(50)) stop_all_and_bootstrap();
+  if (takes_over && group_.is_durable && chance_.percent(30)) restart_without_state_file();
   for (int round = 0; round < 2; ++round) play_round();
   group_.cannot_write_empty_state = false;  // it has mended the program by now
   if (!group_.is_mariadb && chance_.percent(30)) take_service_back();

@@ -137,6 +137,7 @@ class administrator {
   void interrupt_restore(node& at);
   void give_restore_up();
   void restore_tables_without_recovery();
+  void restart_without_state_file();
   void restore_tables_from_within_change();
   void restart_under_open_streams();
   void boot_old_machine(bool loses_tables = false);

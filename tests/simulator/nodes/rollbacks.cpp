@@ -368,17 +368,36 @@ void administrator::restore_tables_without_recovery() {
       if (one != &restored) stop_in_order(*one);
   stop_in_order(restored);
   const tables newest_tables = restored.data();
-  restored.replace_data(older);
-  restored.reach(moment::data_restored);
+  const bool keeps_tables = !stops_all && chance_.percent(25);
+  if (!keeps_tables) restored.replace_data(older);
+  if (!keeps_tables) restored.reach(moment::data_restored);
   start(restored, {.bootstraps = stops_all, .fails_recovery = true});
   if (group_.run_until([&] { return restored.serves() || !restored.is_up(); }, stop_max) && restored.serves())
     write_for(1s);
+  if (keeps_tables && restored.has_complained_of("has started as if its tables were at"))
+    fail("no_person", restored.name + " takes its own tables for others");
   if (stops_all && !restored.is_up()) restored.replace_data(newest_tables);
   done_[restored.index].is_rolled_back = !stops_all;  // it knows which data are the wrong ones
   if (!stops_all && !await_level(stop_max) && restored.has_complained_of("move them away, keep its other")) {
     stop_in_order(restored);
     restored.replace_data({});
   }
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// All keepers stop in order, and the last one loses its state file.
+void administrator::restart_without_state_file() {
+  group_.time.say("", "-- the operator begins to restart without a state file --");
+  done_.clear();
+  level();
+  write_for(500ms);
+  const std::vector<node*> in_order = shuffled();
+  for (node* one : in_order) stop_in_order(*one);
+  node& last = *in_order.back();
+  last.disk.remove("hauberk.gvwstate.dat");
+  last.reach(moment::file_deleted);
+  done_[last.index] = {.has_lost_files = true, .has_lost_past = true};
   bring_up(force::needless);
   judge(false, false);
 }

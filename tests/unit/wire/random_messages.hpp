@@ -270,8 +270,12 @@ class message_maker {
                              {{id()}, {{id(), number()}}, number(), own_view()},
                              flag()};
       case 11:
-        return replica::join_refused{seat(), small(), flag(), text(base::limits::reason_bytes_max),
-                                     flag() ? std::optional(number()) : std::nullopt};
+        return replica::join_refused{seat(),
+                                     small(),
+                                     flag(),
+                                     text(base::limits::reason_bytes_max),
+                                     flag() ? std::optional(number()) : std::nullopt,
+                                     flag()};
       case 12:
         return replica::leave{number()};
       case 13:
