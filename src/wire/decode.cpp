@@ -230,12 +230,9 @@ replica::join take(taker& with, const Join& from) {
 }
 
 replica::join_refused take(taker& with, const JoinRefused& from) {
-  return {with.seat(from.seat()),
-          from.reason(),
-          from.final(),
-          with.reason(from.text()),
-          from.has_shared() ? std::optional(from.shared()) : std::nullopt,
-          from.keeps_files()};
+  const std::optional<position_t> shared = from.has_shared() ? std::optional(from.shared()) : std::nullopt;
+  const auto seat = with.seat(from.seat());
+  return {seat, from.reason(), from.final(), with.reason(from.text()), shared, from.keeps_files()};
 }
 
 replica::removed take(taker& with, const Removed& from) {

@@ -107,6 +107,10 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
 void provider::note_unchecked(const std::optional<saved_position>& saved, const abi::start& from) {
   const auto given = from.recovered != nullptr ? from_abi(*from.recovered) : std::nullopt;
   const std::optional<position_t> at_stop = saved && saved->is_own ? saved->tables : std::nullopt;
+  // A server that has never run here may have no tables yet.
+  if (!found_.failure.empty())
+    node_.host.log(saved ? log_level::warning : log_level::info,
+                   "this server goes by its other files until it has opened its tables: " + found_.failure);
   if (given || at_stop)
     node_.folder.check_tables_later(given ? given->position : *at_stop);
   else

@@ -131,10 +131,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
         first_error_in(*output) +
         ". Remove that cause, or run that command yourself and start the server with "
         "--wsrep-start-position=UUID:SEQNO";
-    if (!may_have_crashed) {
-      say(abi::log_warning, "this server goes by its other files until it has opened its tables: " + failure);
-      return {.failure = failure, .is_unchecked = true};
-    }
+    if (!may_have_crashed) return {.failure = failure, .is_unchecked = true};
     say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
     return {.failure = failure};
   }

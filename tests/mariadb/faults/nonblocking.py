@@ -133,7 +133,7 @@ def table_locks(cluster, _):
         with step(f"it waits to read the table of an ALTER, with repl.nonblocking_ddl={value}"):
             for one in cluster.servers:
                 one.set_option("repl.nonblocking_ddl", value)
-            answer = send(first, SLOW_ALTER)
+            answer = send(first, SLOW_ALTER + ", LOCK=SHARED")  # as it always is before MariaDB 11.2
             wait("the rows are being copied", lambda: copies_rows(third), every=0.01)
             writer = send(third, "UPDATE slow SET n = n WHERE id = 1")
             wait("a writer waits", lambda: is_waiting(third, "metadata lock"), every=0.01)
