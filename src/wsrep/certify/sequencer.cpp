@@ -370,6 +370,7 @@ void sequencer::skip(const ordered& one, const received_set& got) {
   for (const member& each : shown.members) shown.joined.push_back(each.name);
   known_.forget({shown.history, one.at});
   enter(shown);
+  if (is_apart_) to_.begin_alone(one.at);
   is_in_last_view_ ? to_.take_view(shown) : to_.take_past_view(shown);
   cut_at_.reset();
   untold_.clear();

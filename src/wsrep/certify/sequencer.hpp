@@ -52,6 +52,8 @@ class sequence_taker {
 
   /// The stream cannot continue the data, or, behind what was just taken, can again.
   virtual void set_apart(bool is_so) = 0;
+  /// Before the view at this position, behind which all other servers take a copy of these data.
+  virtual void begin_alone(position_t /*at*/) {}
   /// The sequence has ended: this server has to leave, and to take a copy.
   virtual void need_copy(const std::string& why) = 0;
   /// A skip voids transactions from there on, which may have been acknowledged.

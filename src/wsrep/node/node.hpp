@@ -148,6 +148,8 @@ class node {
   [[nodiscard]] bool note_void_part(std::uint64_t transaction);
   /// The tables may still have the earlier parts of such a one.
   [[nodiscard]] bool has_void_parts();
+  /// See `gtids::pass_logged`. Once all is applied up to there.
+  void pass_voided_gtids(position_t after);
   /// Before the tables get this position without a commit. The run that has left them need not have written
   /// it, so they may still have a change of the schema that follows.
   [[nodiscard]] bool pass_without_commit(const recovered_position& at);

@@ -58,6 +58,10 @@ void node::introduce(const recovered_position& here, void* applier) {
   keep([](folder_state& data) { return data.set_void_streams({}); });
 }
 
+void node::pass_voided_gtids(position_t after) {
+  queue_alone([this](void* /*applier*/, bool& /*is_last*/) { host.pass_logged_gtids(); }, 0, after);
+}
+
 void node::carry_out(const effect::show& what) {
   const auto run = [this, what, refusals = out.part_refusals()](void* applier, bool& is_last) {
     if (!has_failed() && what.is_first && !host.connected(what.image))

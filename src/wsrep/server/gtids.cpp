@@ -1,5 +1,6 @@
 #include "wsrep/server/gtids.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <sstream>
 #include <stdexcept>
@@ -159,6 +160,14 @@ void gtids::notice_change() {
 void gtids::rest(const recovered_position& at) {
   if (const auto tables = is_at_work_ ? counter_.in_tables() : std::nullopt)
     save({{counter_.origin(), tables->number}, false, word_for(at)});
+}
+
+void gtids::pass_logged() {
+  const auto tables = is_at_work_ && in_force_ ? counter_.in_tables() : std::nullopt;
+  if (!tables) return;
+  const binlog_gtid logged{counter_.origin(), counter_.last_logged()};
+  const std::uint64_t remembered = remembered_ ? remembered_->last.number : 0;
+  if (logged.number > std::max(tables->number, remembered)) static_cast<void>(counter_.set(logged));
 }
 
 void gtids::before(const view_image& view) {

@@ -34,6 +34,10 @@ class gtids {
   /// it for that view, and when its recovery completes a commit. Data from this position on have had this
   /// one.
   void rest(const recovered_position& at);
+  /// Where the cluster goes on from these data alone. The binary log may have numbers that the tables lack,
+  /// of what a crash has cut short. Replicas may have seen them, and a server that loses the GTID in its
+  /// tables would go on behind them, so they are not given again.
+  void pass_logged();
   /// Around showing a view. The server opens its tables within the first.
   void before(const view_image& view);
   void after(const view_image& view);

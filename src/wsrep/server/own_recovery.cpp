@@ -32,9 +32,11 @@ std::optional<abi::gtid> parse_position(std::string_view text) {
 }
 
 /// Later errors only follow from the first. One about an option file comes before the log has its form.
+/// Without its level, which tools would take for that of our line.
 std::string first_error_in(const std::string& output) {
-  const std::size_t marked = output.find("[ERROR]");
-  const std::size_t at = marked == std::string::npos ? 0 : marked;
+  constexpr std::string_view level = "[ERROR] ";
+  const std::size_t marked = output.find(level);
+  const std::size_t at = marked == std::string::npos ? 0 : marked + level.size();
   return output.substr(at, output.find('\n', at) - at);
 }
 

@@ -45,6 +45,7 @@ class server {
 
   /// See `gtids::rest`.
   void rest(const recovered_position& at) const { gtids_.rest(at); }
+  void pass_logged_gtids() const { gtids_.pass_logged(); }
 
   // Each false or not 0 where the server could not.
   [[nodiscard]] bool connected(const view_image& to) const;

@@ -57,6 +57,7 @@ class stream_reader final : private sequence_taker {
   void take_view(const view& now) override;
   void take_past_view(const view& then) override;
   void set_apart(bool is_so) override;
+  void begin_alone(position_t at) override { of_.pass_voided_gtids(at - 1); }
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
   void tell_wait(const std::string& why) override;
