@@ -28,6 +28,7 @@ class administrator {
   struct meddling {
     bool has_lost_files = false;  ///< or has damaged or older ones
     bool is_rolled_back = false;
+    bool has_wrong_data = false;    ///< and only those: its other files are the right ones
     bool has_lost_past = false;     ///< a file that tells whether it may bootstrap
     bool has_lost_history = false;  ///< its history file is not what it was
   };

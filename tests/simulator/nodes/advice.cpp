@@ -79,6 +79,15 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
     give_up_other_side(**side);
     return true;
   }
+  for (node* one : group_.nodes) {
+    const auto done = done_.find(one->index);
+    const bool has_wrong_data = done != done_.end() && done->second.has_wrong_data;
+    if (!has_wrong_data || one->serves() || !has_said(*one, "move them away, keep its other files")) continue;
+    stop_in_order(*one);
+    one->replace_data({});
+    start(*one);
+    return true;
+  }
   // The most harmless comes first. A node that has lost its files thinks that the group may be new.
   static constexpr auto known = std::to_array<advice>({
       {"and is left as it is", &administrator::name_all_keys},

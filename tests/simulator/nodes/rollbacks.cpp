@@ -377,11 +377,7 @@ void administrator::restore_tables_without_recovery() {
   if (keeps_tables && restored.has_complained_of("has started as if its tables were at"))
     fail("no_person", restored.name + " takes its own tables for others");
   if (stops_all && !restored.is_up()) restored.replace_data(newest_tables);
-  done_[restored.index].is_rolled_back = !stops_all;  // it knows which data are the wrong ones
-  if (!stops_all && !await_level(stop_max) && restored.has_complained_of("move them away, keep its other")) {
-    stop_in_order(restored);
-    restored.replace_data({});
-  }
+  if (!stops_all && !keeps_tables) done_[restored.index] = {.is_rolled_back = true, .has_wrong_data = true};
   bring_up(force::needless);
   judge(false, false);
 }
