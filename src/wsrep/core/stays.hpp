@@ -67,6 +67,11 @@ class stays {
     return stay_.may_found || ((!data.is_apart || data.tries_again) && !may_skip);
   }
 
+  /// Once a stay is over: the next one is to begin with a copy.
+  [[nodiscard]] bool comes_back_by_copy() const {
+    return way_ == way::by_copy && !common_.life().is_leaving();
+  }
+
   // A copy, while it joins.
   /// A donor offers one from that position. False: this server keeps its data.
   [[nodiscard]] bool accept_copy(const recovered_position& at, const found_data& data);

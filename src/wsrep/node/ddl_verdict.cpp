@@ -22,8 +22,13 @@ void read_on_until(node& of, Predicate knows) {
   while (!knows() && !of.has_failed() && !of.ask(&votes::is_stopping))
     os::sleep(std::chrono::milliseconds(5));
   of.decide(&votes::end_look_ahead);
-  if (!knows())
-    of.fail("this server stops before it has read how a change of the schema has ended in the cluster");
+  if (knows()) return;
+  const std::string why =
+      "this server stops before it has read how a change of the schema has ended in the cluster";
+  // A server that has failed takes no dump, and would wait for a person.
+  if (!of.has_failed() && of.ask(&stays::comes_back_by_copy))
+    return of.decide(&failures::fail_and_restart, why + ". It ends, and takes a copy at its next start");
+  of.fail(why);
 }
 
 // As after plain DDL that has failed. If the others have succeeded, what follows may end otherwise here than
