@@ -297,10 +297,6 @@ bool position_file::has_only_consent() const {
 
 // In place: what Galera writes fits one sector.
 bool position_file::save(const saved_position& now) const {
-  for (const std::string& mark : {outvoted_mark_, copy_mark_}) {
-    const bool are_data_replaced = !now.history.is_nil() && !os::is_missing(mark);
-    if (are_data_replaced && !(os::remove_file(mark) && os::sync_volume(folder_))) return false;
-  }
   if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
@@ -308,6 +304,11 @@ bool position_file::save(const saved_position& now) const {
   const bool lacks_copy = now.says_doubt() && !overwrite(doubt_path_, text);
   const bool is_written = is_running ? overwrite(path_, text) : os::write_file(path_, text);
   if (!is_written || lacks_mark || lacks_copy) return false;
+  // Only now: without its mark, a file that names no history would say that the tables were lost.
+  for (const std::string& mark : {outvoted_mark_, copy_mark_}) {
+    const bool are_data_replaced = !now.history.is_nil() && !os::is_missing(mark);
+    if (are_data_replaced && !(os::remove_file(mark) && os::sync_volume(folder_))) return false;
+  }
   if (now.says_doubt()) return true;
   // A full disk does not spoil a regular stop. A doubt counts as long as its copy does, so that is emptied
   // with a sync first.
