@@ -122,8 +122,11 @@ TEST(ServerWords, each_passage_is_in_the_library_and_is_more_than_a_name) {
         [&](const source_string& each) { return each.text.find(one.of_library) != std::string::npos; }))
         << "the library no longer says: " << one.of_library;
     EXPECT_GE(std::ranges::count(one.of_library, ' '), 2) << one.of_library;
-    EXPECT_THAT(in_server_words(one.of_library), testing::StartsWith(std::string(one.of_server)))
-        << "another passage hides it";
+    std::string expected(one.of_server);
+    if (expected.find("SET GLOBAL wsrep_provider_options") != std::string::npos)
+      expected +=
+          " (after error 1210, set each option as its own variable, such as wsrep_provider_pc_bootstrap)";
+    EXPECT_EQ(in_server_words(one.of_library), expected) << "another passage hides it";
   }
 }
 
