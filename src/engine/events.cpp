@@ -204,7 +204,6 @@ void core::deliver(replica::farewell_event& one) {
                                   : one.text),
       {{"farewell", one.reason == errc::ok ? "left" : "out"}});
   is_ended_ = true;
-  if (!past_.to_replica.is_under_way()) past_.own.feed_rest();
   delivery_.stage(std::move(one));
 }
 

@@ -329,7 +329,7 @@ void core::end_stay(const replica::farewell_event& why) {
   streams_.end_all(left);
   fences_.fail(error(errc::closed, "this node has left the group"));
   changes_.fail(error(errc::closed, "this node has left the group"));
-  if (!past_.to_replica.is_under_way()) past_.own.end_as_keeper();  // the program may stop the file next
+  if (!past_.to_replica.is_under_way()) past_.own.feed_rest();  // the program may stop the file next
   waits_.note_out(error(why.reason == errc::ok ? errc::closed : why.reason, why.text));
 }
 

@@ -1,4 +1,6 @@
 // Who was away for longer than the others remember comes back by what stands in their history files.
+#include <gmock/gmock.h>
+
 #include <algorithm>
 #include <filesystem>
 
@@ -56,6 +58,30 @@ TEST_F(GroupHistory, BringsBackWhoWasAwayForLong) {
   ASSERT_TRUE(again.log().wait_messages(20100)) << again.log().messages().size();
   EXPECT_TRUE(again.log().messages() == behind(had.position, nodes[0]->log().messages()));
   ASSERT_TRUE(nodes[0]->log().wait_members({"db1", "db2", "db3"}));
+}
+
+// `leave` returns before the node's thread has done all, and the program may close the group at once.
+TEST_F(GroupHistory, HasAllAfterALeaveThoughTheLogIsSlow) {
+  constexpr std::size_t messages = 30;
+  const std::string files = keeps("db1") + "; node.state_dir=" + folder_ + "; pc.bootstrap=yes";
+  const host slow{.log = [](log_level, std::string_view line) {
+    if (line.starts_with("out of the group")) std::this_thread::sleep_for(200ms);
+  }};
+  // With that delay the file takes nothing by itself until the node has left.
+  auto first =
+      group::join(*config::parse(options("db1", files + "; gcs.batch_delay=PT0.05S")), std::nullopt, slow);
+  ASSERT_TRUE(first) << first.error().text;
+  auto db1 = std::make_unique<node>(std::move(*first));
+  load(*db1, messages, 10);
+  ASSERT_TRUE(db1->log().wait_messages(messages));
+  const recovered_position had = state_of(*db1);
+  db1->pause();
+  ASSERT_TRUE((*db1)->leave(10s));
+  db1.reset();
+
+  const auto again = join(options("db1", files), had);
+  ASSERT_TRUE(again) << again.error().text;
+  EXPECT_THAT(words_.said(), testing::HasSubstr("has positions 1 to " + std::to_string(had.position) + ","));
 }
 
 TEST_F(GroupHistory, BringsItToANewNodeWhileTheGroupWritesOn) {

@@ -68,7 +68,7 @@ class GroupRestored : public GroupTest {
     peers_.clear();
     last = enter(which, has, "pc.bootstrap=yes");
     const auto db3 = enter(2, saved_, "pc.wait_prim=no");
-    ASSERT_TRUE(db3->log().wait_messages(news));
+    ASSERT_TRUE(db3->log().wait_messages(news)) << words_.said();
     EXPECT_THAT(db3->log().messages(), testing::Each(testing::Field(&seen_message::text, "new")));
   }
 

@@ -203,7 +203,7 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
-  if (is_keeper()) return;
+  if (is_keeper()) return end_as_keeper();
   if (const auto by = strand_.replica->current_view(); by && writer_.is_open() && gap_ == gap::none)
     while (take(by)) continue;
 }

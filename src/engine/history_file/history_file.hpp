@@ -67,7 +67,7 @@ class history_file {
   void hurry();
   /// Takes what was committed since the last time, once that is worth it.
   void feed();
-  /// All of it: nothing comes after that.
+  /// All of it: this node is out of its group.
   void feed_rest();
   /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,
   /// later. `before`: as there; nothing if the donor has confirmed the end of this file.
@@ -100,8 +100,6 @@ class history_file {
   /// Nothing is on its way to the disk, so it is what `kept` says.
   [[nodiscard]] bool is_at_rest() const { return work_.count == 0; }
   void relabel(const replica::label_file& what);
-  /// This node is out of its group. If it can, it leaves a file that older releases open.
-  void end_as_keeper();
   /// Cuts the file, and then has `take_gap` ask for the rest.
   void begin_copy(const replica::copy_file& what);
   /// The node whose whole file is to fill the gap; empty = any member's stored entries will do.
@@ -180,6 +178,8 @@ class history_file {
   void hand_over(batch what);
   void note_age();
   bool take_as_keeper();
+  /// If it can, it leaves a file that older releases open.
+  void end_as_keeper();
   void follow_as_keeper(const replica::view& by);
   [[nodiscard]] recovered_position start_of_copy() const;
   void begin_work();

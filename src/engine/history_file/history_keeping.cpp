@@ -74,7 +74,6 @@ bool history_file::take_as_keeper() {
 
 // A later batch would make it a file of version 3 again.
 void history_file::end_as_keeper() {
-  if (!is_keeper()) return;
   feed();
   has_ended_ = true;
   if (!writer_.is_open() || !strand_.replica->current_view()) return;
