@@ -45,8 +45,9 @@ struct node_options {
   std::uint8_t weight = 1;  ///< 0 = observer
   bool arbitrator = false;
   startup::intent intent = startup::intent::join;
-  bool has_force_option = false;  ///< also if a later line has taken it back for this run
-  bool was_stop_cut = false;      ///< so the state may rightly be older than it was at the departure
+  bool has_force_option = false;   ///< also if a later line has taken it back for this run
+  bool was_stop_cut = false;       ///< so the state may rightly be older than it was at the departure
+  bool is_state_put_back = false;  ///< it is from before the last run
   std::vector<std::string> expected_members;  ///< of a new group, which the first one begins
   bool is_restored = false;  ///< with a bootstrap: the history file may have more than the state should
   bool overrules = true;     ///< likewise: see `identity::overrules`

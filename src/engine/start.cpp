@@ -133,8 +133,11 @@ result<void> core::start() {
   identity.ignores_split_brain = settings_.ignores_split_brain;
   identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   const startup::past before = kept_.past();
-  identity.has_other_state = !before.left_at.history.is_nil() && !settings_.was_stop_cut &&
-                             settings_.recovered && !before.is_all_in(*settings_.recovered);
+  // After a crash the state file has no position to compare with.
+  identity.has_other_state =
+      before.left_at.history.is_nil()
+          ? settings_.is_state_put_back
+          : !settings_.was_stop_cut && settings_.recovered && !before.is_all_in(*settings_.recovered);
   identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
   const bool is_new_restore = settings_.is_restored && !kept_.saved().had_restored_option;
   const bool repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;

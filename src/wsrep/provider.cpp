@@ -215,6 +215,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const bool may_be_other_tables = here ? has_lost_its_file || has_gone_back : has_lost_tables;
   const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
   if (node_.folder.is_leaving() && !may_be_other_tables) settings += "pc.stop_was_cut=yes\n";
+  if (here && node_.folder.were_put_back(*here)) settings += "pc.state_put_back=yes\n";
   const bool restores = plan->may_found && here && is_true(*how.get("pc.restored"));
   auto prepared = restores ? node_.folder.begin_restore() : result<void>();
   if (prepared && plan->takes_over) prepared = forget_groups(how, node_.host.folder);

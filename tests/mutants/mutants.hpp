@@ -396,6 +396,7 @@
   M(start_snapshot_in_change, "runs DDL again over tables that were restored from within it")               \
   M(start_own_consent_counts, "forces with older tables, by the safe_to_bootstrap that it has written")     \
   M(start_first_attempt_joins, "takes tables of an abandoned take-over for those of this cluster")          \
+  M(start_put_back_after_crash, "the same after a crash, if they come with their grastate.dat")             \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
   M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \

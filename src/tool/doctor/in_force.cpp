@@ -88,23 +88,28 @@ class comparing {
 
   [[nodiscard]] bool takes_sql() const { return file_.is_server && !file_.arbitrator; }
 
+  /// MariaDB 11.8 refuses that statement as it is shipped.
+  [[nodiscard]] static std::string statement_for(const std::string& assignments) {
+    return "run `SET GLOBAL wsrep_provider_options='" + assignments +
+           "'` (after error 1210, set each option as its own variable)";
+  }
+
   /// FLUSH SSL is not enough if the server knows another name for the file.
   [[nodiscard]] std::string how_to_load(const std::string& key) const {
     if (!takes_sql())
       return "send HUP to the node; a program calls group::set_option for " + key + ", and group::reload";
     const bool is_pair = key == "socket.ssl_cert" || key == "socket.ssl_key";
-    if (is_pair)
-      return "run SET GLOBAL wsrep_provider_options with socket.ssl_cert, socket.ssl_key and "
-             "socket.ssl_reload=1";
-    return "run `SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) +
-           ";socket.ssl_reload=1'`";
+    const auto assignment = [&](const std::string& one) { return one + "=" + file_.in_force.at(one) + ";"; };
+    const std::string files =
+        is_pair ? assignment("socket.ssl_cert") + assignment("socket.ssl_key") : assignment(key);
+    return statement_for(files + "socket.ssl_reload=1");
   }
 
   [[nodiscard]] std::string how_to_set(const std::string& key) const {
     const options::change_kind how = options::find(key)->change;
     if (how == options::change_kind::file) return how_to_load(key);
     if (how == options::change_kind::refused || !takes_sql()) return "restart the node";
-    return "run `SET GLOBAL wsrep_provider_options='" + key + "=" + file_.in_force.at(key) + "'`";
+    return statement_for(key + "=" + file_.in_force.at(key));
   }
 
   void compare_encryption(bool speaks_tls) {

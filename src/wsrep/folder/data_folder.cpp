@@ -157,6 +157,13 @@ bool data_folder::has_checkpoint_after(const recovered_position& tables) const {
   return checkpoint && checkpoint->position() > tables.position;
 }
 
+// The copy that a regular stop makes of grastate.dat is gone once the server has run again.
+bool data_folder::were_put_back(const recovered_position& tables) {
+  const std::optional<saved_position> saved = file.load(), copy = file.load_of_stop();
+  const bool has_run_since_stop = saved && saved->has_stopped && (!copy || copy->tables != saved->tables);
+  return has_run_since_stop || with(&folder_state::has_older_tables) || has_checkpoint_after(tables);
+}
+
 // In memory, the history file need not reach back to such tables. A durable group notices that by itself.
 bool data_folder::are_restored(const recovered_position& tables) {
   const bool is_durable = !with(&folder_state::members).empty();

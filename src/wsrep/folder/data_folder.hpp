@@ -97,6 +97,8 @@ class data_folder final : private folder_disk {
   /// The tables are still as a grastate.dat of an operator has found them. If a change of the schema is next,
   /// a crash may have cut it, and the files that said so are gone.
   [[nodiscard]] bool are_tables_as_typed();
+  /// These tables, or grastate.dat with them, are from before the last run of this server.
+  [[nodiscard]] bool were_put_back(const recovered_position& tables);
   /// In a cluster that is not durable: these tables are older than those with which the server last ran.
   [[nodiscard]] bool are_restored(const recovered_position& tables);
   /// The server has joined with these, so a later checkpoint is of another line.

@@ -76,11 +76,10 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   if (!at.folder.are_tables_as_typed()) return false;
   at.lose(set.at);
   at.keep(&folder_state::distrust);
-  at.decide(
-      &failures::fail_and_restart,
-      "grastate.dat was written by hand or for newer tables, and a change of the schema follows their "
-      "position. These tables "
-      "may have that change already. This server ends, and takes a copy of the state at its next start");
+  at.decide(&failures::fail_and_restart,
+            "grastate.dat was written by hand or for newer tables, and a change of the schema follows their "
+            "position. These tables may have that change already. This server ends, and takes a copy of the "
+            "state at its next start");
   return true;
 }
 

@@ -160,14 +160,7 @@ void administrator::take_over_from_galera() {
       fail("take_over", one->name + (has_more ? " loses transactions in silence"
                                               : " has all transactions, and takes a copy"));
   }
-  if (abandoned) {  // it is taken for a backup of this cluster, which has the same UUID
-    write_for(2s);
-    level();
-    stop_in_order(ahead);
-    ahead.replace_data(abandoned->data);
-    ahead.disk.write("grastate.dat", abandoned->files.at("grastate.dat"));
-    bring_up();
-  }
+  if (abandoned) restore_abandoned(ahead, *abandoned);
   if (chance_.percent(50)) return;
   write_for(1s);
   for (node* one : group_.nodes) one->cut_power();
@@ -187,6 +180,24 @@ administrator::backup administrator::abandon_take_over(node& one, const tables& 
   one.disk.restore({});
   leave_by_galera(one, left, false);
   return attempt;
+}
+
+// It takes that for a backup of this cluster, which has the same UUID, and keeps the server's other files.
+void administrator::restore_abandoned(node& one, const backup& attempt) {
+  write_for(2s);
+  level();
+  const position_t before_last_run = one.data().at.position;
+  stop_in_order(one);
+  bring_up();
+  level();
+  const bool has_crashed = chance_.percent(50);
+  has_crashed ? one.kill() : stop_in_order(one);
+  one.replace_data(attempt.data);
+  // Tables alone, at a position that the crashed run may have had, are like an edit inside them (P24).
+  const bool may_pass_for_own = has_crashed && attempt.data.at.position >= before_last_run;
+  if (may_pass_for_own || chance_.percent(60))
+    one.disk.write("grastate.dat", attempt.files.at("grastate.dat"));
+  bring_up();
 }
 
 // It tries Galera at one server that is down, which goes on under the cluster's UUID. Then it may tidy up.

@@ -53,6 +53,7 @@ class administrator {
   void start_first();
   void take_over_from_galera();
   [[nodiscard]] backup abandon_take_over(node& one, const tables& left);
+  void restore_abandoned(node& one, const backup& attempt);
   void try_galera();
   void expect_members();
   void play_round();
