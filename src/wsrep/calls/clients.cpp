@@ -27,6 +27,12 @@ bool may_use_files(const group& in) {
          option_of(in, "gcache.spool_size") != "0";
 }
 
+// A server ends at this answer. MariaDB does that in the client's thread, beside its main one, and can crash.
+abi::status end_in_replay(const server& host) {
+  if (host.names.is_mariadb) os::end_with(EXIT_FAILURE);
+  return abi::node_failed;
+}
+
 void seal(transaction& one, const server& host, counters& counted,
           const std::optional<wire::Nonblocking>& nonblocking = std::nullopt) {
   const uuid& id = host.card.server;
@@ -131,8 +137,11 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
 // of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
 // process may stand still.
 bool clients::await_closing(bool may_fail) {
+  const auto is_going = [this] { return of_.life().is_leaving() || of_.has_failed(); };
+  // Who has lost a position has yet to say why, and to note what the next start has to do.
+  for (int step = 0; step < 1500 && of_.applied.has_lost_any() && !is_going(); ++step) os::sleep(20ms);
   bool is_closed = false;
-  if (of_.life().is_leaving() || of_.has_failed()) {
+  if (is_going()) {
     of_.applied.wait(of_.ask(&views::last));
     for (int step = 0; step < 1500 && !of_.life().is_at_rest(); ++step) os::sleep(20ms);
     const server_life life = of_.life();
@@ -279,6 +288,8 @@ void clients::release(abi::handle& handle) {
   if (!has_passed && one->creates_table) of_.folder.sync_or_fail();
   // Until what it has met is committed here, another try would be refused, too.
   if (is_refused) of_.committed.wait(one->at - 1, nullptr, os::now() + refused_wait_max);
+  const bool has_lost_conflict = !has_passed && ((one->flags & abi::ends) != 0 || one->is_aborted);
+  if (has_lost_conflict && !one->has_parts) of_.out.delay_retry(*one, os::now() + refused_wait_max);
   if (!has_passed) return;
   if (one->creates_table) {  // its client hears nothing before the tables have its position
     one->released.put(true);
@@ -297,7 +308,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   if (!one) return abi::transaction_failed;
   // After a failed replay the server drops the parts, and would later pass over a last one that has passed.
   const auto in_doubt = [&] {
-    return await_closing(!one->has_parts) ? abi::transaction_failed : abi::node_failed;
+    return await_closing(!one->has_parts) ? abi::transaction_failed : end_in_replay(of_.host);
   };
   const fate end = one->wait(false, of_.duty);
   if (end == fate::lost) return in_doubt();
@@ -322,7 +333,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   of_.lose(one->at);
   of_.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(one->at) +
                                            " could not be applied again at its own server");
-  return abi::node_failed;
+  return end_in_replay(of_.host);
 }
 
 // The other servers keep the locks of a transaction's parts until they are told to roll back. That has to be

@@ -102,6 +102,8 @@ open_changes::news open_changes::hear(position_t at, std::string_view sender, co
 
 void open_changes::note_own(position_t change, const std::optional<ddl_outcome>& outcome) {
   const std::lock_guard hold(mutex_);
+  if (outcome && open_.contains(change)) open_.at(change).has_ended_here = true;
+  changed_.notify_all();
   if (change != unended_) return;
   own_ = outcome ? progress_of(change, wire::Progress::DONE, *outcome)
                  : progress_of(change, wire::Progress::RUNNING);
@@ -151,6 +153,20 @@ position_t open_changes::blocker_of(transaction& one) const {
   for (const auto& [at, each] : open_)
     if (follows_any || each.tables.are_touched_by(one.content)) return at;
   return 0;
+}
+
+position_t open_changes::statement_in_way_of(transaction& one) const {
+  if (!has_any_ || one.is_echo() || follows_any_change(one.flags, one.creates_table)) return 0;
+  const std::lock_guard hold(mutex_);
+  for (const auto& [at, each] : open_)
+    if (!each.has_ended_here && each.tables.are_touched_by(one.content)) return at;
+  return 0;
+}
+
+bool open_changes::await_statement(position_t change, os::instant until) {
+  std::unique_lock hold(mutex_);
+  return changed_.wait(
+      hold, [&] { return !open_.contains(change) || open_.at(change).has_ended_here; }, until);
 }
 
 bool open_changes::await_closing(position_t change, os::instant until) {

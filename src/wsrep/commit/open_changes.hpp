@@ -58,6 +58,10 @@ class open_changes {
 
   /// The position of a change that this may not be sent before; 0: none.
   [[nodiscard]] position_t blocker_of(transaction& one) const;
+  /// The same for one that closes a table of this transaction, and whose statement has not ended here.
+  [[nodiscard]] position_t statement_in_way_of(transaction& one) const;
+  /// False: it has not ended here at that time.
+  [[nodiscard]] bool await_statement(position_t change, os::instant until);
   /// False: it is still open at that time.
   [[nodiscard]] bool await_closing(position_t change, os::instant until);
   /// For its client. Every server ends the statement before that position. 0: the stream has no such one yet.
@@ -69,6 +73,7 @@ class open_changes {
     closed_tables tables;
     position_t barrier = 0;
     std::optional<ddl_outcome> verdict{};
+    bool has_ended_here = false;
   };
   void note_change();
 

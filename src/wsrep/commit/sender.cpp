@@ -22,6 +22,11 @@ abi::status status_of(const error& why) {
   return abi::connection_failed;
 }
 
+/// Of non-blocking DDL.
+bool can_see_end(const server_life& life) {
+  return life.counts_on_quorum() && !life.is_leaving() && !life.has_failed();
+}
+
 }  // namespace
 
 reach reach_of(const group& in) {
@@ -79,17 +84,30 @@ position_t sender::blocker_of(transaction& one) const {
   return change != 0 && (one.flags & abi::isolated) != 0 && has_table_locks(names_) ? 0 : change;
 }
 
-// The statement may wait for the LOCK TABLES of this very session.
+// The statement may wait for the LOCK TABLES of this very session. Nor may a writer keep its row locks until
+// the statement aborts it: those behind it would go on just while a copy replaces their parent table. InnoDB
+// then finds no parent row, and INSERT IGNORE passes over that.
 abi::status sender::await_open_tables(transaction& one) {
   while (const position_t change = blocker_of(one)) {
-    if (has_table_locks(names_)) return abi::transaction_failed;
+    if (has_table_locks(names_) || changes.statement_in_way_of(one) != 0) return abi::transaction_failed;
     while (!changes.await_closing(change, os::now() + 10ms)) {
-      const server_life life = life_;
       if (one.is_aborted || is_statement_killed(names_)) return abi::transaction_failed;
-      if (!life.counts_on_quorum() || life.is_leaving() || life.has_failed()) return abi::connection_failed;
+      if (!can_see_end(life_)) return abi::connection_failed;
     }
   }
   return abi::ok;
+}
+
+// The server runs a failed statement again at once, and only once. An abort looks like a KILL.
+void sender::delay_retry(transaction& one, os::instant until) {
+  const position_t change = changes.statement_in_way_of(one);
+  if (change == 0 || has_table_locks(names_)) return;
+  const bool is_woken_by_others = !one.is_aborted && names_.replication.is_whole;
+  const std::uint64_t round = delay_round_;
+  while (!changes.await_statement(change, os::now() + 10ms)) {
+    const bool is_over = is_woken_by_others ? is_statement_killed(names_) : os::now() >= until;
+    if (is_over || delay_round_ != round || !can_see_end(life_)) return;
+  }
 }
 
 // An echo waits for no applier: its client holds locks, and an abort of that client would not end the wait.

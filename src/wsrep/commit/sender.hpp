@@ -52,6 +52,11 @@ class sender {
   abi::status send(const std::shared_ptr<transaction>& one);
   /// The part of that which waits for non-blocking DDL.
   [[nodiscard]] abi::status await_open_tables(transaction& one);
+  /// For one that is rolled back: waits for the end of non-blocking DDL on its tables. `until` counts only
+  /// where neither KILL nor `end_delays` can be relied on.
+  void delay_retry(transaction& one, os::instant until);
+  /// Replication waits for a metadata lock, which one of those sessions may still have.
+  void end_delays() { ++delay_round_; }
   /// Sends what nobody waits for. `cookie`: for its `outcome`; no transaction may have it.
   abi::status send(write_set& content, cookie_t cookie = 0);
 
@@ -106,6 +111,7 @@ class sender {
   std::atomic<std::uint32_t> lapses_{0};
   bool takes_parts_ = true;  // under `sending_`, as the next
   std::atomic<std::uint64_t> part_refusals_{0};
+  std::atomic<std::uint64_t> delay_round_{0};
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
   std::shared_ptr<group> group_;
   os::mutex mutex_;

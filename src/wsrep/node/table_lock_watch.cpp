@@ -12,10 +12,11 @@ void table_lock_watch::run() {
   using namespace std::chrono_literals;
   constexpr auto between_looks = 250ms;
   constexpr int looks_of_standstill = 20;  // an applier may only wait for a session that has its locks
+  constexpr int looks_until_warning = 40;
   if (!of_.host.names.replication.is_whole) return;
 
   position_t applied = 0;
-  int still_looks = 0;
+  int still_looks = 0, blocked_looks = 0;
   lock_waits earlier;
   while (!end_.take(os::now() + between_looks)) {
     const position_t before = std::exchange(applied, of_.applied.passed());
@@ -25,9 +26,17 @@ void table_lock_watch::run() {
     const bool is_long_standstill = still_looks != 0 && still_looks % looks_of_standstill == 0;
     if (!(is_in_ddl || is_long_standstill) || is_starting(of_.host) || is_shutting_down(of_.host)) {
       earlier = {};
+      blocked_looks = 0;
       continue;
     }
     const lock_waits now = find_lock_waits(of_.host.names, is_in_ddl ? of_.ddl.session() : 0);
+    blocked_looks = is_in_ddl && now.has_replicated_work ? blocked_looks + 1 : 0;
+    if (blocked_looks == looks_until_warning)
+      of_.host.log(log_level::warning,
+                   "DDL has waited 10 s for a table that a client has locked here, and others wait for that "
+                   "DDL. End that client's LOCK TABLES");
+    const bool is_ddl_held_up = blocked_looks != 0 && blocked_looks % looks_until_warning == 0;
+    if (is_ddl_held_up || (is_long_standstill && !is_in_ddl && now.has_replicated_work)) of_.out.end_delays();
     for (const auto& [session, locks] : now.lockers) {
       // To read, it holds a weaker lock while it waits, and the DDL needs that at its end.
       const bool will_meet_ddl =

@@ -27,6 +27,7 @@ class gate {
   /// This position will never pass: who waits for it, or for a later one, need not.
   void lose(position_t at);
   [[nodiscard]] bool is_lost(position_t at);
+  [[nodiscard]] bool has_lost_any() { return is_lost(std::numeric_limits<position_t>::max() - 1); }
   [[nodiscard]] position_t passed() const noexcept { return passed_.load(std::memory_order_acquire); }
 
   /// Waits until everything up to `upto` has passed. Who sets `stop` calls `look_again`.

@@ -129,6 +129,10 @@ def table_locks(cluster, _):
             commit = clients.submit(client.query, "COMMIT")
             demand("it is interrupted", interrupted(locker))
             commit.result(60)
+    with step("one that has its locks keeps them, and the log says what waits"), third.connect() as reader:
+        reader.query("LOCK TABLES hauberk.a READ")
+        first.query("ALTER TABLE hauberk.a FORCE")
+        wait("it does", lambda: "for a table that a client has locked" in third.log(), 60)
     for value in ("yes", "no"):
         with step(f"it waits to read the table of an ALTER, with repl.nonblocking_ddl={value}"):
             for one in cluster.servers:
@@ -226,6 +230,71 @@ def nonblocking_kinds(cluster, _):
             demand("no applier has met its locks", not any("BF-BF" in one.log() for one in cluster.servers))
             cluster.check_equal()
             first.query("DROP TABLE hauberk.slow")
+
+
+@fault("nonblocking-children",
+       "writers of a child table wait for a copying ALTER, and then find their parent rows",
+       options="repl.nonblocking_ddl=yes")
+def nonblocking_children(cluster, _):
+    first, _, last = cluster.servers
+    make_slow_table(first)
+    first.query("CREATE TABLE child (id INT PRIMARY KEY, slow INT REFERENCES slow (id))", database="hauberk")
+    ids = itertools.count(1)
+    for count in (1, 2):
+        with unfinished(cluster) as answer:
+            writes = [f"REPLACE INTO child VALUES ({next(ids)}, 1)"] * count  # a second one needs that row
+            writes.append(f"INSERT IGNORE INTO child VALUES ({next(ids)}, 1)")
+            sent = [send(last, one) for one in writes]
+            wait("all wait", lambda: str(last.query("SHOW PROCESSLIST")).count("INTO child") == len(writes))
+        results = [one.result() for one in (answer, *sent)]
+        demand(f"all succeed: {results}", not any(results))
+        rows = first.value("SELECT COUNT(*) FROM hauberk.child", sync=True)
+        demand(f"no row was ignored: {rows}", rows == str(2 * count))
+    with step("one that waits with the lock of an open HANDLER does not hold up the statement for ever"):
+        with last.connect(database="hauberk", timeout=120) as client:
+            with unfinished(cluster) as answer:
+                client.query("HANDLER slow OPEN")
+                write = clients.submit(client.query, f"INSERT INTO child VALUES ({next(ids)}, 1)")
+                wait("it waits", lambda: is_waiting(last, "INTO child"))
+            demand("the statement ends", answer.result() is None)
+            write.exception()
+    check_end(cluster, 3)
+
+
+@fault("nonblocking-outvoted",
+       "a busy server at which an ALTER fails alone says why, and is back after one start",
+       options="pc.durable=yes;repl.nonblocking_ddl=yes")
+def nonblocking_outvoted(cluster, _):
+    first, _, third = cluster.servers
+    make_slow_table(first)
+
+    def ends_amid_writers(server, run, words):
+        with contextlib.ExitStack() as stack:
+            writers = [stack.enter_context(Writer(server)) for _ in range(4)]
+            run()
+            wait(f"its log says: {words}", lambda: words in server.log(), 60)
+        if server.runs():
+            server.stop()
+        demand("it has not crashed", "got signal" not in server.log())
+        server.restart()
+        cluster.wait_synced(120)
+        cluster.check_equal()
+        for one in writers:
+            one.check(cluster.servers)
+
+    def interrupt():
+        with contextlib.suppress(Lost, SqlError), first.connect(database="hauberk") as client:
+            client.query("SET max_statement_time = 1")
+            client.query(SLOW_ALTER)
+
+    with step("its client has set a time limit"):
+        ends_amid_writers(first, interrupt, "has failed with error 1969 here")
+    with step("its rows differ"):
+        with third.connect() as client:
+            client.query("SET wsrep_on = OFF")
+            client.query("UPDATE hauberk.slow SET n = 2 WHERE id = 300")
+        unique = "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY"
+        ends_amid_writers(third, lambda: send(first, unique).result(), "Inconsistency detected")
 
 
 def kill_in_statement(cluster, victims):

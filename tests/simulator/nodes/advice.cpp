@@ -82,7 +82,8 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
   for (node* one : group_.nodes) {
     const auto done = done_.find(one->index);
     const bool has_wrong_data = done != done_.end() && done->second.has_wrong_data;
-    if (!has_wrong_data || one->serves() || !has_said(*one, "move them away, keep its other files")) continue;
+    const bool is_meant = has_said(*one, one->name + " (here, but its data are of another history");
+    if (!has_wrong_data || one->serves() || !is_meant) continue;
     stop_in_order(*one);
     one->replace_data({});
     start(*one);
