@@ -59,6 +59,7 @@ const std::vector<source_string>& all_strings() {
                                 file.starts_with("machine/") || file.starts_with("bench/") ||
                                 file == "api/metrics/metric_table.cpp" ||  // descriptions, never logged
                                 file == "replica/recovery/advice.cpp" ||   // it has words for each reader
+                                file == "base/mutants.hpp" ||  // tests/mutants adds it to its copy
                                 file == "wsrep/server/server_words.cpp";
       if (is_elsewhere || !file.ends_with("pp")) continue;
       std::ifstream in(entry.path());
