@@ -204,7 +204,8 @@ void administrator::bootstrap_first(node& /*at*/) {
 node& administrator::newest() {
   const auto merit = [this](node* one) {
     return std::tuple(!one->is_arbitrator, !one->data().is_mixed, is_sound(*one), !lacks_state(*one),
-                      history_of(*one).rank(), group_.book.count(one->data()));
+                      history_of(*one).rank(), group_.book.count(one->data()),
+                      !one->data().at.history.is_nil());
   };
   return **std::ranges::max_element(group_.nodes, {}, merit);
 }
