@@ -165,7 +165,7 @@ faults_on_11_8() {  # K/N
   local name failed=()
   local chosen=(client-tls late-start dump long-copy long-backup dumps seeded restore-beside-history no-recovery
     position-file unread-tables alter-crash nonblocking nonblocking-crash nonblocking-kinds table-locks
-    nonblocking-children nonblocking-outvoted
+    nonblocking-children nonblocking-outvoted nonblocking-joiner
     full-tmpdir bulk-insert one-row mixed-work special-tables gtids source-gtids source-settings
     history-as-binlog true-states lag verdict revoke shipped-options shutdown renamed arbitrated behind-history large-transaction)
   make_archive

@@ -31,9 +31,13 @@ bool has_bootstrap_option(const config& how) {
   return value == "force" || is_true(value);
 }
 
-// Operators remove grastate.dat to get a copy, and backups lack it. With gcomm:// left in, that is no choice.
-bool is_unasked_bootstrap(const config& how, const position_file& file) {
-  return how.get("gmcast.peers")->empty() && os::is_missing(file.path()) && !is_true(*how.get("pc.restored"));
+// Operators remove grastate.dat to get a copy, and backups lack it. With gcomm:// left in, that is no choice
+// of these data. Neither is it at a member of a durable group, which comes back without any bootstrap.
+bool may_be_mistaken_bootstrap(const config& how, const position_file& file, const std::string& folder) {
+  if (!os::is_missing(file.path()) || is_true(*how.get("pc.restored"))) return false;
+  const bool was_in_durable_group =
+      is_true(*how.get("pc.durable")) && !os::is_missing(folder + "/hauberk.gvwstate.dat");
+  return how.get("gmcast.peers")->empty() || was_in_durable_group;
 }
 
 }  // namespace
@@ -188,7 +192,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const auto plan = node_.decide(&stays::begin, found);
   if (!plan) return false;
   if (!plan->may_bootstrap) settings += no_bootstrap;
-  if (is_unasked_bootstrap(*config::parse(settings), node_.folder.file)) settings += "pc.overrule=no\n";
+  if (may_be_mistaken_bootstrap(*config::parse(settings), node_.folder.file, node_.host.folder))
+    settings += "pc.overrule=no\n";
   const config how = *config::parse(settings);
   std::optional<recovered_position> here = found.here;
   host hooks = make_hooks(*plan, here);
@@ -397,7 +402,11 @@ abi::seqno provider::pause() {
       return static_cast<abi::seqno>(last);
     }
     node_.turn.release();
-    if (end == gate::end::timed_out) os::sleep(node_.out.changes.has_any() ? 20ms : 1ms);
+    // The next statement may follow at once, so this wakes when the tables are open.
+    if (const position_t change = node_.out.changes.unended(); end == gate::end::timed_out && change != 0)
+      static_cast<void>(node_.out.changes.await_closing(change, os::now() + 20ms));
+    else if (end == gate::end::timed_out)
+      os::sleep(1ms);
     node_.schema.end_pause();
     if (end == gate::end::lost) return abi::no_seqno;
   }

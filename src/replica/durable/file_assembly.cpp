@@ -308,9 +308,9 @@ std::string file_assembly::missing() const {
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (c != nullptr && has_other_state(*c))
         away.back() +=
-            " (here, but its data are of another history than the history files in reach: a file was "
-            "restored, or its data were replaced. If these data are the wrong ones, move them away, keep its "
-            "other files, and restart it)";
+            " (here, but its data are of another history than the history files in reach. If its other "
+            "files were restored, these data may be the newest: start the other nodes. Only if its data were "
+            "replaced, move them away, keep its other files, and restart it)";
       else if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
         away.back() += fmt::format(
             " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",

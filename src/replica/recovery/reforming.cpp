@@ -173,7 +173,8 @@ std::optional<reform_plan> reforming::make_plan() {
       !names.empty()) {
     const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
-                   ". To begin without them, " + words_for(way, my_.identity.log_reader));
+                   ". To begin without them, " + words_for(way, my_.identity.log_reader) +
+                   ". If its files were restored, what only the others have is lost then");
     return std::nullopt;
   }
   bring_own();

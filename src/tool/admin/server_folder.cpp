@@ -101,6 +101,7 @@ bool has_void_data(const std::filesystem::path& data) {
   const bool is_of_provider =
       saved_line(data, "# written by Hauberk") || (!history.empty() && has_file(data, "galera.cache"));
   return parse_uuid(history) == uuid{} || has_file(data, "hauberk.copying.gvwstate.dat") ||
+         has_file(data, "TABLES_ARE_INCOMPLETE.sst") ||
          (!is_of_provider && has_file(data, "sst_in_progress"));
 }
 

@@ -225,8 +225,8 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
     const way_out way{way_out::kind::wait_away, "a server that has them"};
     if (std::exchange(awaited_, way) != way)
       to_.tell_wait("this server cannot apply the transactions from position " + std::to_string(from) +
-                    " on, and its bootstrap must not give them up (pc.overrule=no, or gcomm:// without "
-                    "grastate.dat). Start the other servers. If none can come, stop all servers, write "
+                    " on, and its bootstrap must not give them up (pc.overrule=no, or grastate.dat was "
+                    "missing). Start the other servers. If none can come, stop all servers, write "
                     "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares "
                     "them), and start that "
                     "with --wsrep-new-cluster and without pc.overrule=no");
@@ -237,7 +237,7 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   awaits_joiners_ = (may_be_acknowledged || may_replace_sound_data) && to_.expects_joiners();
   if (awaits_joiners_) return;
   skipped_for_ = others_.asked();
-  to_.warn(lack + ", and no server has newer data: the cluster goes on from these");
+  to_.warn(lack + ", and in this cluster no server has newer data: the cluster goes on from these");
   if (may_be_acknowledged) to_.save_left_out(from, newest_);
   wire::Skip& skip = *note_.emplace().mutable_skip();
   skip.set_from(from);

@@ -1,10 +1,14 @@
 #include "wsrep/commit/open_changes.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace hauberk::wsrep {
 namespace {
+
+/// A joiner asks each server twice a second, and then its donor's script has to begin.
+constexpr auto gap_for_joiner = std::chrono::seconds(3);
 
 wire::Progress progress_of(position_t change, wire::Progress::Stage stage, const ddl_outcome& outcome = {}) {
   wire::Progress made;
@@ -115,7 +119,18 @@ void open_changes::close(position_t change) {
   const std::lock_guard hold(mutex_);
   open_.erase(change);
   last_closed_ = change;
+  if (std::exchange(has_joiner_, false)) gap_ends_at_ = os::now() + gap_for_joiner;
   note_change();
+}
+
+void open_changes::note_joiner() {
+  const std::lock_guard hold(mutex_);
+  has_joiner_ = !open_.empty();
+}
+
+bool open_changes::is_in_gap() const {
+  const std::lock_guard hold(mutex_);
+  return os::now() < gap_ends_at_;
 }
 
 position_t open_changes::unended() const {

@@ -52,6 +52,11 @@ class open_changes {
   /// Those that were taken may not have arrived.
   void repeat();
 
+  /// A server asks for a copy. It gets none within a change, so a gap follows the one that is open.
+  void note_joiner();
+  /// No DDL is sent in that gap.
+  [[nodiscard]] bool is_in_gap() const;
+
   [[nodiscard]] bool is_member() const noexcept { return is_member_; }
   /// That of its END, or else the one that this server proposes.
   [[nodiscard]] std::optional<ddl_outcome> verdict_on(position_t change) const;
@@ -84,6 +89,8 @@ class open_changes {
   position_t started_at_ = 0;
   position_t last_ended_ = 0, last_end_ = 0;  // a change, and the position of its END
   position_t last_closed_ = 0;
+  bool has_joiner_ = false;
+  os::instant gap_ends_at_{};
 
   // Of the one without an END.
   position_t unended_ = 0;

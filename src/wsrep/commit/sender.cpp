@@ -88,14 +88,20 @@ position_t sender::blocker_of(transaction& one) const {
 // the statement aborts it: those behind it would go on just while a copy replaces their parent table. InnoDB
 // then finds no parent row, and INSERT IGNORE passes over that.
 abi::status sender::await_open_tables(transaction& one) {
-  while (const position_t change = blocker_of(one)) {
+  for (;;) {
+    const position_t change = blocker_of(one);
+    if (change == 0) {
+      const bool leaves_gap = (one.flags & abi::isolated) != 0 && changes.is_in_gap();
+      if (!leaves_gap) return abi::ok;
+      os::sleep(10ms);
+      continue;
+    }
     if (has_table_locks(names_) || changes.statement_in_way_of(one) != 0) return abi::transaction_failed;
     while (!changes.await_closing(change, os::now() + 10ms)) {
       if (one.is_aborted || is_statement_killed(names_)) return abi::transaction_failed;
       if (!can_see_end(life_)) return abi::connection_failed;
     }
   }
-  return abi::ok;
 }
 
 // The server runs a failed statement again at once, and only once. An abort looks like a KILL.

@@ -53,7 +53,7 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
             "old and new files, whatever position they name. Bootstrap at another server, and start this one "
             "as "
             "usual. Only if no other server and no backup has data, remove ") +
-        copy_mark_name + " and " + script_mark_name +
+        copy_mark_name + ", " + tables_mark_name + " and " + script_mark_name +
         " from the datadir, bootstrap here again, and check all tables");
     return std::nullopt;
   }
@@ -107,9 +107,10 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
 bool stays::is_chosen(const found_data& data) {
   if (data.file) return data.file->may_found && (data.file->is_own || !data.file->history.is_nil());
   if (data.is_file_missing && data.here)
-    common_.say(log_level::warning, "Could not open state file for reading: " + path_ +
-                                        ": this server may begin a new cluster now, and then data that only "
-                                        "others have is lost");
+    common_.say(log_level::warning,
+                "Could not open state file for reading: " + path_ +
+                    ": this server may begin a new cluster now, which lacks the data that "
+                    "only others have");
   return data.is_file_missing;
 }
 

@@ -75,6 +75,9 @@ enum class table_effect : std::uint8_t { unknown, none, whole };
 
 /// An empty file that is there from the first byte of a copy until the server has joined with that.
 inline constexpr const char* copy_mark_name = "hauberk.copying.gvwstate.dat";
+/// Its twin. Nothing in the tables shows half a copy, and operators remove `hauberk.*` to get past a refusal.
+/// The scripts spare this ending.
+inline constexpr const char* tables_mark_name = "TABLES_ARE_INCOMPLETE.sst";
 /// The same of MariaDB's scripts. It may be left from long ago, so it counts only where no provider's file
 /// fits the tables.
 inline constexpr const char* script_mark_name = "sst_in_progress";

@@ -270,7 +270,7 @@ std::optional<saved_position> position_file::load(const std::string& path) const
     made.tables = made.position;
   else if (made.position && made.tables && last_message)
     made.position = std::min(made.position, last_message);
-  if (!os::is_missing(copy_mark_))
+  if (!os::is_missing(copy_mark_) || !os::is_missing(tables_mark_))
     return saved_position{.history = {}, .position = {}, .may_found = made.may_found, .is_half_copy = true};
   if (!has_history) return std::nullopt;
   // With `safe_to_bootstrap: 1` the operator says that the others were wrong.
@@ -297,7 +297,7 @@ bool position_file::has_only_consent() const {
 
 // In place: what Galera writes fits one sector.
 bool position_file::save(const saved_position& now) const {
-  if (now.is_half_copy && !os::write_file(copy_mark_, "")) return false;
+  if (now.is_half_copy && !(os::write_file(copy_mark_, "") && os::write_file(tables_mark_, ""))) return false;
   const bool lacks_mark = now.is_outvoted && !os::write_file(outvoted_mark_, "");
   const std::string text = text_of(now);
   const bool is_running = !now.position && !now.history.is_nil();
@@ -305,7 +305,7 @@ bool position_file::save(const saved_position& now) const {
   const bool is_written = is_running ? overwrite(path_, text) : os::write_file(path_, text);
   if (!is_written || lacks_mark || lacks_copy) return false;
   // Only now: without its mark, a file that names no history would say that the tables were lost.
-  for (const std::string& mark : {outvoted_mark_, copy_mark_}) {
+  for (const std::string& mark : {outvoted_mark_, tables_mark_, copy_mark_}) {
     const bool are_data_replaced = !now.history.is_nil() && !os::is_missing(mark);
     if (are_data_replaced && !(os::remove_file(mark) && os::sync_volume(folder_))) return false;
   }

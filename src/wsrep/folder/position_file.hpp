@@ -19,6 +19,7 @@ class position_file {
         path_(folder + "/grastate.dat"),
         outvoted_mark_(folder + "/hauberk.outvoted.gvwstate.dat"),
         copy_mark_(folder + "/" + copy_mark_name),
+        tables_mark_(folder + "/" + tables_mark_name),
         doubt_path_(folder + "/hauberk.doubt.gvwstate.dat") {}
 
   /// Nothing where there is no such file, or nothing of this kind in it.
@@ -44,7 +45,7 @@ class position_file {
   std::string outvoted_mark_;
   /// Half a copy may have the donor's position, and operators remove or rewrite grastate.dat before they
   /// force.
-  std::string copy_mark_;
+  std::string copy_mark_, tables_mark_;
   /// A second copy of the file while it says "in doubt". After a crash, operators write grastate.dat anew
   /// with the tables' position, and the server would repeat a change of the schema. It is there after a
   /// regular stop, too: Galera may run on these tables next, and leave no other trace.

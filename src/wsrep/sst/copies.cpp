@@ -231,6 +231,7 @@ bool copies::refuses(stream& to) const {
   if (const auto group = of_.out.to()) own.segment = segment_of(option_of(*group, "gmcast.segment"));
   for (const auto& [key, value] : split_options(of_.host.options))
     if (key == "gcs.stateless") own.is_stateless = is_true(value);
+  of_.out.changes.note_joiner();
   own.has_open_change = of_.out.changes.has_any();
   const auto refusal = of_.ask(&donation::refusal, to.purpose(), own, os::now());
   if (refusal) to.close(*refusal);

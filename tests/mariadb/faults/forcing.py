@@ -165,7 +165,15 @@ def left_out(cluster, given):
         (first.folder / "data/grastate.dat").unlink()
         _, position = position_of(cluster, first, "--recovered", first.recover())
         demand(f"{position} is not {before}", before <= position < last - 1)
+    with step("a bootstrap alone gives up nothing"):
+        first.restart("--wsrep-new-cluster")
+        wait("it says so", lambda: "its bootstrap must not give them up" in first.log(), 60)
+        first.stop()
     with step("n1 is forced all the same"):
+        state = first.folder / "data/grastate.dat"
+        left = state.read_text() if state.exists() else "safe_to_bootstrap: 0\n"
+        state.write_text(left.replace("strap: 0", "strap: 1"))
+        cluster.give(state)
         first.restart("--wsrep-new-cluster")
         first.wait_synced(1)
         demand("it has what came before", first.value("SELECT GROUP_CONCAT(a) FROM hauberk.late") == "before")

@@ -5,6 +5,7 @@ import itertools
 import os
 import pathlib
 import subprocess
+import threading
 import time
 
 from client import Lost, SqlError
@@ -295,6 +296,35 @@ def nonblocking_outvoted(cluster, _):
             client.query("UPDATE hauberk.slow SET n = 2 WHERE id = 300")
         unique = "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY"
         ends_amid_writers(third, lambda: send(first, unique).result(), "Inconsistency detected")
+
+
+@fault("nonblocking-joiner", "a server gets its SST while two others send one ALTER after the other",
+       options="repl.nonblocking_ddl=yes")
+def nonblocking_joiner(cluster, _):
+    first, second, third = cluster.servers
+    make_slow_table(first)
+    for method in ("rsync", "mariabackup"):
+        third.stop()
+        third.wipe()
+        third.config = f"wsrep_sst_method={method}"
+        has_joined = threading.Event()
+
+        def alter_again_and_again(server):
+            with server.connect(database="hauberk", timeout=180) as client:
+                while not has_joined.is_set():
+                    client.query("ALTER TABLE slow FORCE, ALGORITHM=COPY")
+
+        senders = [clients.submit(alter_again_and_again, one) for one in (first, second)]
+        with step(f"it joins by {method}"):
+            try:
+                wait("the rows are being copied", lambda: copies_rows(first), every=0.01)
+                third.start()
+                third.wait_synced(3, 120)
+            finally:
+                has_joined.set()
+        for one in senders:
+            one.result()
+        check_end(cluster, 0)
 
 
 def kill_in_statement(cluster, victims):

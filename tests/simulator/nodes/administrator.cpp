@@ -87,6 +87,9 @@ void administrator::work() {
   if (!group_.is_mariadb && chance_.percent(40)) bootstrap_with_mislaid_snapshot();
   if (group_.is_mariadb && chance_.percent(25)) restore_tables_without_recovery();
   if (group_.is_mariadb && chance_.percent(25)) restore_tables_from_within_change();
+  if (group_.is_mariadb && chance_.percent(25)) hide_half_copy();
+  if (group_.is_mariadb && group_.is_durable && chance_.percent(25))
+    bootstrap_older_server_without_position();
 }
 
 void administrator::level() {

@@ -109,6 +109,10 @@ class administrator {
   void force_with_half_copy();
   void rewrite_position_after_crash();
 
+  // positions.cpp
+  void hide_half_copy();
+  void bootstrap_older_server_without_position();
+
   // elections.cpp
   void lose_power_around_election();
 

@@ -193,6 +193,17 @@ TEST_F(FolderState, the_mark_of_a_script_counts_only_without_the_file_of_a_provi
   EXPECT_EQ(start(5).here(), at(5));
 }
 
+TEST_F(FolderState, half_a_copy_is_known_by_either_mark) {
+  for (const char* removed : {copy_mark_name, tables_mark_name}) {
+    ASSERT_TRUE(file.save({.history = {}, .position = {}, .is_half_copy = true}));
+    ASSERT_TRUE(std::filesystem::remove(folder.path() + "/" + removed));
+    std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
+    EXPECT_EQ(start(30).here(), std::nullopt);
+    ASSERT_TRUE(file.save({line, 5}));
+    EXPECT_EQ(start(5).here(), at(5));
+  }
+}
+
 TEST_F(FolderState, a_file_that_was_typed_may_have_an_order_mark_and_a_line_appended_to_an_open_one) {
   std::ofstream(file.path()) << "\xef\xbb\xbfuuid: " << to_string(line)
                              << "\r\nseqno: 30safe_to_bootstrap: 1\n";

@@ -1,0 +1,68 @@
+// Episodes in which the operator makes a server's grastate.dat say less than the server knew.
+#include <algorithm>
+
+#include "simulator/nodes/administrator.hpp"
+
+namespace hauberk::simulator::nodes {
+
+// A joiner is killed in a copy, and its script tidies up. To spare it another one, the operator removes the
+// provider's files. It types a position, or puts back the files that an earlier crash has left.
+void administrator::hide_half_copy() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2 || group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to hide half a copy --");
+  node& joiner = *servers.front();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  joiner.kill();
+  const volume::image at_crash = joiner.disk.back_up();
+  write_for(1s);
+  joiner.replace_data({});
+  start(joiner);
+  const time_point until = group_.time.now() + stop_max;
+  while (!joiner.data().is_mixed && !joiner.serves() && group_.time.now() < until) group_.run_for(2ms);
+  if (!joiner.data().is_mixed) return bring_up();
+  joiner.kill();
+  tables half = joiner.data();
+  half.at = servers.back()->data().at;  // InnoDB's own files have come first
+  joiner.replace_data(half);
+  for (const std::string& file : joiner.disk.names())
+    if (file.starts_with("hauberk.") || file == "sst_in_progress") joiner.disk.remove(file);
+  if (chance_.percent(50))
+    joiner.disk.write("grastate.dat", written_by_hand(half.at));
+  else
+    for (const auto& [name, content] : at_crash) joiner.disk.write(name, content);
+  joiner.reach(moment::file_restored);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// It has removed that file to get a copy. Then all crash, and it bootstraps there, as it would with Galera.
+void administrator::bootstrap_older_server_without_position() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2 || group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to bootstrap at an older server without grastate.dat --");
+  node& older = *servers.front();
+  done_.clear();
+  group_.spares_schema = true;
+  for (node* one : group_.nodes) one->history_options.names_all_keys = true;
+  level();
+  chance_.percent(50) ? older.kill() : stop_in_order(older);
+  older.disk.remove("grastate.dat");
+  write_for(3s);
+  group_.run_for(3s);
+  for (node* one : group_.nodes) one->kill();
+  older.reach(moment::bootstrapped_wrongly);
+  start(older, {.bootstraps = true});
+  group_.run_until([&] { return older.serves() || !older.is_up(); }, stop_max);
+  for (node* one : shuffled()) start(*one);
+  group_.run_for(10s);
+  done_[older.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
+  bring_up();
+  judge(false, false);
+}
+
+}  // namespace hauberk::simulator::nodes
