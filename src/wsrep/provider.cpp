@@ -384,7 +384,7 @@ abi::status provider::wait_for(const abi::gtid* upto, int seconds, abi::gtid* at
 abi::seqno provider::pause() {
   for (;;) {
     node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
-    node_.turn.acquire();
+    node_.turn.acquire_first();
     const position_t last = node_.ask(&views::last);
     gate::end end = gate::end::timed_out;
     while (end == gate::end::timed_out && !node_.ask(&votes::is_waited_for))
@@ -401,12 +401,10 @@ abi::seqno provider::pause() {
       paused_by_ = &os::wake_word::mine();
       return static_cast<abi::seqno>(last);
     }
+    // At a server that lags, the next statement follows the END at once.
+    if (end == gate::end::timed_out) node_.turn.claim_next();
     node_.turn.release();
-    // The next statement may follow at once, so this wakes when the tables are open.
-    if (const position_t change = node_.out.changes.unended(); end == gate::end::timed_out && change != 0)
-      static_cast<void>(node_.out.changes.await_closing(change, os::now() + 20ms));
-    else if (end == gate::end::timed_out)
-      os::sleep(1ms);
+    if (end == gate::end::timed_out) os::sleep(node_.out.changes.has_any() ? 20ms : 1ms);
     node_.schema.end_pause();
     if (end == gate::end::lost) return abi::no_seqno;
   }

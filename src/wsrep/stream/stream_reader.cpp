@@ -421,6 +421,7 @@ bool stream_reader::take_progress(const ordered& one, const wire::Progress& said
   if (heard == news::ends) {
     start_postponed(one.at - 1);
     push(closing_task(of_, said.change(), outcome_of(said), where));
+    of_.turn.grant_claim();  // of a pause
     return true;
   }
   const bool is_own_end = one.is_mine && said.stage() == wire::Progress::DONE;
