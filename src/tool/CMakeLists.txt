@@ -11,6 +11,10 @@ list(REMOVE_ITEM sources ${command_line})
 list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
 file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` use it, too
 list(APPEND sources ${model})
+# `position` foretells what a server makes of its folder, so it runs the provider's rules.
+set(folder_rules ../wsrep/folder/folder_state.cpp ../wsrep/folder/position_file.cpp ../wsrep/os/files.cpp)
+set_source_files_properties(${folder_rules} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+list(APPEND sources ${folder_rules})
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one
 target_include_directories(hauberk_tool_parts PUBLIC ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms CLI11::CLI11 nlohmann_json::nlohmann_json

@@ -31,13 +31,15 @@ bool has_bootstrap_option(const config& how) {
   return value == "force" || is_true(value);
 }
 
-// Operators remove grastate.dat to get a copy, and backups lack it. With gcomm:// left in, that is no choice
-// of these data. Neither is it at a member of a durable group, which comes back without any bootstrap.
-bool may_be_mistaken_bootstrap(const config& how, const position_file& file, const std::string& folder) {
-  if (!os::is_missing(file.path()) || is_true(*how.get("pc.restored"))) return false;
+// Whether the operator has said that a bootstrap is to replace newer data. A missing grastate.dat says so to
+// Galera. But operators remove it to get a copy, and backups lack it. So it is no such choice with gcomm://
+// left in, nor at a member of a durable group, which comes back without any bootstrap.
+bool is_meant_to_overrule(const config& how, const stays::plan& plan, const std::string& folder) {
+  if (is_true(*how.get("pc.restored")) || *how.get("pc.bootstrap") == "force") return true;
+  if (!os::is_missing(folder + "/grastate.dat")) return plan.may_found;
   const bool was_in_durable_group =
       is_true(*how.get("pc.durable")) && !os::is_missing(folder + "/hauberk.gvwstate.dat");
-  return how.get("gmcast.peers")->empty() || was_in_durable_group;
+  return plan.may_found && !how.get("gmcast.peers")->empty() && !was_in_durable_group;
 }
 
 }  // namespace
@@ -192,7 +194,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const auto plan = node_.decide(&stays::begin, found);
   if (!plan) return false;
   if (!plan->may_bootstrap) settings += no_bootstrap;
-  if (may_be_mistaken_bootstrap(*config::parse(settings), node_.folder.file, node_.host.folder))
+  const config given = *config::parse(settings);
+  if (has_bootstrap_option(given) && !is_meant_to_overrule(given, *plan, node_.host.folder))
     settings += "pc.overrule=no\n";
   const config how = *config::parse(settings);
   std::optional<recovered_position> here = found.here;

@@ -188,8 +188,7 @@ std::vector<uuid> servers_of(std::string_view text) {
 
 std::optional<saved_position> position_file::load() const {
   std::optional<saved_position> found = load(path_);
-  const bool is_by_hand =
-      found && !found->is_own && !found->history.is_nil() && os::is_missing(folder_ + "/galera.cache");
+  const bool is_by_hand = is_typed_anew(found) && !found->history.is_nil();
   // An operator has put back the file from before the copy, which has brought the donor's position.
   const bool is_outdated = found && found->has_stopped && tables_ &&
                            (tables_->history != found->history || tables_->position > found->tables);
@@ -287,6 +286,10 @@ std::optional<saved_position> position_file::load_of_stop() const {
 std::optional<saved_position> position_file::load_or_copy() const {
   const std::optional<saved_position> found = load();
   return found ? found : load(doubt_path_);
+}
+
+bool position_file::is_typed_anew(const std::optional<saved_position>& found) const {
+  return found && !found->is_own && os::is_missing(folder_ + "/galera.cache");
 }
 
 bool position_file::has_only_consent() const {

@@ -89,6 +89,16 @@ std::vector<std::string> binary_logs(const std::string& index) {
   return paths;
 }
 
+// The first event has a flag for that.
+bool is_binary_log_open(const std::string& index) {
+  constexpr std::streamoff flags_at = 4 + 17;
+  constexpr unsigned in_use = 1;
+  const std::vector<std::string> paths = binary_logs(index);
+  char flags = 0;
+  if (!paths.empty()) std::ifstream(paths.back(), std::ios::binary).seekg(flags_at).get(flags);
+  return (static_cast<unsigned char>(flags) & in_use) != 0;
+}
+
 // Each recovery begins a new file, so the last ones may be empty.
 std::optional<std::uint64_t> last_logged_commit(const std::string& index) {
   for (std::vector<std::string> paths = binary_logs(index); !paths.empty(); paths.pop_back())

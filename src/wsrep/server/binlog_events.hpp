@@ -33,6 +33,9 @@ struct mapped_table {
 /// The paths of the files that `index` lists, the oldest first.
 [[nodiscard]] std::vector<std::string> binary_logs(const std::string& index);
 
+/// The server has not closed the newest of them, so it has crashed.
+[[nodiscard]] bool is_binary_log_open(const std::string& index);
+
 /// The XID of the last commit in the files that `index` lists, which in a cluster is its position. Nothing if
 /// they have none, or are encrypted.
 [[nodiscard]] std::optional<std::uint64_t> last_logged_commit(const std::string& index);

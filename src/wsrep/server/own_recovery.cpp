@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "wsrep/os/process.hpp"
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/server.hpp"
 
 namespace hauberk::wsrep {
@@ -103,8 +104,10 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
   std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
   arguments.emplace_back("--loose-skip-silent-startup");           // which would hide the position
   arguments.emplace_back("--loose-innodb-undo-log-truncate=OFF");  // see undo_watch.hpp
-  // Only a crash needs the binary log, and each run with it begins a new file.
-  if (!may_have_crashed) arguments.emplace_back("--skip-log-bin");
+  // Each run with the binary log begins a new file. But without it the last commits before a crash would be
+  // rolled back, and grastate.dat may have been replaced since that crash.
+  if (!may_have_crashed && !is_binary_log_open(names.binary_log_index()))
+    arguments.emplace_back("--skip-log-bin");
   // Its shutdown can wait for ever for the purge of a table with an index on a virtual column. By then InnoDB
   // has long written what the recovery has committed.
   constexpr std::chrono::seconds patience{20};

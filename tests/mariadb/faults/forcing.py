@@ -1,6 +1,7 @@
 # What a durable cluster does with commits that it has to go on without.
 import json
 import re
+import shutil
 import subprocess
 
 from faults import fault
@@ -142,6 +143,52 @@ def stopped_without_file(cluster, given):
         first.restart("--wsrep-new-cluster")
         first.wait_synced(1)
         demand("it has the row", int(first.value("SELECT SUM(a) FROM hauberk.late")) == 7)
+
+
+@fault("older-tables", "older tables beside newer files: the tool counts what a force would reach")
+def older_tables(cluster, given):
+    first, second, third = cluster.servers
+    data, backup = first.folder / "data", first.folder / "backup"
+    with step("n1 is backed up, and the cluster begins again, runs DDL and stops"):
+        for one in (third, second, first):
+            one.stop()
+        subprocess.run(["cp", "-a", data, backup], check=True)
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        second.restart()
+        second.wait_synced(2)
+        first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
+        first.query("INSERT INTO hauberk.late VALUES (1)")
+        second.query("DO 0", sync=True)
+        second.stop()
+        first.stop()
+    with step("n1 gets its older tables, and keeps the provider's files"):
+        for one in (*data.glob("hauberk.*"), data / "grastate.dat"):
+            one.replace(backup / one.name)
+        shutil.rmtree(data)
+        backup.rename(data)
+    older, newer = (position_of(cluster, one, "--recovered", one.recover()) for one in (first, second))
+    demand(f"n2 is the one to force: {newer}, and n1 has {older}", newer > older)
+
+
+@fault("stopped-file-after-crash", "an older grastate.dat does not make the recovery skip the binary log",
+       config="log_bin\nlog_slave_updates=1\ninnodb_flush_log_at_trx_commit=1")
+def stopped_file_after_crash(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
+    first.stop()
+    second.stop()
+    with step("the last server is killed just after a commit"), third.connect() as client:
+        for row in range(20):
+            client.query(f"INSERT INTO hauberk.late VALUES ({row})")
+        third.kill()
+    with step("it gets the grastate.dat of n1, loses its history file, and all start"):
+        (third.folder / "data/grastate.dat").write_text((first.folder / "data/grastate.dat").read_text())
+        (third.folder / "data/hauberk.galera.cache").unlink()
+        for one in cluster.servers:
+            one.start()
+        cluster.wait_synced(120)
+    demand("no commit is lost", first.value("SELECT COUNT(*) FROM hauberk.late") == "20")
 
 
 @fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",

@@ -90,6 +90,7 @@ void administrator::work() {
   if (group_.is_mariadb && chance_.percent(25)) hide_half_copy();
   if (group_.is_mariadb && group_.is_durable && chance_.percent(25))
     bootstrap_older_server_without_position();
+  if (group_.is_mariadb && !group_.is_durable && chance_.percent(15)) wipe_after_crash();
 }
 
 void administrator::level() {

@@ -112,6 +112,7 @@ class administrator {
   // positions.cpp
   void hide_half_copy();
   void bootstrap_older_server_without_position();
+  void wipe_after_crash();
 
   // elections.cpp
   void lose_power_around_election();

@@ -1,4 +1,4 @@
-// Episodes in which the operator makes a server's grastate.dat say less than the server knew.
+// Episodes in which the operator removes what a stopped server knew about its data.
 #include <algorithm>
 
 #include "simulator/nodes/administrator.hpp"
@@ -63,6 +63,35 @@ void administrator::bootstrap_older_server_without_position() {
   done_[older.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
   bring_up();
   judge(false, false);
+}
+
+// In memory the newest commits may go with that server. Nobody can tell, so the founder has to say that.
+void administrator::wipe_after_crash() {
+  std::vector<node*> servers = shuffled();
+  std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
+  if (servers.size() < 2 || group_.nodes.size() < 3) return;
+  group_.time.say("", "-- the operator begins to wipe a server after a crash of all --");
+  node& wiped = *servers.front();
+  done_.clear();
+  group_.spares_schema = true;
+  level();
+  write_at({&wiped}, 500ms);
+  for (node* one : group_.nodes) one->kill();
+  wipe(wiped);
+  group_.book.excuse_loss();
+  for (node* one : shuffled()) start(*one);
+  const auto has_told = [&](node* one) {
+    return one->has_complained_of(wiped.name + " was a member when the group died");
+  };
+  bool is_told = false;
+  const auto serves = [&] {
+    is_told = is_told || std::ranges::any_of(group_.nodes, has_told);
+    return std::ranges::any_of(group_.nodes, &node::serves);
+  };
+  if (group_.run_until(serves, 20s) && !is_told)
+    fail("silent_loss", "they go on without the data of " + wiped.name + ", and do not say so");
+  bring_up();
+  judge(true, false);
 }
 
 }  // namespace hauberk::simulator::nodes

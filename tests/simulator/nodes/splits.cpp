@@ -357,7 +357,7 @@ void administrator::force_twice(node& forced) {
   judge(false, false);
 }
 
-// The first server still has gcomm://. While all are down, it gets a backup or loses its grastate.dat.
+// The first server still has gcomm://. While all are down, it gets a backup or loses some files.
 void administrator::leave_empty_address_in() {
   node& first = *group_.nodes.front();
   std::vector<node*> others(group_.nodes.begin() + 1, group_.nodes.end());
@@ -373,7 +373,10 @@ void administrator::leave_empty_address_in() {
   group_.run_for(3s);
   const bool is_crash = group_.outlives_crash() && chance_.percent(50);
   for (node* one : others) is_crash ? one->kill() : stop_in_order(*one);
-  chance_.percent(50) ? first.disk.restore({}) : first.disk.remove("grastate.dat");
+  const std::string_view removed =
+      pick<std::string_view>(chance_, {"", "grastate.dat", "hauberk.", state_file()});
+  for (const std::string& file : first.disk.names())
+    if (file.starts_with(removed)) first.disk.remove(file);
   if (!is_crash && chance_.percent(50))
     for (node* one : others) one->disk.remove(state_file());
   start(first, {.bootstraps = true, .lists_no_peers = true});
