@@ -139,6 +139,10 @@ abi::start provider::with_position(abi::start from) {
   if (tables && is_consent_outdated(position_file(folder), *tables, from.options)) {
     saved_position unchosen = *saved;
     unchosen.may_found = false;
+    if (from.log != nullptr)
+      from.log(
+          abi::log_warning,
+          "this server wrote safe_to_bootstrap: 1 to grastate.dat for newer tables, and now sets it to 0");
     if (!position_file(folder).save(unchosen)) throw unwritable_position_file(folder);
   }
   // The file keeps its UUID, since the right tables may come back. Only this provider erases their position

@@ -100,13 +100,14 @@ view founding::by_plan(const reform_plan& plan) {
     const bool is_new = is_bereft(*said) && said->recovered.history.is_nil() && !said->has_unplaced_state;
     if (!is_new) recorder_.note_departure(p.name, plan.number, next.history);
     // In memory a database acknowledges what only its own tables have.
-    const bool has_lost_data =
-        said->recovered.history.is_nil() && !said->has_unplaced_state && !said->is_alive;
+    const bool has_no_data = said->recovered.history.is_nil() && !said->has_unplaced_state && !said->is_alive;
     const member* const was = plan.base->find_name(p.name);
-    if (has_lost_data && was != nullptr && !was->arbitrator && !plan.base->keepers.is_on())
-      out_.say(base::level::warning, p.name +
-                                         " was a member when the group died, and is back without data. If it "
-                                         "had commits that no other node had saved, they are lost");
+    const bool had_data = was != nullptr && !was->arbitrator;
+    if (had_data && (has_no_data || !said->known.has(was->seat)) && !plan.base->keepers.is_on())
+      out_.say(base::level::warning,
+               p.name +
+                   " was a member when the group died, and is back without its data or its state file. "
+                   "If its data were replaced, commits that only it had saved are lost");
   }
   out_.say(base::level::warning, "re-forms view " + std::to_string(plan.base->number) + " of history " +
                                      to_string(plan.base->history) + " as history " +

@@ -205,10 +205,11 @@ int run_position(const position_request& what) {
     print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
   if (!what.json) print_restore(*options);
   if (!what.json && found->at.position < state->position)
-    std::cout << "note      the data go on to position " << state->position
-              << ", but this node's files know of a force or a restore that went on without that part. "
-                 "If you have taken that back, this node has era 0 and position "
-              << state->position << "\n";
+    std::cout
+        << "note      the data go on to position " << state->position
+        << ", but by this node's files the group went on without that part, as after a force or a restore. "
+           "If you have taken that back, this node has era 0 and position "
+        << state->position << "\n";
   // A bootstrap without a state file knows no earlier view, so its numbers begin again.
   const std::vector<replica::launch>& launches = before->known.line.launches;
   if (!what.json && found->era != 0 && !launches.empty() && launches.front().behind != 0)

@@ -75,9 +75,18 @@ void administrator::wipe_after_crash() {
   done_.clear();
   group_.spares_schema = true;
   level();
+  stop_in_order(wiped);
+  back_up(wiped, group_.nodes.size());
+  bring_up();
+  level();
   write_at({&wiped}, 500ms);
   for (node* one : group_.nodes) one->kill();
   wipe(wiped);
+  if (chance_.percent(40)) {
+    wiped.disk.restore(backups_.at(wiped.index).files);
+    wiped.replace_data(backups_.at(wiped.index).data);
+    done_[wiped.index].is_rolled_back = true;
+  }
   group_.book.excuse_loss();
   for (node* one : shuffled()) start(*one);
   const auto has_told = [&](node* one) {
