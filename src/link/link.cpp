@@ -246,7 +246,9 @@ void link::machine::review() {
     if (!found.passed()) return fail(errc::bad_certificate, printable(found.words), found.failed);
   }
   if (const auto why = ask(*peer, certificate ? &*certificate : nullptr)) return refuse(*why);
-  if (now_in != state::up && now.mine.policy_digest != digest)
+  // A visitor shares no policy, and its certificate has just passed under the new one.
+  const bool is_proved_visitor = peer->is_visitor && certificate && now.security;
+  if (now_in != state::up && now.mine.policy_digest != digest && !is_proved_visitor)
     fail(errc::refused, "the group's policy changed while this link was made", tls::check::policy);
 }
 

@@ -201,6 +201,17 @@ TEST(Faces, AReviewGoesByTheFaceThatTheLinkHas) {
   EXPECT_EQ(both.at_dialler.downs[0].failed, tls::check::chain);
 }
 
+TEST(Faces, AVisitorWithACertificateOutlivesAChangeOfThePolicy) {
+  for (const bool tls : {without_tls, with_tls}) {
+    auto visitor = with(now_in_force("db1", tls));
+    visitor.mine.is_visitor = true;
+    pair both(visitor, with(now_in_force("db2", tls), to_come("db2", tls)));
+    both.listener.review(with(to_come("db2", tls)));
+    both.settle();
+    EXPECT_EQ(both.listener.is_up(), tls) << both.at_listener.text();
+  }
+}
+
 TEST(Faces, WhatIsNotUpWhenItsPolicyGoesNeverIs) {
   for (const bool tls : {without_tls, with_tls}) {
     for (const bool dialler : {false, true}) {
