@@ -312,6 +312,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .time_wait = settings_.meshing.retry_max,
           .has_fixed_port = std::ranges::any_of(settings_.sockets.listen, has_port),
           .is_durable = settings_.common.is_durable,
+          .is_mariadb = settings_.reader == replica::reader::mariadb,
           .is_guest = settings_.is_guest,
           .is_restored = settings_.is_restored,
           .before = kept_.past(),

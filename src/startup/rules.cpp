@@ -107,9 +107,10 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
     return reason{has_whole_history(of) ? cause::state_only_in_history : cause::state_lost};
   // START 8. The others may have gone on without it. Those of a durable group would give that up for its
   // data, which an option that is left from the first day must not bring about.
-  const bool may_be_backup =
-      of.is_durable && of.has_position() && !of.last_foreign_message && !of.is_keeper();
-  if (before.known.is_empty() && may_be_backup && of.wants == intent::bootstrap && !of.peers.empty())
+  // A MariaDB server whose grastate.dat says safe_to_bootstrap: 0 would serve old data, which Galera refuses.
+  const bool may_be_backup = of.has_position() && !of.last_foreign_message && !of.is_keeper();
+  const bool may_have_others = (of.is_durable && !of.peers.empty()) || (of.is_mariadb && !of.is_restored);
+  if (before.known.is_empty() && may_be_backup && of.wants == intent::bootstrap && may_have_others)
     return reason{.is = cause::past_unknown, .at = state};
   if (before.known.is_empty()) return std::nullopt;
   const replica::view& last = *before.known.newest();

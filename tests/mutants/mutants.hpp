@@ -388,7 +388,7 @@
   M(start_empty_address_counts, "gcomm:// at a server without grastate.dat overrules newer data")           \
   M(start_missing_file_overrules, "a durable server without grastate.dat overrules newer data")             \
   M(start_half_copy_hidden, "goes on with half a copy once hauberk.* is removed")                           \
-  M(start_unchosen_overrules, "a bootstrap with safe_to_bootstrap: 0 overrules newer data")                 \
+  M(start_unchosen_serves, "bootstraps with safe_to_bootstrap: 0 once its state file is gone")              \
   M(start_wiped_in_silence, "re-forms without the data of a member, and says nothing")                      \
   M(start_needs_state_file, "a node without its state file gives newer data up for a resumed group")        \
   M(start_overrules_history_file, "a resumed group overrules commits that only history files have")         \

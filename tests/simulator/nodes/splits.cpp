@@ -381,6 +381,8 @@ void administrator::leave_empty_address_in() {
     for (node* one : others) one->disk.remove(state_file());
   start(first, {.bootstraps = true, .lists_no_peers = true});
   group_.run_until([&] { return first.serves() || !first.is_up(); }, stop_max);
+  if (first.serves() && removed.starts_with("hauberk."))
+    fail("silent_loss", first.name + " serves old data, although its grastate.dat forbids a bootstrap");
   for (node* one : others) start(*one);
   group_.run_for(10s);
   done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};  // it knows which side is meant
