@@ -91,9 +91,9 @@ def broken_copy(cluster, given):
 
     def begin_copy():
         third.wipe()
-        before = len(donations(cluster))
+        before = donations(cluster)
         third.start()
-        return wait("a donor sends a copy", lambda: donations(cluster)[before:])[0][0]
+        return wait("a donor sends a copy", lambda: donations(cluster, before))[0][0]
     third.stop()
     with step("n3 is killed while it takes a copy"):
         begin_copy()
@@ -340,10 +340,10 @@ def eavesdropper(cluster, given):
     with step("n3 joins by a full copy, no word of which is in clear") as now:
         third.stop()
         third.wipe()
-        before = len(donations(cluster))
+        before = donations(cluster)
         with captured(cluster) as capture:
             third.start()
-            donor, port = wait("a donor sends a copy", lambda: donations(cluster)[before:])[0]
+            donor, port = wait("a donor sends a copy", lambda: donations(cluster, before))[0]
             is_relayed = listens(donor, port)
             cluster.wait_synced()
         if is_relayed:  # to the donor's own server: then n3's port for copies is reached by n3's server alone
@@ -358,10 +358,11 @@ def eavesdropper(cluster, given):
         demand(f"no word is in clear, but {heard.count(MARKER.encode())} times it is", MARKER.encode() not in heard)
 
 
-def donations(cluster):
-    """Which server's script was told to send a copy, and to which port."""
-    return [(one, int(port)) for one in cluster.servers
-            for port in re.findall(r"--role 'donor' --address '[^']*?:(\d+)", one.log())]
+def donations(cluster, known=()):
+    """Which server's script was told to send a copy, and to which port. Without those that are `known`."""
+    found = [(one, int(port)) for one in cluster.servers
+             for port in re.findall(r"--role 'donor' --address '[^']*?:(\d+)", one.log())]
+    return [one for one in found if one not in known]
 
 
 def listens(server, port):

@@ -4,6 +4,7 @@ import time
 
 from faults import fault
 from faults.security import lines_with
+from faults.volumes import wait_keepers
 from steps import demand, step, wait
 
 OUTLASTS = 8  # seconds: all that a start waits for with pc.wait_prim_timeout=PT1S
@@ -101,6 +102,7 @@ def expected_servers(cluster, _):
         third.start()
         cluster.wait_synced(120)
         demand(f"only n1's database is left: {databases()}", databases() == {"of_n1"})
+        wait_keepers(second, 3)  # a server is Synced before its file counts
         second.query("CREATE DATABASE of_all")
     with step("after a crash of all, the first comes back with a new disk and takes a copy"):
         for one in cluster.servers:

@@ -228,9 +228,9 @@ def other_account(cluster, _):
     third = cluster.servers[2]
     third.stop()
     third.wipe()
-    before = len(donations(cluster))
+    before = donations(cluster)
     third.start()
-    _, port = wait("a donor sends a copy", lambda: donations(cluster)[before:], every=0.01)[0]
+    _, port = wait("a donor sends a copy", lambda: donations(cluster, before), every=0.01)[0]
 
     def answer_to(account):
         talk = f"exec 3<>/dev/tcp/127.0.0.1/{port} && echo connected && echo '@RSYNCD: 31.0' >&3; head -c 7 <&3"
