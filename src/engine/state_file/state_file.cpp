@@ -161,8 +161,8 @@ result<saved_state> state_file::past_of(const std::string& name, const std::stri
   } else if (!past.group.empty() && past.group != group) {
     log(base::level::warning, "the state file " + path_ + " is of the group " + past.group +
                                   ", and this node is of " + group +
-                                  ": unless the group was renamed, stop this node, empty its "
-                                  "node.state_dir and start it again");
+                                  ": unless the group was renamed, correct group.name or node.state_dir, "
+                                  "and start this node again");
   }
   past.name = name;
   past.group = group;

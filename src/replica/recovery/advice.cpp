@@ -44,9 +44,11 @@ std::string words_for(advice step, reader of) {
           "group::force_primary; only hauberk node: kill -USR2)",
           "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");
     case advice::forget_here:
-      return either("stop it, empty its node.state_dir and start it again",
-                    "check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "
-                    "hauberk.gvwstate.dat out of its datadir and start it again: it then takes a copy");
+      return either(
+          "check its gmcast.peers and node.state_dir. If its data are not needed, stop it, empty that "
+          "folder and start it again",
+          "check its wsrep_cluster_address and datadir. If its data are not needed, stop it, move "
+          "hauberk.gvwstate.dat out of its datadir and start it again: it then takes a copy");
     case advice::forget_policy:
       return either(
           "stop all nodes, begin a new group at one of them (pc.bootstrap=force), and let the others join it "

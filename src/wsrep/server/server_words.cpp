@@ -29,7 +29,7 @@ constexpr auto all_passages = std::to_array<passage>({
      "; to allow it again, run at a server of the cluster: SET GLOBAL wsrep_provider_options='evs.evict='"},
 
     // The state file lies in the database's folder
-    {"unless the group was renamed, stop this node, empty its node.state_dir and start it again",
+    {"unless the group was renamed, correct group.name or node.state_dir, and start this node again",
      "unless the cluster was renamed, correct wsrep_cluster_name and start this server again"},
     {". Who replaces the state by hand has to empty node.state_dir, too",
      ". After restoring a backup by hand, delete the old hauberk.gvwstate.dat in the datadir"},

@@ -92,8 +92,8 @@ def history_files(cluster, given):
     demand(f"no full copy was made: {cluster.full_copies() - copies}", cluster.full_copies() == copies)
 
 
-@fault("forgotten", "all stop one after the other, with changes in between, and the files with what was judged last are lost: a server"
-       " that nobody can tell of it says so within 10 s instead of waiting, and takes a copy")
+@fault("forgotten", "all stop one after the other, with changes in between, and the files with what was judged last are lost: the last"
+       " one finds that in its history file and tells it, so nobody takes a copy")
 def forgotten(cluster, given):
     first, *_, last = cluster.servers
     with step("all are stopped, with changes in between"):
@@ -101,15 +101,15 @@ def forgotten(cluster, given):
             fill(last, 1)
             one.stop()
         for one in cluster.servers: (one.folder / "data/hauberk.judged.gvwstate.dat").unlink()
+        (first.folder / "data/hauberk.galera.cache").unlink()  # from which it would judge by itself
     copies = cluster.full_copies()
     with step("the last one begins the group again"):
         last.start("--wsrep-new-cluster")
         last.wait_synced(1)
-    with step("the first one says why, and takes a copy"):
+    with step("the first one catches up"):
         first.start()
-        wait("its log says so", lambda: "no member remembers" in first.log(), 10)
         cluster.wait_synced()
-        demand("there was one", cluster.full_copies() == copies + 1)
+        demand("there was no copy", cluster.full_copies() == copies)
         cluster.check_equal()
 
 
