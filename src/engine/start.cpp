@@ -180,6 +180,10 @@ result<void> core::start() {
                         : !settings_.needs_copy);
   const bool needs_own_line = identity.can_replay && startup::trusts_file_alone(facts_of_file());
   const replica::view_ptr own_line = needs_own_line ? past_.own.adopt_own_line(recovered) : nullptr;
+  // A newcomer's copy may have the position of a later view, and would pass for a newer state.
+  const bool has_crashed_as_service = settings_.takes_copies && !settings_.needs_copy &&
+                                      !recovered.history.is_nil() && before.left_at.history.is_nil();
+  if (has_crashed_as_service && !settings_.bootstraps()) past_.own.count_last_views();
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
   const bool may_take_file = !identity.on_file.history.is_nil();
   const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;

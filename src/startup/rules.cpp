@@ -64,7 +64,10 @@ file_verdict judge_history_file(const file_facts& of) {
   if (of.state.history.is_nil()) return file_verdict::keep;
   // START 1. An option that was left in the configuration would discard new commits at the next bootstrap.
   if (of.is_restored && of.wants != intent::join) {
-    if (of.end <= of.state.position) return file_verdict::keep;
+    // The state may have been changed, so nobody may reach its position by the earlier messages. MariaDB
+    // servers, which are `chosen`, make all others take a copy.
+    const bool may_be_changed = of.wants == intent::force && !of.was_restored;
+    if (of.end <= of.state.position) return may_be_changed ? file_verdict::set_aside : file_verdict::keep;
     return of.was_restored ? file_verdict::refuse : file_verdict::set_aside;
   }
   // START 2. A history file in another folder misses a restore. The state file does not: it is gone then, or

@@ -390,6 +390,7 @@
   M(start_half_copy_hidden, "goes on with half a copy once hauberk.* is removed")                           \
   M(start_unchosen_serves, "bootstraps with safe_to_bootstrap: 0 once its state file is gone")              \
   M(start_wiped_in_silence, "re-forms without the data of a member, and says nothing")                      \
+  M(start_replays_into_restore, "keeps the commands before a restored state, which may be changed")         \
   M(start_needs_state_file, "a node without its state file gives newer data up for a resumed group")        \
   M(start_overrules_history_file, "a resumed group overrules commits that only history files have")         \
   M(start_overrules_unplaced, "a resumed group overrules tables whose position is not known")               \

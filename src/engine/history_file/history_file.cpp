@@ -342,8 +342,8 @@ recovered_position history_file::beyond(const recovered_position& from) const {
   const auto& [decided, first, last_message, delivered, readable] = opened_;
   if (!writer_.is_open() || !decided || from.history.is_nil() || !decided->continues(from)) return {};
   // A founder may take a tail, since all others then compare their files with that.
-  const position_t upto =
-      std::min({last_of(*decided), last_message, settings_.bootstraps() ? last_message : readable});
+  const position_t last = counts_last_views_ ? readable : last_message;
+  const position_t upto = std::min({last_of(*decided), last, settings_.bootstraps() ? last : readable});
   if (from.position + 1 < first || upto <= from.position) return {};
   return {decided->history, upto};
 }

@@ -136,6 +136,8 @@ class history_file {
   /// Up to its last message, where that is more than `from` and the state file shows that the group went on
   /// from there; nil = no more.
   [[nodiscard]] recovered_position beyond(const recovered_position& from) const;
+  /// From here on that includes the views behind the last message.
+  void count_last_views() { counts_last_views_ = true; }
   /// Its first and its last position, if it has `point` and the state file shows that the group went on from
   /// there; else zeros.
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
@@ -206,6 +208,7 @@ class history_file {
     replica::view_ptr decided;
     position_t first = 0, last_message = 0, delivered = 0, readable = 0;
   } opened_;  ///< how it was
+  bool counts_last_views_ = false;
   enum class gap { none, found, asked } gap_ = gap::none;
   replica::view_ptr brought_by_;
   bool has_ended_ = false;

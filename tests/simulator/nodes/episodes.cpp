@@ -474,17 +474,21 @@ void administrator::take_service_back() {
   group_.time.say("", "-- the operator begins to take the group back --");
   done_.clear();
   node& first = *group_.nodes.front();
+  const bool is_newest = chance_.percent(25);  // then it is restored because the operator has changed it
+  for (node* one : group_.nodes)
+    if (is_newest && one != &first) stop_in_order(*one);
   stop_in_order(first);
   back_up(first, group_.nodes.size());
-  bring_up();
-  write_for(1s);
+  if (!is_newest) bring_up();
+  if (!is_newest) write_for(1s);
   node* const overlooked = group_.nodes.size() > 1 && chance_.percent(25) ? group_.nodes.back() : nullptr;
   for (node* one : shuffled())
     if (one != overlooked) stop_in_order(*one);
   const backup& kept = backups_.at(first.index);
   first.disk.write(snapshot_file(), kept.files.at(snapshot_file()));
   // A history file in another folder shows by the state file that it has missed the restore.
-  const bool needs_option = !group_.has_history_apart || overlooked != nullptr || chance_.percent(30);
+  const bool needs_option =
+      is_newest || !group_.has_history_apart || overlooked != nullptr || chance_.percent(30);
   if (!needs_option) {
     first.disk.write("hauberk.state", kept.files.at("hauberk.state"));
     first.reach(moment::restored_beside_history);
@@ -499,6 +503,8 @@ void administrator::take_service_back() {
     stop_in_order(*overlooked);
     restore();
   }
+  if (needs_option && first.serves() && history_of(first).first == 1)
+    fail("restore_works", "its history file leads up to the restored state, which may have been changed");
   bring_up();
   group_.await_backlogs();
   if (first.data().content != kept.data.content)
