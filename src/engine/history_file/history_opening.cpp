@@ -170,9 +170,11 @@ result<std::unique_ptr<history_disk>> open_or_replace(const settings& node) {
   if (file || file.error().code != errc::refused || !history_disk::has_damaged_first_page(path)) return file;
   const std::filesystem::path aside = path.parent_path() / ("damaged." + path.filename().string());
   if (std::rename(path.c_str(), aside.c_str()) != 0) return file;
-  node.log(base::level::warning, "the first page of the history file " + path.string() +
-                                     " is damaged: check its disk. That file is now " + aside.string() +
-                                     ", and a new one gets the entries from the other nodes");
+  node.log(base::level::warning,
+           "the first page of the history file " + path.string() +
+               " is damaged: check its disk. That file is now " + aside.string() +
+               ", and a new one gets the entries that other nodes have. Keep it until the group runs: "
+               "a force gives up what only that file had");
   return history_disk::open(path, node.history_bytes);
 }
 
