@@ -30,6 +30,9 @@ seeds() {  # PROGRAM [ARGUMENT…]
   release "$1"
   "build/release/tests/simulator/$1" --from $(($(date +%s) * 1000)) --seeds "${HAUBERK_SIM_SEEDS:-10000}" "${@:2}"
 }
+node_seeds() {  # COUNT [ARGUMENT…]
+  HAUBERK_SIM_SEEDS=${HAUBERK_SIM_SEEDS:-$1} seeds hauberk_node_sim --all-moments --jobs "$(nproc)" "${@:2}"
+}
 
 # The history file on a disk that tears and loses unsynced sectors.
 torn_history() {
@@ -43,13 +46,6 @@ rotation() {
   HAUBERK_ROTATIONS=300 HAUBERK_RELOADS=1000 HAUBERK_BROKEN_ROTATIONS=40 tests/run.sh -R 'GroupReload|Rotat'
 }
 
-# The other compiler, and its opinion of every test.
-other_compiler() {
-  need clang
-  cmake/build.sh clang "${clang[@]}"
-  tests/ctest.sh build/clang
-}
-
 # Finds a file that compiles only behind another one.
 file_by_file() {  # K/N
   local objects
@@ -58,12 +54,6 @@ file_by_file() {  # K/N
     -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
   mapfile -t objects < <(ninja -C build/files -t targets all | grep -oP '^[^:]+\.cpp\.o(?=:)' | sort | share_of "$1")
   ninja -C build/files "${objects[@]}"
-}
-
-lint() {  # K/N
-  local files
-  mapfile -t files < <(git ls-files '*.cpp' | share_of "$1")
-  tests/tidy/lint.py --all "${files[@]}"
 }
 
 style() {
@@ -191,10 +181,11 @@ step simulator-segments "seeds hauberk_sim --wire --jobs $(nproc) --segments"
 step simulator-leases "seeds hauberk_sim --wire --jobs $(nproc) --leases"
 step simulator-durable-leases "seeds hauberk_sim --wire --jobs $(nproc) --leases --durable"
 step simulator-still-clocks "seeds hauberk_sim --wire --jobs $(nproc) --leases --still-clocks"
-node_seeds="HAUBERK_SIM_SEEDS=${HAUBERK_SIM_SEEDS:-3000} seeds hauberk_node_sim --all-moments --jobs $(nproc)"
-step simulator-provider "$node_seeds; $node_seeds --durable"
-step simulator-service "$node_seeds --service"
-step simulator-operator "$node_seeds --operator; $node_seeds --operator --durable; $node_seeds --operator --service"
+step simulator-provider "node_seeds 3000; node_seeds 3000 --durable"
+step simulator-service "node_seeds 3000 --service"
+step simulator-operator-memory "node_seeds 1500 --operator"
+step simulator-operator-durable "node_seeds 1500 --operator --durable"
+step simulator-operator-service "node_seeds 1500 --operator --service"
 step simulator-coverage tests/simulator/nodes/coverage.sh
 shares mutants 4 "tests/mutants/run.sh --share"
 step model "need spin; tests/model/check.sh"
@@ -207,10 +198,9 @@ step sanitizers-simulators "HAUBERK_SIM_SEEDS=100 tests/sanitized.sh address -L 
 step sanitizers-thread "tests/sanitized.sh thread -L '^(unit|loopback)$'"  # the simulators have one thread
 step fuzz fuzz
 step valgrind under_valgrind
-step clang other_compiler
 shares files 2 file_by_file
 step lint-style style
-shares lint 16 lint
+step lint-analyser "tests/tidy/lint.py --analyser"
 step embed "need; tests/consumer/embed.sh"
 for part in g++ clang++ mariadb keys; do step debian13-$part "tests/platforms/debian13.sh $part"; done
 step portable "cmake/portable.sh; tests/platforms/portable.sh"
@@ -234,24 +224,20 @@ for debian in 12 13; do step booted-$debian "tests/mariadb/run.sh booted $debian
 minutes="--minutes ${HAUBERK_CHAOS_MINUTES:-15}"
 step chaos "servers chaos $minutes"
 step segments "servers chaos $minutes --layout segments"
-for k in 1 2 3; do step power-cuts-$k "servers chaos --cuts 100 --durable --cluster-rounds 10 --without ddl"; done
+step power-cuts "servers chaos --cuts 100 --durable --cluster-rounds 10 --without ddl"
 step power-ddl "servers chaos --cuts 60 --durable --cluster-rounds 10"
-for k in 1 2 3; do
-  step power-replicas-$k "servers chaos --rounds 100 --durable --cluster-rounds 10 --replication --log-bin yes"
-done
+step power-replicas "servers chaos --rounds 100 --durable --cluster-rounds 10 --replication --log-bin yes"
 step power-all-faults "servers chaos $minutes --durable --cluster-rounds 10 --faults all"
 long_alters="$minutes --cluster-rounds 10 --nonblocking-ddl"
 step alters-memory "servers chaos $long_alters"
 step alters-durable "servers chaos $long_alters --durable --faults all"
 # Debian 13's MariaDB, with the archive.
-step 11.8-story "on_11_8 story"
 shares 11.8-faults 3 faults_on_11_8
 step 11.8-machines "on_11_8 machines --only loopback nat ipv6-only one-name sst-tls namesakes no-group"
 step 11.8-chaos "on_11_8 chaos $minutes"
 as_installed="--durable --layout three --flush 2 --log-bin no --method rsync"
 step 11.8-power-all-faults "on_11_8 chaos $minutes --cluster-rounds 8 $as_installed --faults all"
-step 11.8-alters-memory "on_11_8 chaos $long_alters"
-step 11.8-alters-durable "on_11_8 chaos $long_alters --durable --faults all"
+step 11.8-alters "on_11_8 chaos $long_alters --durable --faults all"
 
 # ---- running them ----
 

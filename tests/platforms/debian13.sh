@@ -99,5 +99,4 @@ umount --lazy /mnt
 exec /usr/bin/env -i --chdir "$1" HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin LANG=C.UTF-8 "${@:2}"
 END
 )
-unshare --mount bash -ec "$enter" "$folder" "$checkout" ${BASE_PORT:+"BASE_PORT=$BASE_PORT"} \
-  tests/platforms/debian13.sh --inside "$steps" "$@"
+unshare --mount bash -ec "$enter" "$folder" "$checkout" tests/platforms/debian13.sh --inside "$steps" "$@"
