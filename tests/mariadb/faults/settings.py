@@ -34,7 +34,7 @@ def edited_timeouts(cluster, _):
             cluster.wait_synced(120)
             demand("it has the cluster's", all_have(8))
             line = lines_with(third, "other timeouts than the cluster")[-1]
-            first.query(re.search(r"SET GLOBAL .*", line)[0])
+            first.query(re.search(r"SET GLOBAL \w+='.*'", line)[0])
             wait("all have its own", lambda: all_have(6))
 
 
