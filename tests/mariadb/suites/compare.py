@@ -57,7 +57,7 @@ def main(reference_path, differs_path, log_path, *tests):
     for test in sorted(mine):
         if mine[test] == "pass" and reference.get(test) != "pass": print("only here:", test)
     print(f"{len(expected) - len(worse)} of {len(expected)} tests pass that pass with the reference")
-    if not expected: print("\n".join(line.rstrip() for line in lines[-20:]))
+    if not (expected and mine): print("\n".join(line.rstrip() for line in lines[-20:]))
     for test in sorted(differs.keys() & expected - set(worse)): print("passes, and stands among those that differ:", test)
     return bool(set(worse) - excused) or not expected
 
