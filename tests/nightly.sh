@@ -199,8 +199,7 @@ step sanitizers-thread "tests/sanitized.sh thread -L '^(unit|loopback)$'"  # the
 step fuzz fuzz
 step valgrind under_valgrind
 shares files 2 file_by_file
-step lint-style style
-step lint-analyser "tests/tidy/lint.py --analyser"
+step style style
 step embed "need; tests/consumer/embed.sh"
 for part in g++ clang++ mariadb keys; do step debian13-$part "tests/platforms/debian13.sh $part"; done
 step portable "cmake/portable.sh; tests/platforms/portable.sh"

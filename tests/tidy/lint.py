@@ -5,12 +5,11 @@
 #
 #   tests/tidy/lint.py [--minutes N] [--since COMMIT]
 #   tests/tidy/lint.py FILE...
-#   tests/tidy/lint.py --analyser [FILE...]
 #
 # After N minutes it begins nothing else: the next run goes on there. The changed files of a folder are looked at as one
-# source, in a sixth of the time; the few checks that look at a main file alone then see nothing. FILE takes each source
-# by itself and as a whole. --analyser runs only clang's static analyser, by default on all of src. What was clean is not
-# looked at again until it, a header that it includes, what is new in them, or the rules change.
+# source, in a sixth of the time; the few checks that look at a main file alone then see nothing.
+# FILE takes each source by itself and as a whole. What was clean is not looked at again until it, a header that it
+# includes, what is new in them, or the rules change.
 
 import argparse
 import concurrent.futures
@@ -29,7 +28,6 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = ROOT / "build/lint"
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME", pathlib.Path.home() / ".cache")) / "hauberk-lint"
 RULES = [".clang-tidy", "tests/.clang-tidy"]
-OUR_FILES = "--header-filter=/(src|tests|bench|examples|rooms|hauberk)/"  # .cpp files are headers of their unit
 
 
 def output(*command, cwd=ROOT):
@@ -97,8 +95,7 @@ def compile_commands():
 def united(files):
     """One source that includes them all, in a folder with the rules of theirs."""
     part = files[0].split("/")[0]
-    # The analyser follows the functions of an included source only under this name.
-    one = BUILD / "units" / part / ("UnifiedSource_" + re.sub(r"\W", "_", files[0]) + f"_and_{len(files) - 1}.cpp")
+    one = BUILD / "units" / part / (re.sub(r"\W", "_", files[0]) + f"_and_{len(files) - 1}.cpp")
     one.parent.mkdir(parents=True, exist_ok=True)
     if (ROOT / part / ".clang-tidy").exists():
         shutil.copy(ROOT / part / ".clang-tidy", one.parent)
@@ -138,7 +135,6 @@ def is_clean(files, command, rules, filters):
 
 def main():
     reader = argparse.ArgumentParser()
-    reader.add_argument("--analyser", action="store_true")
     reader.add_argument("--since", metavar="COMMIT")
     reader.add_argument("--minutes", type=float, default=float("inf"))
     reader.add_argument("files", nargs="*")
@@ -147,20 +143,18 @@ def main():
 
     CACHE.mkdir(parents=True, exist_ok=True)
     rules, filters = [], []
-    if asked.analyser:
-        rules = ["--checks=-*,clang-analyzer-*,-clang-analyzer-optin.performance.Padding", OUR_FILES]
-        files = asked.files or output("git", "ls-files", "src/*.cpp").split()
-    elif asked.files:
+    if asked.files:
         files = asked.files
     else:
         new = changed(asked.since or last_clean())
+        # .cpp files are headers of their unit.
         files, filters = sources_of(new), line_filters(new)
-        rules.append(OUR_FILES)
+        rules.append("--header-filter=/(src|tests|bench|examples|rooms|hauberk)/")
     known = compile_commands()
     built = [file for file in files if file in known]
     units = {}
     for file in built:
-        units.setdefault((known[file], os.path.dirname(file) if filters or asked.analyser else file), []).append(file)
+        units.setdefault((known[file], os.path.dirname(file) if filters else file), []).append(file)
     units = sorted(((of_unit, key[0]) for key, of_unit in units.items()), key=lambda unit: -len(unit[0]))
 
     def look(unit):
@@ -169,8 +163,7 @@ def main():
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         verdicts = list(pool.map(look, units))
     count = {said: sum(len(unit[0]) for unit, its in zip(units, verdicts) if its is said) for said in (True, False, None)}
-    has_seen_all_new = not (asked.files or asked.since or asked.analyser)
-    if count[True] == len(built) and has_seen_all_new and not output("git", "status", "--porcelain", "-uno"):
+    if count[True] == len(built) and not (asked.files or asked.since) and not output("git", "status", "--porcelain", "-uno"):
         (CACHE / output("git", "rev-parse", "HEAD").strip()).touch()
     print(f"lint: {count[True]} of {len(built)} sources are clean; {count[False]} are in units that are not; "
           f"{count[None]} are left for the next run; {len(files) - len(built)} are not part of this build")

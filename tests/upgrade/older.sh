@@ -14,6 +14,8 @@ build() {
     git archive "$commit" | tar --extract --directory "$folder/unpacked"
     mv "$folder/unpacked" "$folder/source"
   fi
+  # It may need a package that today's code does without.
+  [ ! -e "$folder/source/cmake/packages.sh" ] || "$folder/source/cmake/install-deps.sh" --only tool provider
   local targets=(hauberk_tool hauberk_static)
   [ ! -d "$folder/source/src/wsrep" ] || targets+=(hauberk_wsrep)
   cmake -S "$folder/source" -B "$folder" -G Ninja -DCMAKE_BUILD_TYPE=None -DHAUBERK_{TESTS,BENCH,SHARED}=OFF
