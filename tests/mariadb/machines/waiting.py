@@ -7,6 +7,7 @@ from steps import demand, step, wait
 from .machine import form_cluster
 
 GALERA = "/usr/lib/galera/libgalera_smm.so"
+BEGIN_GROUP = "If the group is new, start its first server with galera_new_cluster"
 
 
 def check_stop(machine, code=0, seconds=2):
@@ -23,8 +24,9 @@ def no_group(site):
     with step("each line has every address with its reason, and the settings"):
         lines = machine.start().wait_for_line("has waited", count=2, patience=40)
         for part in ("db2:4567", "no-such-name:4567: the name cannot be resolved", "[fe80::5%eth0]:4567",
-                     "wsrep_cluster_address", "galera_new_cluster"):
+                     "wsrep_cluster_address"):
             demand(f"'{part}' is in: {lines[1]}", part in lines[1])
+        machine.wait_for_line(BEGIN_GROUP)
     with step("TERM ends it"):
         check_stop(machine)
     with step("the same with data: they stay as they are, and nothing advises a bootstrap"):
@@ -34,8 +36,10 @@ def no_group(site):
         machine.stop()
         other.stop()
         position = (machine.folder / "data/grastate.dat").read_text()
+        advised = machine.log().count(BEGIN_GROUP)
         line = machine.start().wait_for_line("has waited", count=3, patience=30)[2]
         demand(f"no such advice: {line}", "galera_new_cluster" not in line)
+        demand("nor in another line", machine.log().count(BEGIN_GROUP) == advised)
         check_stop(machine)
         demand("grastate.dat is unchanged", (machine.folder / "data/grastate.dat").read_text() == position)
     with step("with mysqldump the tables are open by then, and the server closes them"):
