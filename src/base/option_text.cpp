@@ -27,7 +27,7 @@ std::size_t space_at(std::string_view text) {
   if (text.starts_with("\xc2\xa0")) return 2;
   if (text.starts_with("\xe2\x80") && text.size() > 2) {
     const auto last = static_cast<unsigned char>(text[2]);
-    return last <= 0x8b || last == 0xaf ? 3 : 0;
+    return (last >= 0x80 && last <= 0x8b) || last == 0xaf ? 3 : 0;
   }
   for (const char* one : {"\xe2\x81\x9f", "\xe2\x81\xa0", "\xe3\x80\x80", "\xef\xbb\xbf"})
     if (text.starts_with(one)) return 3;

@@ -94,7 +94,7 @@ std::optional<view> membership::wanted_view() {
     return rollout_.take_step(next) ? std::optional(std::move(next)) : std::nullopt;
   }
   if (const member* m = rollout_.gone_unproved(next)) {
-    const std::string words = m->name + " goes before it has proved that it can";
+    const std::string words = m->name + " left before it proved that it can use the change";
     next = next_view();
     rollout_.abort(next, m->name, words);
   }

@@ -46,6 +46,12 @@ TEST(OptionText, WhatEditorsAndWebPagesLeave) {
   EXPECT_EQ(of_file("a=1\rb=x y\r"), expected) << "line ends of old";
 }
 
+TEST(OptionText, ACharacterThatIsCutOffSwallowsNoSeparator) {
+  const pairs expected = {{"a", "x\xe2\x80"}, {"b", "2"}};
+  EXPECT_EQ(of_string("a=x\xe2\x80;b=2"), expected);
+  EXPECT_EQ(of_file("a=x\xe2\x80\nb=2"), expected);
+}
+
 TEST(OptionText, Utf16IsCalledByItsName) {
   for (const std::string_view text : {std::string_view("\xff\xfe"
                                                        "a\0=\0",
