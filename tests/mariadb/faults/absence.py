@@ -174,12 +174,15 @@ def mixed(cluster, given):
 @fault("behind-history", "a server is cut off while the others write more than gcache.size: it ends so that systemd starts it"
        " again, and takes a copy", options="gcache.size=1M")
 def behind_history(cluster, given):
-    first, _, third = cluster.servers
+    first, second, third = cluster.servers
     copies = cluster.full_copies()
     with step("n3 misses 12 MB, and ends by a signal"):
         isolate(third, 1)
         first.wait_synced(2)
+        missed = int(first.status()["last_committed"]) + 1
         fill(first, 12)
+        for one in (first, second):  # their history files are written behind the commits
+            wait(f"{one.name} has overwritten it", lambda: int(one.status()["local_cached_downto"]) > missed)
         isolate(third, 0)
         third.wait_end(30)
         demand(f"not with {third.process.returncode}", third.process.returncode < 0)

@@ -74,8 +74,9 @@ def position_file(cluster, given):
     with step("with other tables, which have no position, it takes a copy"):
         third.stop()
         copies = cluster.full_copies()
-        for name in ("ibdata1", "ib_logfile0"):
-            (third.folder / "data" / name).unlink()
+        data = third.folder / "data"
+        for file in (data / "ibdata1", data / "ib_logfile0", *data.glob("undo*")):
+            file.unlink()
         third.start()
         cluster.wait_synced(120)
         demand("it has the rows", count(third) == 5 and cluster.full_copies() == copies + 1)
