@@ -329,7 +329,9 @@ TEST_F(GroupDamage, AJoinThatWaitsForKeepersNamesThemAndNoFailedDial) {
   ASSERT_TRUE(has_keepers(3));
   crash_all();
   peers_ = "127.0.0.1:" + std::to_string(net::test::free_port());
-  const auto late = join(options("db1", options_of("db1") + "; pc.wait_prim_timeout=4s"));
+  const std::string beyond_two_suspect_timeouts = is_slow ? "14s" : "4s";
+  const auto late =
+      join(options("db1", options_of("db1") + "; pc.wait_prim_timeout=" + beyond_two_suspect_timeouts));
   ASSERT_FALSE(late);
   EXPECT_THAT(late.error().text, testing::HasSubstr("waits for a quorum of the keepers"));
   EXPECT_THAT(late.error().text, testing::Not(testing::HasSubstr("cannot reach")));

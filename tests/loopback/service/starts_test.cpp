@@ -50,7 +50,8 @@ TEST_F(ServiceStarts, AMemberWithoutItsSnapshotThatWaitsSaysThatItCannotBeForced
   EXPECT_EQ(submit("a", "kept"), "1");
   EXPECT_TRUE(at("a").stop());
   std::filesystem::remove(snapshot_of("a"));
-  const auto started = try_start("a", "pc.wait_prim_timeout=4s");
+  const std::string beyond_two_suspect_timeouts = is_slow ? "14s" : "4s";
+  const auto started = try_start("a", "pc.wait_prim_timeout=" + beyond_two_suspect_timeouts);
   ASSERT_FALSE(started);
   EXPECT_THAT(started.error().text, testing::HasSubstr("cannot be forced at a node without a state"));
   EXPECT_THAT(started.error().text, testing::HasSubstr("create an empty file hauberk.snapshot.none"));
