@@ -105,14 +105,16 @@ void history_writer::check_after_state() {
                                             ": check its disk. This node needs that part from another one");
 }
 
+void history_writer::give_up_damaged() {
+  settings_.log(base::level::warning, "the history file " + settings_.history_file +
+                                          " is damaged: check its disk. It goes on without that part");
+  if (const auto done = ring_->give_up_damaged(); !done) fail(done.error());
+}
+
 // After a failed sync the system has dropped its pages of the file, so this reads what the disk has.
 bool history_writer::reopen() {
   if (ring_ && !ring_->is_damaged()) return false;  // it was closed, since its node ends
-  if (ring_) {
-    settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                            " is damaged: check its disk. It goes on without that part");
-    if (const auto done = ring_->give_up_damaged(); !done) fail(done.error());
-  }
+  if (ring_) give_up_damaged();
   if (!ring_ && is_volume_full(settings_.history_file)) return false;
   if (const auto done = open_ring(); !done) fail(done.error());
   if (const std::optional<voided> wanted = to_forget_) forget(wanted->shared, wanted->why);
@@ -192,8 +194,12 @@ void history_writer::keep_wanted() {
 void history_writer::write(history_batch what) {
   if (!ring_) return;
   ring_->keep_from(wanted_from_, spool_);
-  if (const auto done = keeper_->has_id() ? keep_as_keeper(std::move(what)) : keep(std::move(what)); !done)
+  if (const auto done = keeper_->has_id() ? keep_as_keeper(std::move(what)) : keep(std::move(what)); !done) {
+    // A cut has to read the file. Opened anew with that damage, it would fail at the same place for ever.
+    const bool has_met_damage = done.error().code == errc::refused && ring_->is_damaged();
+    if (has_met_damage) give_up_damaged();
     return fail(done.error());
+  }
   if (const auto loss = ring_->take_loss(); loss && !std::exchange(is_loss_told_, true))
     settings_.log(base::level::warning,
                   loss->text + ". A node that joins may need another copy of the state");

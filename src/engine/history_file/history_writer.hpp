@@ -117,6 +117,7 @@ class history_writer {
   [[nodiscard]] result<bool> match(const replica::past& what);
   [[nodiscard]] result<void> save_behind(position_t shared);
   void check_after_state();
+  void give_up_damaged();
   void tell_gap(position_t next);
   void fail(const error& why);
 

@@ -50,7 +50,7 @@ result<void> save_lost(const history::ring& from, position_t shared, position_t 
                (is_saved ? "What this node has of them is saved in " + path +
                                " (hauberk log --help says how to read it)"
                          : "They stay in the history file, since no other file can be written"));
-  return done;
+  return done ? done : error(errc::bad_file, done.error().text);
 }
 
 }  // namespace hauberk::engine

@@ -8,7 +8,9 @@
 #include <fstream>
 #include <sstream>
 
+#include "engine/history_file/history_writer.hpp"
 #include "history/ring.hpp"
+#include "history/store.hpp"
 #include "history_of_version_2.hpp"
 
 namespace hauberk::engine {
@@ -98,6 +100,32 @@ class HistoryOpening : public testing::Test {
   std::unique_ptr<history::ring> ring_;
   position_t last_ = 0;
 };
+
+TEST_F(HistoryOpening, AKeepersFileThatIsDamagedWhereItHasToBeCutWorksAgain) {
+  const uuid own{{9}};
+  constexpr position_t shared = 100;
+  ASSERT_TRUE(start({}));
+  ring_->clear(own);
+  ASSERT_TRUE(ring_->relabel("a label"));
+  append(1000);
+  stop();
+  spool_space space{node_.history_file, 0, 0};
+  history_writer writer(node_, space);
+  ASSERT_TRUE(writer.open(std::nullopt));
+  writer.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}});
+  writer.write({.by = std::make_shared<const replica::view>(history::line_from(own, {})), .by_at = 1});
+  ASSERT_EQ(writer.state().marks.size(), 1U);
+  writer.sync_the_proof(0);
+  overwrite(content().find(text_at(shared).substr(0, 12)), "damage");
+
+  const auto forced = std::make_shared<const replica::view>(history::line_from(uuid{{10}}, {{own, shared}}));
+  writer.write({.by = forced});
+  ASSERT_EQ(writer.ring(), nullptr);
+  ASSERT_TRUE(writer.reopen());
+  writer.write({.by = forced});
+  ASSERT_NE(writer.ring(), nullptr);
+  EXPECT_LE(writer.ring()->last(), shared);
+}
 
 TEST_F(HistoryOpening, EncryptsAndDecryptsAllThatIsThere) {
   for (const std::string label : {"", "secret promise"}) {
