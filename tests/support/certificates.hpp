@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <unistd.h>
+#include <atomic>
 #include <cstdint>
 #include <cstdlib>
 #include <ctime>
@@ -74,7 +75,7 @@ struct test_ca {
  private:
   temp_dir dir_;
   std::int64_t now_;
-  int count_ = 0;
+  std::atomic<int> count_ = 0;  ///< some tests start nodes side by side
 };
 
 }  // namespace hauberk::test

@@ -3,7 +3,6 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -66,13 +65,16 @@ int code_of_child(const std::function<void()>& body) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-/// The inode of the TCP socket with that descriptor, or 0.
-ino_t socket_at(std::size_t descriptor) {
+/// What the kernel calls the TCP socket with that descriptor, or 0.
+std::uint64_t socket_at(std::size_t descriptor) {
   int domain = 0;
   socklen_t size = sizeof domain;
-  struct stat about {};
   ::getsockopt(static_cast<int>(descriptor), SOL_SOCKET, SO_DOMAIN, &domain, &size);
-  return domain == AF_INET && ::fstat(static_cast<int>(descriptor), &about) == 0 ? about.st_ino : 0;
+  // Not `fstat`, which ThreadSanitizer reports if another thread has just opened the socket.
+  std::uint64_t cookie = 0;
+  size = sizeof cookie;
+  if (domain == AF_INET) ::getsockopt(static_cast<int>(descriptor), SOL_SOCKET, SO_COOKIE, &cookie, &size);
+  return cookie;
 }
 
 class Process : public GroupTest {
@@ -102,7 +104,7 @@ TEST_F(Process, AChildKeepsNoLockPortOrLinkOfAParentThatCrashes) {
     const std::uint16_t port = first->port();
     peers_ = "127.0.0.1:" + std::to_string(port);
     auto second = join(options("db2", "pc.weight=0"));
-    std::array<ino_t, 256> sockets{};
+    std::array<std::uint64_t, 256> sockets{};
     for (std::size_t i = 0; i < sockets.size(); ++i) sockets[i] = socket_at(i);
     (void)second->fence();  // those that were being connected are links by now
     if (::fork() == 0) {    // it allocates nothing, since a sanitizer's locks may be held
@@ -127,7 +129,7 @@ TEST_F(Process, AChildKeepsNoLockPortOrLinkOfAParentThatCrashes) {
 
 TEST_F(Process, AChildKeepsNoSocketThatIsBeingDialled) {
   const hauberk::net::test::dead_end nobody;
-  std::array<ino_t, 256> of_test{};
+  std::array<std::uint64_t, 256> of_test{};
   for (std::size_t i = 0; i < of_test.size(); ++i) of_test[i] = socket_at(i);
   const auto is_dialling = [&](std::size_t descriptor) {
     tcp_info state{};

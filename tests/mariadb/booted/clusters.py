@@ -6,7 +6,7 @@ import re
 import shutil
 
 from chaos.system import inside
-from steps import demand, step, wait
+from steps import Failed, demand, step, wait
 
 from . import pages
 from .load import Load
@@ -257,11 +257,18 @@ def upgrade(site):
 
     def version(server):
         return server.query("SHOW STATUS LIKE 'wsrep_provider_version'")[0][1]
+    *upgrade_it, status = pages.blocks("docs/upgrading.md", "Upgrade", 1)[0].strip().splitlines()
     with Load(servers) as load:
         for server in servers:
             with survives(f"{server.name} is upgraded", load):
                 old = version(server)
-                server.run(pages.blocks("docs/upgrading.md", "Upgrade", 1)[0])
+                server.run("\n".join(upgrade_it))
+                # The manual says to repeat it.
+                try:
+                    wait("all is well", lambda: "all well" in server.run(f"{status} || true"), every=1)
+                except Failed:
+                    print(server.run(f"{status} || true"))
+                    raise
                 demand(f"its version is no longer {old}", version(server) != old)
         with survives("all machines crash", load):
             reboot(servers, "crash")
