@@ -50,6 +50,7 @@ result<void> save_lost(const history::ring& from, position_t shared, position_t 
                (is_saved ? "What this node has of them is saved in " + path +
                                " (hauberk log --help says how to read it)"
                          : "They stay in the history file, since no other file can be written"));
+  // By this code the caller knows that the file is renamed, and gives up no damage in it.
   return done ? done : error(errc::bad_file, done.error().text);
 }
 

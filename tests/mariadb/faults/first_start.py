@@ -11,6 +11,7 @@ from faults import fault
 from steps import demand, step, wait
 
 NEW = "--wsrep-new-cluster"
+WAITS = "This server waits for a server that can certify it"
 
 
 def begin_anew(cluster):
@@ -56,9 +57,9 @@ def first_start(cluster, given):
         first.query("CREATE DATABASE kept")
         first.kill()
         (first.folder / "data/grastate.dat").unlink()
-        waits = first.log().count("This server waits for")
+        waits = first.log().count(WAITS)
         first.start()
-        wait("it waits", lambda: first.log().count("This server waits for") > waits)
+        wait("it waits", lambda: first.log().count(WAITS) > waits)
         first.kill()
         first.start(NEW)
         first.wait_synced(1)
