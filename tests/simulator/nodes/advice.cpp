@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <functional>
 #include <iterator>
 #include <utility>
 
@@ -289,8 +290,12 @@ void administrator::keep_newer_group(node& at) {
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   if (is_running_one_right) return accept_running_group(at);
+  // Also a member that takes no clients, since it doubts its data or waits for a copy.
+  const auto is_member = [](node* one) {
+    return replica_of(*one) != nullptr && replica_of(*one)->current().primary;
+  };
   std::vector<node*> wrong = group_.nodes;
-  std::erase_if(wrong, [](node* one) { return !one->serves(); });
+  std::erase_if(wrong, std::not_fn(is_member));
   for (node* one : wrong) wipe(*one);
 }
 
