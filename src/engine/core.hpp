@@ -173,7 +173,7 @@ class core final : private net::handler {
   void carry_out(replica::bring_history& one);
   void carry_out(replica::label_file& one) { past_.own.relabel(one); }
   void carry_out(replica::copy_file& one);
-  void carry_out(replica::page_out& one) { spool_.page_out_soon(one); }
+  void carry_out(replica::page_out& one);
   void fill_gap(const recovered_position& behind);
   /// Why this node cannot be a member of a durable group; empty if it can.
   [[nodiscard]] std::string obstacle_to_durability() const;

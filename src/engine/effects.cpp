@@ -102,6 +102,17 @@ void core::carry_out(replica::drop_link& one) {
   strand_.transport->close(*id, error(errc::refused, std::move(one.reason)));
 }
 
+// A link may be faster than the disk, and all that it is ahead stays in memory. So it pauses, the longer the
+// more stretches wait. The pause has a limit, since a frozen disk must not stop this member's other messages.
+void core::carry_out(replica::page_out& one) {
+  constexpr std::chrono::milliseconds pause_per_stretch{25}, pause_max{100};
+  const unsigned waiting = spool_.page_outs_waiting();
+  spool_.page_out_soon(one);
+  const auto id = links_.connection_of(one.from);
+  if (waiting != 0 && id)
+    strand_.transport->pause_reading(*id, std::min(waiting * pause_per_stretch, pause_max));
+}
+
 void core::carry_out(replica::forget_peer& one) {
   strand_.mesh->forget(strand_.now, one.process);
   streams_.end_with(one.process, error(errc::closed, "it is no member of the group any more"));

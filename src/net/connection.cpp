@@ -115,6 +115,10 @@ void connection::set_silence() {
   });
 }
 
+void connection::pause_reading(base::time_point until) {
+  asio::post(socket_.get_executor(), [self = shared_from_this(), until] { self->paused_until_ = until; });
+}
+
 std::optional<round_trip_times> connection::round_trip() {
   const std::lock_guard lock(inbox_mutex_);
   return descriptor_ < 0 ? std::nullopt : round_trip_of(descriptor_);
@@ -158,9 +162,19 @@ void connection::wait_readable() {
       [self = shared_from_this()](const boost::system::error_code& problem) { self->on_readable(problem); });
 }
 
+// It reads once before the next pause, so pauses in a row do not silence the peer.
+void connection::read_after_pause() {
+  set(pause_timer_, *paused_until_);
+  pause_timer_.async_wait([self = shared_from_this()](const boost::system::error_code& /*cancelled*/) {
+    self->paused_until_.reset();
+    self->on_readable({});
+  });
+}
+
 void connection::on_readable(const boost::system::error_code& problem) {
   if (is_finished_) return;
   if (is_over_) return discard();
+  if (paused_until_ && !problem) return read_after_pause();
   look_at_path();
   const boost::system::error_code end = problem ? problem : read(turns_max);
   if (end) {
@@ -333,6 +347,7 @@ void connection::finish() {
   if (std::exchange(is_finished_, true)) return;
   boost::system::error_code ignored;
   timer_.cancel();
+  pause_timer_.cancel();
   hub_.cut.remove(socket_.native_handle());
   {
     const std::lock_guard lock(inbox_mutex_);

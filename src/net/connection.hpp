@@ -31,6 +31,8 @@ class connection : public std::enable_shared_from_this<connection> {
   void review();
   /// The hub has another `silence_max`.
   void set_silence();
+  /// See transport::pause_reading.
+  void pause_reading(base::time_point until);
   /// From any thread. Nothing once the socket is closed.
   [[nodiscard]] std::optional<round_trip_times> round_trip();
 
@@ -40,6 +42,7 @@ class connection : public std::enable_shared_from_this<connection> {
   void look_into_inbox();
   bool take_inbox(bool with_review);
   void wait_readable();
+  void read_after_pause();
   void on_readable(const boost::system::error_code& problem);
   [[nodiscard]] bool is_long(std::size_t bytes) const;
   boost::system::error_code read(int turns);
@@ -60,7 +63,7 @@ class connection : public std::enable_shared_from_this<connection> {
   hub& hub_;
   socket socket_;
   parent_only mark_{socket_.native_handle()};
-  timer timer_;
+  timer timer_, pause_timer_{socket_.get_executor()};
   const tcp::endpoint remote_;
   const connection_id id_;
   const std::uint64_t token_;
@@ -75,6 +78,7 @@ class connection : public std::enable_shared_from_this<connection> {
   bool is_finished_ = false;
   base::time_point armed_ = base::never;
   base::time_point linger_until_ = base::never;
+  std::optional<base::time_point> paused_until_;
 
   // From any thread.
   std::mutex inbox_mutex_;

@@ -146,6 +146,10 @@ void transport::close(connection_id id, hauberk::error why) {
   if (const auto which = inside_->shared.find(id)) which->close(std::move(why));
 }
 
+void transport::pause_reading(connection_id id, base::duration span) {
+  if (const auto which = inside_->shared.find(id)) which->pause_reading(now() + span);
+}
+
 std::optional<round_trip_times> transport::round_trip(connection_id id) const {
   const auto which = inside_->shared.find(id);
   return which ? which->round_trip() : std::nullopt;

@@ -96,6 +96,8 @@ class transport {
   /// thread is at that connection. What the caller does next may take a while, and the peer waits for them.
   void send_now(connection_id id, std::vector<outgoing> frames);
   void close(connection_id id, hauberk::error why);
+  /// What arrives there stays in the kernel for so long, which slows the peer down. Sending goes on.
+  void pause_reading(connection_id id, base::duration span);
   /// Nothing if that connection has ended.
   [[nodiscard]] std::optional<round_trip_times> round_trip(connection_id id) const;
   /// Certificates were loaded again: every connection judges its peer anew by what `make_link_settings` says

@@ -165,6 +165,7 @@ struct copy_file {
 struct page_out {
   base::buffer stretches;
   std::uint64_t total = 0;  ///< of that payload
+  uuid from;                ///< the process that has brought them
 };
 using effect = std::variant<send, drop_link, forget_peer, persist, apply_policy, bring_history, label_file,
                             copy_file, page_out>;

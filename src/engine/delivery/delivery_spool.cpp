@@ -128,8 +128,12 @@ result<void> delivery_spool::start_thread() {
 }
 
 void delivery_spool::page_out_soon(const replica::page_out& what) {
-  if (settings_.pages_payloads_out && start_thread())
-    thread_->run([this, what] { page_out(settings_, what.stretches, what.total); });
+  if (!settings_.pages_payloads_out || !start_thread()) return;
+  ++page_outs_waiting_;
+  thread_->run([this, what] {
+    --page_outs_waiting_;
+    page_out(settings_, what.stretches, what.total);
+  });
 }
 
 void delivery_spool::write() {

@@ -4,6 +4,7 @@
 //   staged → `newest_` → being written → in the file → being read → `oldest_` → the queue
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -50,6 +51,8 @@ class delivery_spool {
 
   /// On the spool's thread: the worker has to write the state file in time.
   void page_out_soon(const replica::page_out& what);
+  /// Those that the thread has not begun.
+  [[nodiscard]] unsigned page_outs_waiting() const { return page_outs_waiting_; }
 
   [[nodiscard]] bool is_in_use() const { return is_in_use_; }
   /// Of the events that wait here, in memory or on disk.
@@ -89,6 +92,8 @@ class delivery_spool {
   bool is_told_ = false;  ///< the log says that it is in use
   std::optional<error> failure_;
   bool has_ended_ = false;  ///< the application was given the failure
+
+  std::atomic<unsigned> page_outs_waiting_{0};
 
   // Its thread's.
   spool_file file_;

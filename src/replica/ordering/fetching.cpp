@@ -63,7 +63,8 @@ void fetching::take_chunk(const peer& from, position_t at, const fetched& m) {
   if (!is_begun) partial_at_ = at;
   pool& into = is_begun ? by.received : partial_;
   auto verdict = into.put_chunk(is_begun ? wanted.sequence : 1, m.total, m.offset, m.payloads.front());
-  if (base::buffer done = into.take_finished(); !done.empty()) out_.emit(page_out{std::move(done), m.total});
+  if (base::buffer done = into.take_finished(); !done.empty())
+    out_.emit(page_out{std::move(done), m.total, from.process});
   if (verdict == pool::verdict::no_memory)
     return out_.say(base::level::error, "no memory for a payload of " + std::to_string(m.total) + " bytes");
   // The sender has gone on with later broadcasts, so this one has no place in its pool any more.

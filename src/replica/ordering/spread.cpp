@@ -64,7 +64,7 @@ pool::verdict spread::put(const peer& from, sender& s, const data& m) {
   if (m.total != 0) {
     verdict = s.received.put_chunk(m.first, m.total, m.offset, m.payloads.front());
     if (base::buffer done = s.received.take_finished(); !done.empty())
-      out_.emit(page_out{std::move(done), m.total});
+      out_.emit(page_out{std::move(done), m.total, from.process});
     if (verdict == pool::verdict::no_memory)
       out_.refuse(from.process, "no memory for a payload of " + std::to_string(m.total) + " bytes");
   } else {

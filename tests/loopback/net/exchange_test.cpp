@@ -206,6 +206,28 @@ TEST_F(Exchange, ATransportThatStopsSaysGoodbyeAndIsSilentAfterwards) {
   EXPECT_EQ(open_descriptors(), before);
 }
 
+TEST_F(Exchange, ALinkThatPausesReadingStillSendsAndLosesNothing) {
+  party a(member("db1", ca.node("db1")));
+  party b(member("db2", ca.node("db2")));
+  const std::pair<connection_id, connection_id> ids = link_up(a, b);
+  const base::buffer payload = base::buffer::copy("x");
+  // Once its own frame has arrived, the connection has heard of the pause.
+  const auto pause_and_exchange = [&](base::duration span, std::uint64_t round) {
+    b.wire().pause_reading(ids.second, span);
+    b.send(ids.second, data_frame(round, payload));
+    EXPECT_TRUE(a.wait([&] { return a.links[ids.first].messages == round; }));
+    a.send(ids.first, data_frame(round, payload));
+  };
+  const auto start = std::chrono::steady_clock::now();
+  pause_and_exchange(300ms, 1);
+  EXPECT_TRUE(b.wait([&] { return b.links[ids.second].messages == 1; }));
+  EXPECT_GE(std::chrono::steady_clock::now() - start, 290ms);
+
+  pause_and_exchange(1h, 2);
+  b.stop();
+  EXPECT_NE(a.wait_for_words().find("shutting down"), std::string::npos) << a.wait_for_words();
+}
+
 TEST_F(Exchange, StoppingUnderFullLoadIsQuickAndClean) {
   for (int round = 0; round < 5; ++round) {
     party b(member("db2", ca.node("db2")));

@@ -253,6 +253,9 @@ std::string own_host(const std::vector<std::string>& /*peers*/, std::uint16_t /*
 // Not simulated: strangers, round trips of the kernel, gmcast.isolate, and `fork`.
 std::optional<round_trip_times> transport::round_trip(connection_id /*id*/) const { return std::nullopt; }
 void transport::set_door(door_rules /*how*/) {}
+void transport::pause_reading(connection_id /*id*/, base::duration /*span*/) {
+  nodes::fail("calls", "a payload is large enough to be paged out");
+}
 net::turned_away transport::turned_away() const { return {}; }
 void transport::isolate() noexcept { nodes::fail("calls", "a node cuts itself off"); }
 void transport::end_isolation() {}
