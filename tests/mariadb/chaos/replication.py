@@ -82,6 +82,9 @@ class Replication:
     def connect_first(self) -> None:
         router = self.first.host.removesuffix("2") + "1"
         connect(self.first, router, self.source.ports.client)
+        # MariaDB does not sync a new master.info. A power cut would leave it
+        # empty, and the server would refuse to replicate, with any provider.
+        self.first.disk.sync()
 
     def connect_replica(self) -> None:
         """With n1's present rows, as from a backup."""
