@@ -5,13 +5,15 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "support/localhost.hpp"
+
 namespace hauberk::test {
 namespace {
 
 using ThreadsAsio = AsioTest;
 
 TEST_F(ThreadsAsio, ThreeMembersOnThreadsOfTheHostAlone) {
-  host_ = "localhost";  // names are looked up, too
+  if (knows_localhost()) host_ = "localhost";  // names are looked up, too
   asio::thread_pool pool(3 * (1 + 4) + 1);
   std::promise<void> is_up;
   asio::post(pool, [&] { is_up.set_value(); });

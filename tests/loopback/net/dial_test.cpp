@@ -1,23 +1,16 @@
 // Dials: every way in which they come to nothing has a name and a sentence; names with several addresses.
-#include <netdb.h>
 #include <sys/socket.h>
 
 #include "loopback/net/party.hpp"
 #include "loopback/net/raw_socket.hpp"
+#include "support/localhost.hpp"
 
 namespace hauberk::net::test {
 namespace {
 
-bool has(const std::string& words, const std::string& part) { return words.find(part) != std::string::npos; }
+using ::hauberk::test::knows_localhost;
 
-bool resolves_to(const char* name, int family) {
-  addrinfo wanted{}, *found = nullptr;
-  wanted.ai_family = family;
-  wanted.ai_socktype = SOCK_STREAM;
-  if (::getaddrinfo(name, "1", &wanted, &found) != 0) return false;
-  ::freeaddrinfo(found);
-  return true;
-}
+bool has(const std::string& words, const std::string& part) { return words.find(part) != std::string::npos; }
 
 TEST(Dial, NobodyListensThere) {
   party a(plain_member("db1"));
@@ -29,6 +22,7 @@ TEST(Dial, NobodyListensThere) {
 }
 
 TEST(Dial, ANameOfWhichNoAddressListens) {
+  if (!knows_localhost()) GTEST_SKIP() << "localhost has no address here";
   party a(plain_member("db1"));
   const std::string port = std::to_string(free_port());
   a.wire().dial(9, "localhost:" + port);
@@ -89,13 +83,14 @@ TEST(Dial, AnUnreachableNetwork) {
 }
 
 TEST(Dial, AName) {
+  if (!knows_localhost()) GTEST_SKIP() << "localhost has no address here";
   party a(plain_member("db1")), b(plain_member("db2"));
   a.wire().dial(1, "localhost:" + std::to_string(b.wire().port()));
   EXPECT_TRUE(a.wait_for_up()) << a.wait_for_failure(1).text;
 }
 
 TEST(Dial, ANameWhoseOtherAddressListens) {
-  if (!resolves_to("localhost", AF_INET6)) GTEST_SKIP() << "localhost has no IPv6 address here";
+  if (!knows_localhost(AF_INET6)) GTEST_SKIP() << "localhost has no IPv6 address here";
   for (const char* only : {"127.0.0.1:0", "[::1]:0"}) {
     character who = plain_member("db2");
     who.how.listen = {only};

@@ -8,6 +8,7 @@
 
 #include "loopback/net/party.hpp"
 #include "loopback/net/raw_socket.hpp"
+#include "support/localhost.hpp"
 
 namespace hauberk::net::test {
 namespace {
@@ -49,7 +50,8 @@ TEST(Listener, SaysWhichAddressIsWrong) {
 }
 
 TEST(Listener, TheV6WildcardHearsBothFamilies) {
-  for (const char* listen : {"[::]:0", "0.0.0.0:0", "localhost:0"}) {
+  const char* const by_name = ::hauberk::test::knows_localhost() ? "localhost:0" : "127.0.0.1:0";
+  for (const char* listen : {"[::]:0", "0.0.0.0:0", by_name}) {
     character who = plain_member("db2");
     who.how.listen = {listen};
     party a(plain_member("db1")), b(who);

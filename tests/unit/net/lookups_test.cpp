@@ -8,6 +8,7 @@
 #include <map>
 #include <mutex>
 
+#include "support/localhost.hpp"
 #include "support/poll.hpp"
 
 namespace hauberk::net {
@@ -104,6 +105,7 @@ TEST_F(Lookups, TheHostsThreadsAreGivenBackFirst) {
 }
 
 TEST(SystemsResolver, KnowsThisHost) {
+  if (!hauberk::test::knows_localhost()) GTEST_SKIP() << "localhost has no address here";
   const auto found = lookups::ask_system("localhost", 4567);
   ASSERT_FALSE(found.endpoints.empty()) << found.trouble;
   EXPECT_TRUE(found.endpoints.front().address().is_loopback());
