@@ -12,12 +12,26 @@ rm -rf "$folder/html"  # the page of a removed class must not get into a package
 # A header's opening comment becomes the page of that file. Behind namespace hauberk stand only specialisations of
 # templates of std, which confuse Doxygen.
 filter="sed -e '1,/^#pragma once/s,^//,//!,' -e 's,^#pragma once,//! @file,' -e 's,^/. clang-format off ./,/** @file,' \
-  -e 's,^/. Hauberk for C,Hauberk for C,' -e '1s,^/. What,/** @file\n   What,' -e '/^}  .. namespace hauberk$/q'"
+  -e 's,^/. Hauberk for C,Hauberk for C,' -e '1s,^/[*] \([A-Z]\),/** @file\n   \1,' -e '/^}  .. namespace hauberk$/q'"
+cat >"$folder/front.dox" <<'END'
+/** @mainpage
+Hauberk is an encrypted group transport: all nodes receive the same messages and changes of membership, in the same order.
+
+| to | in C++ | in C |
+|---|---|---|
+| join a group, broadcast and receive | hauberk::group, hauberk::config, events.hpp | hauberk.h, events.h |
+| give it a log, threads or snapshots | hauberk::host, hauberk::stream | host.h |
+| replicate a state from three functions | hauberk::service | service.h |
+| use it with Boost.Asio | asio.hpp | |
+
+The manual is in the package hauberk, under /usr/share/doc/hauberk/docs. Begin with programming.md.
+*/
+END
 said=$(doxygen - 2>&1 <<END_OF_SETTINGS
 PROJECT_NAME = Hauberk
 PROJECT_BRIEF = "the public headers"
-INPUT = include/hauberk
-FILE_PATTERNS = *.hpp *.h
+INPUT = include/hauberk "$folder/front.dox"
+FILE_PATTERNS = *.hpp *.h *.dox
 INPUT_FILTER = "$filter"
 OUTPUT_DIRECTORY = "$folder"
 STRIP_FROM_PATH = include
@@ -35,5 +49,8 @@ END_OF_SETTINGS
 ) || { echo "$said"; exit 1; }
 said=$(grep -v -e '[.]h:.* (variable) of ' -e ' operator' -e 'hauberk::result' -e ' make_error_' -e 'executor' -e '^$' <<<"$said" || true)
 [ -z "$said" ] || { echo "$said"; exit 1; }
-[ -s "$folder/html/group_8hpp.html" ] || { echo "reference: nothing was made"; exit 1; }
+for header in include/hauberk/*; do
+  name=${header##*/}
+  [ -s "$folder/html/${name/./_8}.html" ] || { echo "reference: $name has no page"; exit 1; }
+done
 echo "reference: $folder/html/index.html"

@@ -161,7 +161,7 @@ void core::deliver(replica::policy_event& one) {
   switch (what.step) {
     case replica::policy_step::prepare:
       text += what.by + (what.is_trial ? " tries" : " proposes") +
-              " a new one: " + link::policy_difference(what.text, what.prepared);
+              " a new one: " + link::policy_difference(what.text, what.prepared, "now", "in the new one");
       break;
     case replica::policy_step::activate:
       text += "number " + std::to_string(what.number) + ", proposed by " + what.by +

@@ -14,7 +14,8 @@ constexpr base::duration first_tells_after = std::chrono::seconds(5);
 
 }  // namespace
 
-void founding::begin(startup::facts of, std::function<position_t()> deliver_file) {
+void founding::begin(startup::facts of, bool is_keeper, std::function<position_t()> deliver_file) {
+  is_keeper_ = is_keeper;
   on_file_ = of.on_file;
   deliver_file_ = std::move(deliver_file);
   machine_.emplace(std::move(of), strand_.now);
@@ -116,12 +117,14 @@ void founding::carry_out(const startup::decision& what) {
   const std::string fate_of_newer = settings_.overrules
                                         ? "nodes that have more must discard it and copy the state from here"
                                         : "nodes that have more refuse to join";
+  std::string deed = (what.what == go_on ? "going on with history " : "starting a new history ") +
+                     to_string(history) + " from position " + std::to_string(from.position);
+  // The replica finds its history and position only when it has compared the files.
+  if (what.is_forced && is_keeper_) deed = "going on from the newest history file in reach";
   settings_.log(settings_.intent == startup::intent::force ? base::level::warning : base::level::info,
-                (what.what == go_on ? "going on with history " : "starting a new history ") +
-                    to_string(history) + " from position " + std::to_string(from.position) +
-                    (what.is_forced ? ", by force: " + fate_of_newer +
-                                          ", and members that still run are no longer the group"
-                                    : ""));
+                deed + (what.is_forced ? ", by force: " + fate_of_newer +
+                                             ", and members that still run are no longer the group"
+                                       : ""));
   const replica::beginning how{history, from, what.last_message};
   if (!what.is_forced) return strand_.replica->bootstrap(strand_.now, how);
   if (const auto forced = strand_.replica->force(strand_.now, {.at_start = how}); !forced)

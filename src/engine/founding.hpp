@@ -20,7 +20,7 @@ class founding {
       : settings_(settings), strand_(strand), give_up_(std::move(give_up)) {}
 
   /// `deliver_file` gives the application all up to `facts::on_file`, and returns how far it came.
-  void begin(startup::facts of, std::function<position_t()> deliver_file);
+  void begin(startup::facts of, bool is_keeper, std::function<position_t()> deliver_file);
   /// This node leaves, perhaps before it has begun.
   void stop();
   void handle_time();
@@ -50,6 +50,7 @@ class founding {
   const std::function<void(errc, const std::string&)> give_up_;
   std::optional<startup::machine> machine_;  // until this node has a view
   std::optional<recovered_position> on_file_;
+  bool is_keeper_ = false;  // by its history file
   std::function<position_t()> deliver_file_;
   std::string trouble_;
   base::time_point tells_at_ = base::never;  // why it waits

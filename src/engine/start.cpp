@@ -353,9 +353,11 @@ void core::begin(const std::optional<recovered_position>& on_file) {
   if (settings_.is_restored && !settings_.bootstraps() && !settings_.is_guest && !settings_.copied_in)
     settings_.log(base::level::warning, founding_.words_for({startup::cause::restored_without_bootstrap}));
   if (!settings_.is_guest || settings_.stands_in)
-    founding_.begin(facts_of_start(on_file), [this, end = on_file.value_or(recovered_position{}).position] {
-      return deliver_own_file(settings_.recovered.value_or(recovered_position{}).position, end);
-    });
+    founding_.begin(facts_of_start(on_file), past_.own.kept().is_of_keeper(),
+                    [this, end = on_file.value_or(recovered_position{}).position] {
+                      return deliver_own_file(settings_.recovered.value_or(recovered_position{}).position,
+                                              end);
+                    });
   run();
 }
 

@@ -72,7 +72,8 @@ refusal plaintext_refusal(bool by_us) {
 
 }  // namespace
 
-std::string policy_difference(std::string_view here, std::string_view there) {
+std::string policy_difference(std::string_view here, std::string_view there, const char* word_for_here,
+                              const char* word_for_there) {
   const fields ours = fields_of(here), theirs = fields_of(there);
   fields all = ours;
   all.insert(theirs.begin(), theirs.end());
@@ -82,8 +83,8 @@ std::string policy_difference(std::string_view here, std::string_view there) {
     const auto a = ours.find(key), b = theirs.find(key);
     if (a != ours.end() && b != theirs.end() && a->second == b->second) continue;
     if (++count > differences_max) continue;
-    text += (count > 1 ? "; " : "") + printable(key, value_bytes_max) + " is " + value_of(ours, key) +
-            " here and " + value_of(theirs, key) + " there";
+    text += (count > 1 ? "; " : "") + printable(key, value_bytes_max) + " is " + value_of(ours, key) + " " +
+            word_for_here + " and " + value_of(theirs, key) + " " + word_for_there;
   }
   if (count > differences_max) text += "; and " + std::to_string(count - differences_max) + " more";
   return text;

@@ -234,7 +234,8 @@ section tls_options() {
        .change = change_kind::group,
        .apply = set_ciphers,
        .meaning = "TLS 1.3 suites and TLS 1.2 names. Default: AES-GCM and ChaCha20",
-       .manual = "The cipher suites for TLS 1.3 and TLS 1.2."},
+       .manual = "The cipher suites for TLS 1.3 and TLS 1.2. A list with only TLS 1.2 names also selects "
+                 "that version."},
       {.key = "socket.ssl_groups",
        .type = option_type::text,
        .fallback = "",

@@ -51,10 +51,11 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
     const std::string& now = (*loaded)->policy_text;
     std::string text = "the group's policy number " + number + " is in force, from the state file";
     if (now != known.text)
-      text += ", with the options that were edited since: " + link::policy_difference(now, known.text);
+      text += ", with the options that were edited since: " +
+              link::policy_difference(now, known.text, "now", "in the file");
     if (now != configured)
-      text +=
-          "; the options alone would give a different policy: " + link::policy_difference(now, configured);
+      text += "; the options alone would give a different policy: " +
+              link::policy_difference(now, configured, "in force", "in the options");
     settings_.log(base::level::info, text);
     if (replica::wants_durability(known.text) && !replica::wants_durability(now))
       settings_.log(base::level::warning,
@@ -64,9 +65,10 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
     return {};
   }
   if (settings_.intent == startup::intent::force) {
-    settings_.log(base::level::warning,
-                  "a forced bootstrap: the policy of the options is in force, and not number " + number +
-                      " of the state file: " + link::policy_difference(configured, known.text));
+    settings_.log(
+        base::level::warning,
+        "a forced bootstrap: the policy of the options is in force, and not number " + number +
+            " of the state file: " + link::policy_difference(configured, known.text, "now", "in the file"));
     return {};
   }
   const std::string way_out = replica::words_for(replica::advice::forget_policy, settings_.reader);

@@ -102,7 +102,8 @@ int rotate_leaves(const rotate_request& what, const asking& with) {
   };
   const auto members = find_members(with);
   if (!members) return logger("info").said(exit_code_of(members.error().code), members.error().text);
-  const std::string all = "all " + std::to_string(members->size()) + " members";
+  const std::string all =
+      members->size() == 1 ? "the only member" : "all " + std::to_string(members->size()) + " members";
   round asks(what, with);
   if (const exit_code code = asks.run(*members, true); code != done) {
     tell("nothing has changed");

@@ -137,12 +137,13 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
     std::cout << "note      the history file does not know the history of these data, so they have no era. "
                  "Either the file is older, or they are of another group, or Galera has run on them\n";
   if (knows_state || (is_server && found.era != 0 && found.lost_upto == 0)) return;
-  std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
-                            "--wsrep-recover prints\n"
-                          : "note      there is no sound hauberk.snapshot, without which a service cannot be "
-                            "forced: give it that of another node, and ask again. For a state on disk or "
-                            "another program, add "
-                            "--recovered with the position of its data, which a service logs at its start\n");
+  std::cout << (is_server
+                    ? "note      the tables may have more: add --recovered with what mariadbd "
+                      "--wsrep-recover prints\n"
+                    : "note      if this node runs a service: there is no sound hauberk.snapshot, without "
+                      "which it cannot be forced. Give it that of another node, and ask again. For a state "
+                      "on disk or another program with data, add --recovered with their position, which a "
+                      "service logs at its start\n");
 }
 
 void print_restore(const config& options) {

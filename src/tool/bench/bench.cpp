@@ -211,7 +211,8 @@ int run_bench(const bench_request& what) {
     return done;
   }
   print_tables(all, what, cipher, compression);
-  std::cout << "Set this at all nodes, or give it to `hauberk rotate` while they run:\n" << options << '\n';
+  std::cout << "Set this at all nodes, or give it to `hauberk rotate` in quotes while they run:\n"
+            << options << '\n';
   return done;
 }
 
