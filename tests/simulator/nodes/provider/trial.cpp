@@ -94,6 +94,12 @@ void spare_copy(server& one) {
   if (!one.is_up() && names_no_position) one.disk.write(position_file, written_by_hand(one.data().at));
 }
 
+bool has_half_the_weight(const server& one) {
+  const replica::view_ptr now = replica_of(one) != nullptr ? replica_of(one)->newest_view() : nullptr;
+  const auto* self = now != nullptr ? now->find_name(one.name) : nullptr;
+  return self != nullptr && 2 * self->weight >= now->total_weight();
+}
+
 struct backup {
   volume::image files;
   tables data;
@@ -269,8 +275,8 @@ class trial {
       const bool is_long = site_.is_durable && site_.is_stormy && chance_.percent(15);
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
-        // Its tables may then be of a later history than its file, and one of two keepers rightly waits.
-        const bool may_be_needed = site_.is_durable && drawn_.machines == 2;
+        // Its tables may then be of a later history than its file, and a group that needs it rightly waits.
+        const bool may_be_needed = site_.is_durable && (drawn_.machines == 2 || servers_[i].was_heavy);
         if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
           servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
@@ -308,6 +314,7 @@ class trial {
   // ---- faults ----
 
   void aim(moment what, std::size_t where) {
+    if (what == moment::outvoted) servers_[where].was_heavy = has_half_the_weight(servers_[where]);
     if (site_.is_durable && site_.is_stormy) {
       if (what == moment::change_begun && chance_.percent(50)) black_out(where);
       if (what == moment::change_half_done || what == moment::parts_outlive_change ||
@@ -446,8 +453,7 @@ class trial {
 
   void replace(server& one) {
     // With half of the weight the group may have gone on there, and the others rightly wait.
-    const replica::view& now = *replica_of(one)->newest_view();
-    if (servers_.size() < 3 || bad_disk_ || 2 * now.find_name(one.name)->weight >= now.total_weight()) return;
+    if (servers_.size() < 3 || bad_disk_ || has_half_the_weight(one)) return;
     backup older = backups_[one.index];
     // From its backup it would fail where another server alone has succeeded, and rightly be outvoted.
     const bool is_wiped = chance_.percent(25) || has_had_lone_success_;
