@@ -261,11 +261,15 @@ position_t departure::may_have(const view& now) const {
 }
 
 std::vector<std::string> record::departed() const {
-  std::vector<std::string> names;
-  for (const departure& one : departures)
-    if (!is_empty() && one.upto.history == newest()->history) names.push_back(one.name);
-  if (names.empty()) std::ranges::transform(departures, std::back_inserter(names), &departure::name);
-  return names;
+  if (departures.empty()) return {};
+  const auto left = [this](const uuid& history) {
+    std::vector<std::string> names;
+    for (const departure& one : departures)
+      if (one.upto.history == history) names.push_back(one.name);
+    return names;
+  };
+  const std::vector<std::string> names = is_empty() ? std::vector<std::string>() : left(newest()->history);
+  return names.empty() ? left(departures.back().upto.history) : names;
 }
 
 std::vector<std::string> record::ahead_of(const recovered_position& has) const {

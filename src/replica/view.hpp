@@ -273,8 +273,8 @@ struct record {
   [[nodiscard]] bool is_launched_apart(const record& other) const;
   /// And that is this one.
   [[nodiscard]] bool is_launched_from(const record& other) const;
-  /// Who has left the newest history. Those who have been away for all of it may be gone for good, or
-  /// renamed: they count only if there are no others.
+  /// Who has left the newest history that anybody has left. Those who have been away for all of it may be
+  /// gone for good, or renamed.
   [[nodiscard]] std::vector<std::string> departed() const;
   /// The former members that may have more than an application that has recovered `has`.
   [[nodiscard]] std::vector<std::string> ahead_of(const recovered_position& has) const;

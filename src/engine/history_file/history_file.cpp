@@ -87,7 +87,7 @@ bool history_file::open(replica::view_ptr decided, std::optional<position_t> end
 
 bool history_file::open_now(replica::view_ptr decided, std::optional<position_t> end) {
   if (settings_.history_file.empty() || (settings_.is_guest && !settings_.stands_in)) return false;
-  const bool is_open = writer_.open(end);
+  const bool is_open = writer_.open(end, decided);
   if (is_from_later_run()) decided = nullptr;
   if (const history::ring* all = writer_.ring())
     opened_ = {std::move(decided), all->first(), all->last_message(), all->delivered(),

@@ -67,7 +67,7 @@ result<void> history_writer::open_ring() {
   return keeper_->sync(0);  // what a killed process has written may not be on the disk yet
 }
 
-bool history_writer::open(std::optional<position_t> end) {
+bool history_writer::open(std::optional<position_t> end, const replica::view_ptr& decided) {
   if (const auto done = open_ring(); !done) {
     if (keeper_) {
       fail(done.error());
@@ -78,7 +78,11 @@ bool history_writer::open(std::optional<position_t> end) {
                                             (settings_.common.is_durable ? until_mended : ""));
     return false;
   }
-  if (end && !keeper_->has_id()) {
+  // The last run may have had no access to this file, and begun a history whose positions say nothing of it.
+  const uuid& own = ring_->history();
+  const bool has_missed_fork =
+      decided && !own.is_nil() && own != decided->history && decided->goes_on_from(own);
+  if (end && !keeper_->has_id() && !has_missed_fork) {
     // A member has weight only after it has written its state file. That view may have left the ring since.
     is_from_later_run_ = ring_->first() > *end + 1 || ring_->has_voter_after(*end, settings_.name);
     if (!is_from_later_run_ && !ring_->cut(*end)) ring_->clear({});

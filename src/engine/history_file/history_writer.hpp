@@ -44,8 +44,9 @@ class history_writer {
       : settings_(settings), keys_(settings.encryption), spool_(space) {}
 
   /// Before its thread begins. `end`: where this node has left its group, by its state file. What a file
-  /// without an id has behind it is dropped, unless `is_from_later_run`. False: there is no file.
-  [[nodiscard]] bool open(std::optional<position_t> end);
+  /// without an id has behind it is dropped, unless `is_from_later_run`. `decided`: the view in that state
+  /// file. False: there is no file.
+  [[nodiscard]] bool open(std::optional<position_t> end, const replica::view_ptr& decided = nullptr);
   /// The file shows that this node has been a member again behind that end.
   [[nodiscard]] bool is_from_later_run() const { return is_from_later_run_; }
 

@@ -127,6 +127,26 @@ TEST_F(HistoryOpening, AKeepersFileThatIsDamagedWhereItHasToBeCutWorksAgain) {
   EXPECT_LE(writer.ring()->last(), shared);
 }
 
+TEST_F(HistoryOpening, AFileThatHasMissedAForkIsNotFromALaterRun) {
+  const uuid own{{9}};
+  constexpr position_t left_at = 77;
+  ASSERT_TRUE(start({}));
+  ring_->clear(own);
+  last_ = 100;
+  append(10);
+  stop();
+  const auto is_later_than = [&](const replica::view& decided) {
+    spool_space space{node_.history_file, 0, 0};
+    history_writer writer(node_, space);
+    EXPECT_TRUE(writer.open(left_at, std::make_shared<const replica::view>(decided)));
+    EXPECT_EQ(writer.ring()->last(), last_);
+    return writer.is_from_later_run();
+  };
+  EXPECT_TRUE(is_later_than(history::line_from(own, {})));
+  EXPECT_TRUE(is_later_than(history::line_from(uuid{{8}}, {})));
+  EXPECT_FALSE(is_later_than(history::line_from(uuid{{10}}, {{own, left_at - 2}})));
+}
+
 TEST_F(HistoryOpening, EncryptsAndDecryptsAllThatIsThere) {
   for (const std::string label : {"", "secret promise"}) {
     ASSERT_TRUE(start({}));

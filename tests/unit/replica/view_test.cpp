@@ -137,6 +137,9 @@ TEST(record, forgets_who_has_been_away_for_a_whole_history_if_others_can_tell) {
   EXPECT_EQ(known.departed(), std::vector<std::string>{"old name"});
   known.departures.push_back({"new name", 7, {last.history, 20}});
   EXPECT_EQ(known.departed(), std::vector<std::string>{"new name"});
+  last.history = uuid{{3}};  // begun alone, after a crash
+  known.decided = std::make_shared<const view>(last);
+  EXPECT_EQ(known.departed(), std::vector<std::string>{"new name"});
 }
 
 }  // namespace
