@@ -24,8 +24,16 @@ printf '#!/bin/sh\nexec "%s" "%s" "$@"\n' "$build/run" "$build/bin/hauberk" >"$w
 chmod +x "$work/hauberk"
 
 echo "=== the unit tests, and the provider as a server calls it"
-# qemu-user has no IP_MINTTL, with which the port of an SST holds callers back.
-export GTEST_FILTER=-OwnPort.TakesACallerOfItsAccountThatSendsAndIsGone:OwnPort.HoldsAnotherAccountBackForGood
+beyond_qemu=(
+  # It has no IP_MINTTL, with which the port of an SST holds callers back.
+  OwnPort.TakesACallerOfItsAccountThatSendsAndIsGone OwnPort.HoldsAnotherAccountBackForGood
+  # The host's kernel cannot run a program for arm64.
+  OwnProgram.IsKilledIfItHangsAfterItsLastWords
+  # It keeps memory for each address that was ever mapped, and this test maps terabytes in all.
+  WriteSetDeathTest.ReturnsToMemoryWhenItsFileIsFull
+)
+GTEST_FILTER=-$(IFS=:; echo "${beyond_qemu[*]}")
+export GTEST_FILTER
 find "$build/tests" -type f -executable \( -name 'unit_*' -o -name loopback_wsrep \) -print0 |
   xargs -0 -P "$(nproc)" -I PROGRAM "$build/run" PROGRAM --gtest_brief=1
 
