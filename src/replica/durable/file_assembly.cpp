@@ -341,13 +341,17 @@ std::string file_assembly::lacking_founder() const {
   // A service gives no copy while it waits, and force at the one with a state would lose what the files have.
   for (const one& keeper : all_) {
     const file_state& file = keeper.said->file;
-    const bool lacks_only_state = keeper.said->needs_copy && keeper.said->recovered.history.is_nil() &&
-                                  file.can_claim() && file.rank() == best_->said->file.rank();
+    const bool lacks_only_state =
+        keeper.said->needs_copy && keeper.said->recovered.history.is_nil() && file.can_claim();
     if (further != nullptr || !lacks_only_state) continue;
     const auto donor = std::ranges::find_if(all_, [&](const one& c) {
       const recovered_position& has = c.said->recovered;
       const bool is_service_with_state = !c.said->needs_copy && !has.history.is_nil();
-      return is_service_with_state && file.newest().continues(has) && file.first <= has.position + 1;
+      claim with_snapshot = *keeper.said;
+      with_snapshot.needs_copy = false;
+      with_snapshot.recovered = has;
+      with_snapshot.can_replay = file.first <= has.position + 1;
+      return is_service_with_state && file.newest().continues(has) && can_found(with_snapshot);
     });
     if (donor != all_.end()) return needs_snapshot(keeper.name, donor->name);
   }
@@ -362,31 +366,35 @@ std::string file_assembly::lacking_founder() const {
       absent().empty() ? "" : ": it needs " + base::join(absent(), ", "));
 }
 
+bool file_assembly::needs_no_help(const claim& said) const {
+  return said.can_replay || said.recovered == best_->said->file.end;
+}
+
+bool file_assembly::can_found(const claim& said) const {
+  const file_state& best = best_->said->file;
+  // A database that needs help gets the entries all the same, and settles with the others who has the data.
+  const bool can_receive =
+      said.needs_copy && !said.recovered.history.is_nil() && said.file.first <= said.recovered.position + 1;
+  const bool can_borrow = said.file.rank() == best.rank() && lender_for(said) != nullptr;
+  if (!(needs_no_help(said) || can_receive || can_borrow) || !said.file.can_claim() ||
+      !best.newest().continues(said.recovered) || said.recovered.position > best.end.position ||
+      said.file.rank() > best.rank())
+    return false;
+  return said.file.rank() == best.rank() || source_for(said.file) != nullptr;
+}
+
 // If a file has lost entries unnoticed, no quorum proves anything: any keeper may have had more.
 const file_assembly::one* file_assembly::founder() const {
   if (best_ == nullptr) return nullptr;
   if (const one* further = ahead())
     return absent().empty() && further->said->file.can_claim() ? further : nullptr;
-  const file_state& best = best_->said->file;
-  const auto needs_no_help = [&](const claim& said) { return said.can_replay || said.recovered == best.end; };
   const auto merit = [&](const one& c) {
     return std::tuple(needs_no_help(*c.said), lender_for(*c.said) == nullptr, c.said->weight > 0,
                       c.said->file.rank(), c.process);
   };
   const one* found = nullptr;
-  for (const one& c : all_) {
-    const claim& said = *c.said;
-    // A database that needs help gets the entries all the same, and settles with the others who has the data.
-    const bool can_receive =
-        said.needs_copy && !said.recovered.history.is_nil() && said.file.first <= said.recovered.position + 1;
-    const bool can_borrow = said.file.rank() == best.rank() && lender_for(said) != nullptr;
-    if (!(needs_no_help(said) || can_receive || can_borrow) || !said.file.can_claim() ||
-        !best.newest().continues(said.recovered) || said.recovered.position > best.end.position ||
-        said.file.rank() > best.rank())
-      continue;
-    if (said.file.rank() < best.rank() && source_for(said.file) == nullptr) continue;
-    if (found == nullptr || merit(c) > merit(*found)) found = &c;
-  }
+  for (const one& c : all_)
+    if (can_found(*c.said) && (found == nullptr || merit(c) > merit(*found))) found = &c;
   return found;
 }
 

@@ -70,6 +70,10 @@ class file_assembly {
   [[nodiscard]] std::vector<std::string> rolled_back() const;
   /// The best file's history does not include its application's state (DURABLE 21).
   [[nodiscard]] bool has_other_state(const one& who) const;
+  /// Its application reaches the end of its file, or has all of the best one.
+  [[nodiscard]] bool needs_no_help(const claim& said) const;
+  /// Its application can be brought to the end of the best file.
+  [[nodiscard]] bool can_found(const claim& said) const;
   [[nodiscard]] bool may_have_had_more(const one& who) const;
   /// The same, and that may have been stored by a quorum of this side of `keepers()`.
   [[nodiscard]] bool may_have_had_more(const one& who, const std::vector<keeper>& side) const;

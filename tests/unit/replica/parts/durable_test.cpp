@@ -90,6 +90,23 @@ TEST_F(claimed_files, need_a_quorum_with_the_ids_that_the_view_names) {
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, ask_for_a_snapshot_and_not_for_force_where_an_arbitrator_has_the_longest_file) {
+  claim& only_snapshot = add('a', three_, 0);
+  only_snapshot.file = {};
+  only_snapshot.recovered = {the_history, 4};
+  claim& only_file = add('b', three_, 9);
+  only_file.needs_copy = true;
+  claim& arbitrator = add('c', three_, 10);
+  only_snapshot.can_replay = only_file.can_replay = arbitrator.can_replay = false;
+  ASSERT_EQ(those().founder(), nullptr);
+  EXPECT_EQ(those().lacking_founder(), needs_snapshot("b", "a"));
+
+  only_file.file.first = 7;
+  EXPECT_NE(those().lacking_founder(), needs_snapshot("b", "a")) << "its file does not lead on from that";
+  only_file.file.end = arbitrator.file.end;
+  EXPECT_EQ(those().lacking_founder(), needs_snapshot("b", "a")) << "the arbitrator lends the beginning";
+}
+
 TEST_F(claimed_files, count_one_that_damage_has_left_without_marks_by_what_it_had) {
   add('a', three_, 10);
   file_state& damaged = add('b', three_, 3).file;
