@@ -338,9 +338,24 @@ bool assembly::is_unknown_to_the_living(const view& v) const {
   for (const one& c : all_) {
     if (!c.said->is_alive || !c.said->known.decided) continue;
     if (c.said->known.decided->number == v.number) return false;
-    is_barred = is_barred || outweighs_dead(*c.said->known.decided);
+    const view& before = *c.said->known.decided;
+    const bool holds_it = v.find_process(c.process) != nullptr;
+    is_barred = is_barred || outweighs_dead(before) || (holds_it && needs_removed_voters(before, v));
   }
   return is_barred;
+}
+
+// A seat that `v` has removed may never come back, and no file need name it any more. Without that proof of
+// its death, half of the weight elects nobody.
+bool assembly::needs_removed_voters(const view& before, const view& v) const {
+  std::uint32_t dead = 0;
+  std::uint32_t removed = 0;
+  for (const member& m : before.members) {
+    const bool is_claimed = find(m.seat) != nullptr;
+    if (is_claimed && !lives(m)) dead += m.weight;
+    if (!is_claimed && v.find(m.seat) == nullptr) removed += m.weight;
+  }
+  return removed != 0 && 2 * (dead + removed) >= before.total_weight();
 }
 
 bool assembly::lives(const member& m) const {

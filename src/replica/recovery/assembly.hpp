@@ -105,6 +105,7 @@ class assembly {
   void need(const view& v);
   void need_data();
   [[nodiscard]] bool is_unknown_to_the_living(const view& v) const;
+  [[nodiscard]] bool needs_removed_voters(const view& before, const view& v) const;
   [[nodiscard]] bool outweighs_dead(const view& v) const;
   [[nodiscard]] bool is_barred_by_the_living(const view& v) const;
   [[nodiscard]] bool lives(const member& m) const;

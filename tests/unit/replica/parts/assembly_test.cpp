@@ -80,6 +80,28 @@ TEST_F(plan, leaves_a_group_alone_whose_quorum_may_live) {
   EXPECT_FALSE(at('a').is_dead());
 }
 
+// Only a process that is dead by now knew that the view without c was committed. No file names c any more.
+TEST_F(plan, does_not_wait_for_the_vote_of_a_member_that_was_removed) {
+  const view_ptr without_c = std::make_shared<const view>(view_of("ab", 5));
+  claim& of_a = alive('a', 10, 11);
+  of_a.known.pending = without_c;
+  restarted('b', 10).known.decided = without_c;
+  EXPECT_TRUE(at('a').is_dead() && at('a').missing().empty());
+  alive('c', 10, 10);
+  EXPECT_FALSE(at('a').is_dead());
+}
+
+TEST_F(plan, knows_that_half_elects_only_if_the_other_half_is_proven_dead) {
+  base_ = std::make_shared<const view>(view_of("abcd", 4));
+  const view_ptr without_d = std::make_shared<const view>(view_of("abc", 5));
+  alive('a', 10, 11).known.pending = without_d;
+  alive('b', 10, 11).known.pending = without_d;
+  restarted('c', 10).known.decided = without_d;
+  EXPECT_TRUE(at('a').is_dead());
+  restarted('d', 10);
+  EXPECT_FALSE(at('a').is_dead());
+}
+
 TEST_F(plan, goes_on_from_a_pending_view_only_if_most_have_it) {
   const view_ptr without_c = std::make_shared<const view>(view_of("ab", 5));
   restarted('a', 10).known.pending = without_c;
