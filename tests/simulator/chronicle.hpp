@@ -56,7 +56,7 @@ struct witness {
   std::map<std::uint64_t, replica::change> changes;  ///< asked for, without an answer
   replica::status status;
   uuid history;                     ///< that it is in now
-  recovered_position filed{};       ///< how far its own file has brought it
+  recovered_position filed{};       ///< how far history files have brought it
   replica::view_ptr view;           ///< the last one delivered to its application
   std::uint64_t proposed = 0;       ///< number of the newest view in its log, when it last led
   std::map<uuid, bool> links = {};  ///< processes that it ever had a link with, and whether it has one now

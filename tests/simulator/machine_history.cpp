@@ -216,6 +216,7 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
     } else {
       keep_brought(one.from(at.position + 1), line);
     }
+    process_->who->filed = behind;
     if (!process_->core.handle_past(now, one)) {
       if (!around_.hostile)
         throw violation("archive", name_ + " is brought what does not go on from what it has");

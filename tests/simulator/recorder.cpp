@@ -124,7 +124,7 @@ bool recorder::is_void(const witness& who, const replica::event& what) const {
           chronicle_.is_void(history_of(who, where), where));
 }
 
-// Its own file has what a forced founder held beyond the fork, and no view there says so.
+// A history file has what a forced founder held beyond the fork, and no view there says so.
 bool recorder::is_filed(const witness& who, position_t where) const {
   const uuid& named = who.history.is_nil() ? who.recovered.history : who.history;
   return where != 0 && where <= who.filed.position && chronicle_.forced.contains(named) &&

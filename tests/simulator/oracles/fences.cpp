@@ -48,11 +48,19 @@ class fences final : public oracle {
     if (!now.history.is_nil()) released_[now.history] = std::max(released_[now.history], now.released);
   }
 
+  [[nodiscard]] bool was_released(const uuid& history, position_t where) const {
+    const auto most = released_.find(history);
+    return most != released_.end() && most->second >= where;
+  }
+
   void judge_committed(const witness& who, position_t where, const replica::status& now) const {
     const auto knows = [&](const witness& one) {
       return one.status.history == now.history && one.status.committed >= where;
     };
-    if (now.committed < where && std::ranges::none_of(seen_.processes, knows)) {
+    // Who answered may have given up its seat since, and with it the history in its status.
+    const bool is_known = now.committed >= where || was_released(now.history, where) ||
+                          std::ranges::any_of(seen_.processes, knows);
+    if (!is_known) {
       fail(who.name + "'s fence is answered with " + std::to_string(where) +
            ", which nobody knows to be committed");
     }
@@ -60,10 +68,7 @@ class fences final : public oracle {
 
   // Its seat in a durable group has ended since the answer, and it has dropped all that it has not delivered.
   void judge_stored(const witness& who, position_t where, const std::set<uuid>& asked_in) const {
-    const auto has_it = [&](const uuid& history) {
-      const auto stored = released_.find(history);
-      return stored != released_.end() && stored->second >= where;
-    };
+    const auto has_it = [&](const uuid& history) { return was_released(history, where); };
     if (!has_it(who.status.history) && std::ranges::none_of(asked_in, has_it)) {
       fail(who.name + "'s fence is answered with " + std::to_string(where) +
            ", which nobody knows to be stored");
