@@ -3,6 +3,7 @@
 #include <map>
 
 #include "base/limits.hpp"
+#include "replica/state/log.hpp"
 #include "simulator/oracles/oracle.hpp"
 
 namespace hauberk::simulator {
@@ -33,7 +34,7 @@ class bounds final : public oracle {
     }
     // The leader announces a little more than a follower holds; what it announced and lost comes on top.
     const std::uint64_t announced =
-        std::clamp<std::uint64_t>(limits_.window_bytes / 8 / entry_bytes, 1024, 256 * 1024);
+        std::clamp<std::uint64_t>(limits_.window_bytes / 8 / replica::log::entry_bytes, 1024, 256 * 1024);
     if (now.as != replica::role::leader && now.log_end - now.held > 4 * announced) {
       fail(who.name + " has an order of " + std::to_string(now.log_end - now.held) +
            " entries that it does not hold, at most " + std::to_string(4 * announced) + " are allowed");
@@ -81,7 +82,7 @@ class bounds final : public oracle {
          ", which all have");
   }
 
-  static constexpr std::uint64_t senders_max = 9, entry_bytes = 64;
+  static constexpr std::uint64_t senders_max = 9;
   static constexpr std::size_t events_spare = 4096;
   replica::settings limits_;
   duration patience_{};  ///< once nothing disturbs the group
