@@ -124,6 +124,28 @@ TEST(ResumedIndex, counts_the_paths_that_its_short_file_lacks) {
   EXPECT_EQ(index.known_after(), 8U);
 }
 
+TEST(ResumedIndex, knows_from_a_checkpoint_which_paths_are_not_new_to_the_generation) {
+  const index_limits three_paths{1000, 3};
+  certifier running(three_paths);
+  running.forget(0);
+  ASSERT_EQ(running.judge(1, 1, update_of(5, 0)).what, verdict::passed);
+  ASSERT_EQ(running.judge(2, 1, update_of(6, 1)).what, verdict::passed);
+  wire::Checkpoint from;
+  running.describe(from);
+  running.describe_paths(from);
+  certifier resumed(three_paths);
+  resumed.resume(from, 2);
+
+  position_t at = 2;
+  for (const std::uint64_t row : {5U, 6U, 7U, 8U, 9U, 10U}) {
+    const wire::Message said = update_of(row, at++);
+    ASSERT_FALSE(resumed.falls_short_of(said, 1)) << row;
+    EXPECT_EQ(resumed.judge(at, 1, said).what, running.judge(at, 1, said).what) << row;
+    EXPECT_EQ(resumed.known_after(), running.known_after()) << row;
+  }
+  EXPECT_GT(running.known_after(), 2U);
+}
+
 TEST_F(Replay, a_sender_is_the_same_by_its_id_and_by_its_name) {
   add("id of a", update_of(1, 10));
   wire::Checkpoint named = checkpoint();
