@@ -397,6 +397,22 @@ TEST_F(keeping_arbitrator, holds_its_log_while_its_file_fills_a_gap) {
   EXPECT_EQ(start_once_filed(12), 13U);
 }
 
+TEST_F(keeping_arbitrator, keeps_what_is_neither_in_two_other_files_nor_saved_by_an_application) {
+  begin("abc", 'b');
+  view with_me = durable_view();
+  with_me.members.front().arbitrator = true;
+  log_.store_upto(2);
+  commit(std::move(with_me));
+  storing_.handle_file(file_of('a', 9), 0);
+  const auto safe_once = [&](char name, position_t filed, position_t saved) {
+    storing_.handle(peer_of(name), synced{process_of(name), filed, 2, saved + 1});
+    return storing_.safe_without_arbitrators();
+  };
+  EXPECT_EQ(safe_once('b', 9, 0), 0U) << "only one other file has anything";
+  EXPECT_EQ(safe_once('c', 4, 0), 4U) << "in two files";
+  EXPECT_EQ(safe_once('b', 9, 7), 7U) << "in the file and in the data of b";
+}
+
 TEST_F(one_keeper, promises_only_when_the_leases_of_its_last_seat_are_over) {
   restart();
   refounding_.note_seat_ended();
