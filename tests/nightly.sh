@@ -53,7 +53,7 @@ file_by_file() {  # K/N
   cmake -S . -B build/files -G Ninja "${clang[@]}" -DCMAKE_BUILD_TYPE=None -DHAUBERK_UNITY=OFF -DHAUBERK_WERROR=ON \
     -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON >/dev/null
   mapfile -t objects < <(ninja -C build/files -t targets all | grep -oP '^[^:]+\.cpp\.o(?=:)' | sort | share_of "$1")
-  ninja -C build/files "${objects[@]}"
+  ninja -C build/files -k 0 "${objects[@]}"
 }
 
 style() {

@@ -165,9 +165,9 @@ position_t member_state::surely_held(const holding& h) const {
 
 position_t member_state::held_by_holders() const {
   position_t least = std::numeric_limits<position_t>::max();
-  for (const seat_id& seat : holders.seats) {
-    if (seat == self) continue;
-    const auto h = history.holdings.find(seat);
+  for (const seat_id& holder : holders.seats) {
+    if (holder == self) continue;
+    const auto h = history.holdings.find(holder);
     least = std::min(least, h != history.holdings.end() && h->second.epoch == matched() ? h->second.upto : 0);
   }
   return least;
