@@ -198,9 +198,9 @@ void sender::refuse_parts() {
   ++part_refusals_;
 }
 
-void sender::take_parts(std::uint64_t refusals) {
+void sender::take_parts(std::uint64_t refusals_seen) {
   const std::lock_guard in_order(sending_);
-  if (refusals == part_refusals_) takes_parts_ = true;
+  if (refusals_seen == part_refusals_) takes_parts_ = true;
 }
 
 void sender::lose_quorum() {

@@ -84,8 +84,8 @@ class sender {
   /// The others have ended this server's transactions that are sent in parts: what is on its way is void. The
   /// same until `take_parts`.
   void end_parts();
-  /// `refusals` as it was when this was decided: nothing if others came since.
-  void take_parts(std::uint64_t refusals);
+  /// `refusals_seen`: their number when this was decided. It does nothing if others came since.
+  void take_parts(std::uint64_t refusals_seen);
   [[nodiscard]] std::uint64_t part_refusals() const noexcept { return part_refusals_; }
 
  private:
