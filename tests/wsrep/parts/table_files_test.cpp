@@ -69,7 +69,7 @@ class TableFiles : public DataFolder {
   static std::string definition(const std::string& version) {
     return std::string(65, '\0') + '\x10' + version;
   }
-  void redefine(const std::string& bytes) const { std::ofstream(at("d/t.frm")) << bytes; }
+  void redefine(const std::string& text) const { std::ofstream(at("d/t.frm")) << text; }
   /// With the default database `d`.
   abi::buffer events(const std::string& statement) {
     constexpr std::size_t head_bytes = 19, fixed_bytes = 13;
