@@ -269,6 +269,7 @@ class machine {
   std::optional<recovered_position> sought_;  // behind which nobody had anything
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by
   std::optional<replica::lease_policy> read_lease_;
+  std::uint32_t protocol_max_ = 1;
   std::uint32_t chunk_bytes_ = 0;  // 0 = as all began
   std::unique_ptr<process> process_;
   std::uint64_t generation_ = 0;

@@ -37,7 +37,7 @@ void leaving::handle(const peer& from, const evict_notice& m) {
 next_step leaving::consider() {
   if (my_.is_gone()) return {};
   if (my_.seat.is_removed && is_released()) {
-    const removal* mine = my_.views.committed->find_removal(my_.self);
+    const removal* mine = final_removal();
     return step::end_seat{mine == nullptr ? 0 : mine->last, mine != nullptr};
   }
   take_back_consent();
@@ -80,13 +80,18 @@ void leaving::take_back_consent() {
 // Everything that was ordered has been delivered. The rest never will be.
 next_step leaving::part() {
   if (my_.seat.parted != seat_state::parting::evicted) return step::say_farewell{errc::ok, "left the group"};
-  const removal* gone = my_.views.committed->find_removal(my_.self);
+  const removal* gone = final_removal();
   const ban* why = my_.views.committed->find_ban(my_.identity.name);
   if (gone != nullptr) tickets_.end_above(gone->last);
   return step::say_farewell{errc::evicted, why == nullptr
                                                ? std::string("evicted")
                                                : "evicted by " + why->by + ": " + why->text +
                                                      "; it may come back once that name is allowed again"};
+}
+
+// AHEAD 5. Until the view is stored, a founder may still find in a tail what this removal denies.
+const removal* leaving::final_removal() const {
+  return my_.is_view_unstored() ? nullptr : my_.views.committed->find_removal(my_.self);
 }
 
 // A member that has just left learns it from those that stay, and then closes its links. Until then the

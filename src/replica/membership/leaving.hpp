@@ -47,6 +47,8 @@ class leaving {
  private:
   void take_back_consent();
   [[nodiscard]] next_step part();
+  /// Of this member, once its broadcasts above `last` can never come back; else null.
+  [[nodiscard]] const removal* final_removal() const;
 
   const member_state& my_;
   output& out_;

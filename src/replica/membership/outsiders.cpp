@@ -52,7 +52,7 @@ void outsiders::notice_ancestor(const peer& p) {
   const removal* gone = my_.views.committed->find_removal(seat);
   out_.send_to(p.process, removed{my_.history.id,
                                   gone != nullptr ? *gone : removal{seat, 0, my_.views.committed->number},
-                                  gone != nullptr, my_.views.committed_at});
+                                  gone != nullptr, my_.views.committed_at, my_.is_view_unstored()});
 }
 
 }  // namespace hauberk::replica

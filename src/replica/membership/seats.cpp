@@ -27,7 +27,7 @@ next_step seats::handle(const peer& from, const removed& m) {
                                                   : ", which went on from the one here") +
                                        "; this member asks to join it");
     if (is_forced) forced_ = m.history;
-    return step::end_seat{m.what.last, m.known};
+    return step::end_seat{m.what.last, m.known && !m.is_unstored};  // AHEAD 5
   }
   // A process that does not remember me may not know the view that admitted me, and then its message means
   // nothing. But if that view is of an older epoch than the process is in, it would know the view if it had

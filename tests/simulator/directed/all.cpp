@@ -350,6 +350,8 @@ constexpr scenario all[] = {
     {"stored_entries_outrank_a_tail", stored_entries_outrank_a_tail, plain<3>},
     {"tail_outranks_a_part_of_the_padding", tail_outranks_a_part_of_the_padding, plain<3>},
     {"removed_sender_is_not_denied_early", removed_sender_is_not_denied_early, plain<3>},
+    {"sender_that_holds_its_removal_is_not_denied_early", sender_that_holds_its_removal_is_not_denied_early,
+     plain<4>},
     {"older_release_waits_for_the_padding", older_release_waits_for_the_padding, plain<4>},
     {"followers_acknowledge_once", followers_acknowledge_once, plain<3>},
 };

@@ -169,7 +169,8 @@ void arbitrator_outweighs_the_data(stage& s) {
 // A's broadcasts are committed in memory, and so is a view without A. It hears of that, and ends. Then the
 // others lose both.
 void removed_before_it_is_stored(stage& s) {
-  const machine_list all = form_durable(s), others{all[1], all[2]};
+  const std::uint32_t protocol = replica::write_ahead_protocol - (s.chance().percent(50) ? 1 : 0);
+  const machine_list all = form_durable(s, protocol), others{all[1], all[2]};
   for (const machine_index i : others) s.at(i).hang_history();
   s.broadcast_some(all[0], 5);
   s.wait(50ms);

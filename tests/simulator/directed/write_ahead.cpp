@@ -100,6 +100,27 @@ void removed_sender_is_not_denied_early(stage& s) {
   s.settle();
 }
 
+// The same, but another member of four is away. So the sender's vote is needed, and it finds that view in
+// its own log.
+void sender_that_holds_its_removal_is_not_denied_early(stage& s) {
+  deposition after = cut_off_leader(s, 5);
+  for (machine_index i = 0; i < s.count(); ++i) s.at(i).hang_history();
+  const auto has_view = [&](machine_index i) { return s.weight_in_log(after.deposed, i) < 0; };
+  s.expect([&] { return std::ranges::any_of(after.others, has_view); });
+  const machine_index leader = s.leader();
+  std::erase(after.others, leader);
+  const seat_id seat = s.status(after.deposed).self;
+  s.group().heal();
+  s.split({after.others[0]}, {leader, after.others[1], after.deposed});
+  s.expect([&] { return has_view(after.deposed); });
+  s.expect([&] { return s.status(after.deposed).self != seat; });
+  s.wait(s.suspect() / 4);
+  lose_power(s);
+  s.arrive();
+  bring_back(s, shuffled(s));
+  s.settle();
+}
+
 // It would deliver a part of the padding, and could not compare its file with a founder's.
 void older_release_waits_for_the_padding(stage& s) {
   configure_durable(s);

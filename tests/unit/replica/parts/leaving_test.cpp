@@ -52,6 +52,48 @@ TEST_F(going, a_removed_member_votes_as_long_and_then_asks_again) {
   EXPECT_EQ(end.last, 4U);
 }
 
+class evicted_from_durable : public going {
+ protected:
+  /// Two of six broadcasts lie above what the removal names.
+  std::size_t denied_when_it_ends(bool is_stored) {
+    (void)tickets_.take(6);
+    view next = view_of("abc", 2);
+    next.keepers.era = 2;
+    for (const member& m : next.members) next.keepers.now.emplace_back().name = m.name;
+    log_.store_upto(2);
+    commit(next);
+    next.number = 3;
+    next.evicted = {next.members.front()};
+    next.removed = {{my_.self, 4, 3}};
+    next.members.erase(next.members.begin());
+    log_.append_view(my_.epoch(), std::make_shared<const view>(std::move(next)));
+    log_.apply_past();
+    log_.put_in_force(my_.log.end());
+    if (is_stored) {
+      log_.store_upto(3);
+      log_.deliver_upto(3, my_.progress.backlog_bytes());
+    }
+    (void)seats_.note_committed(*my_.views.committed);
+    for (const char name : {'b', 'c'}) knows_of_it(name);
+    my_.now += my_.settings.inactive_timeout;
+    EXPECT_TRUE(is<step::say_farewell>(leaving_.consider()));
+    std::size_t denied = 0;
+    while (const std::optional<event> what = out_.next_event()) {
+      const auto* told = std::get_if<outcome_event>(&*what);
+      if (told != nullptr && told->result == outcome::never) ++denied;
+    }
+    return denied;
+  }
+};
+
+TEST_F(evicted_from_durable, denies_nothing_while_that_view_is_on_no_disk) {
+  EXPECT_EQ(denied_when_it_ends(false), 0U);
+}
+
+TEST_F(evicted_from_durable, denies_the_rest_once_that_view_is_stored) {
+  EXPECT_EQ(denied_when_it_ends(true), 2U);
+}
+
 TEST_F(going, only_the_leader_of_this_epoch_gets_consent_to_an_eviction) {
   leaving_.handle(peer_of('c'), evict_notice{my_.epoch()});
   leaving_.handle(peer_of('b'), evict_notice{my_.epoch() + 1});
