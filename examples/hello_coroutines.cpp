@@ -16,7 +16,14 @@ using namespace std::chrono_literals;
 
 asio::awaitable<void> greet(hauberk::async_group& group, std::string name) {
   const std::string hello = "hello from " + name;
-  const auto end = co_await group.async_broadcast(std::as_bytes(std::span(hello)), asio::use_awaitable);
+  const auto bytes = std::as_bytes(std::span(hello));
+  auto end = co_await group.async_broadcast(bytes, asio::use_awaitable);
+  // The quorum may be out of reach for a moment, as when others join whose links are not made yet.
+  while (!end && end.error().code == hauberk::errc::not_primary) {
+    const auto back = co_await group.async_wait_primary(asio::use_awaitable);
+    if (!back) break;
+    end = co_await group.async_broadcast(bytes, asio::use_awaitable);
+  }
   if (!end) std::cerr << end.error().text << '\n';
   if (end && end->result == hauberk::outcome_kind::committed) std::cout << "mine is committed" << std::endl;
 }

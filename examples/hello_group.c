@@ -32,7 +32,11 @@ int main(int count, char** arguments) {
   if (hauberk_join(options, NULL, NULL, &group, &why) != HAUBERK_OK) return failed(&why);
   signal(SIGINT, go);
   signal(SIGTERM, go);
-  if (hauberk_broadcast(group, hello, strlen(hello), NULL, &why) != HAUBERK_OK) failed(&why);
+  /* The quorum may be out of reach for a moment, as when others join whose links are not made yet. */
+  int sent = hauberk_broadcast(group, hello, strlen(hello), NULL, &why);
+  while (sent == HAUBERK_NOT_PRIMARY && hauberk_wait_primary(group, 30000, &why) == HAUBERK_OK)
+    sent = hauberk_broadcast(group, hello, strlen(hello), NULL, &why);
+  if (sent != HAUBERK_OK) failed(&why);
 
   /* An event lives until the next one is asked for. After the farewell there is none. */
   while (hauberk_receive(group, 100, &event, &why) != HAUBERK_CLOSED) {

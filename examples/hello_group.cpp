@@ -25,8 +25,12 @@ int main(int count, char** arguments) {
   }
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, [](int) { is_time_to_go = true; });
 
-  if (const auto sent = group->broadcast("hello from " + *options->get("node.name")); !sent)
-    std::cerr << sent.error().text << '\n';
+  // The quorum may be out of reach for a moment, as when others join whose links are not made yet.
+  const std::string hello = "hello from " + *options->get("node.name");
+  auto sent = group->broadcast(hello);
+  while (!sent && sent.error().code == hauberk::errc::not_primary && group->wait_primary(30s))
+    sent = group->broadcast(hello);
+  if (!sent) std::cerr << sent.error().text << '\n';
 
   // One stream for everything: who is in the group, and each message, in the same order at every member.
   int heard = 0;
