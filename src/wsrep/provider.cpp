@@ -314,8 +314,7 @@ abi::status provider::disconnect() {
   if (node_.appliers == 0 || !is_spooling(node_.out.to())) node_.queue.set_endless(true);
   if (const auto group = node_.out.to()) {
     // Without a quorum nobody can let it go: waiting for that would only hold the server up.
-    const auto view = group->current_view();
-    const bool has_quorum = !view || view->primary;
+    const bool has_quorum = node_.out.has_quorum_to_leave();
     node_.folder.begin_leaving();
     const auto left = group->leave(has_quorum ? 10s : 0s);
     if (!left && has_quorum) node_.host.log(log_level::warning, left.error().text);

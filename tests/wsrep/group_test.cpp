@@ -10,6 +10,7 @@
 #include "library.hpp"
 
 #include "cluster.hpp"
+#include "support/slow_disk.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -54,6 +55,18 @@ TEST_F(ProviderGroup, a_change_that_fails_at_one_server_ends_that_one) {
   ASSERT_TRUE(at(2).start(address(), false));
   EXPECT_EQ(at(2).copies_taken, 2);
   expect_equal();
+}
+
+// The other one needs the vote of the one that has failed to let it go.
+TEST_F(ProviderGroup, one_of_two_that_is_stopped_as_soon_as_it_has_failed_leaves_the_other_its_quorum) {
+  start(2);
+  at(1).add_table("a");
+  const slow_disk holds_up_the_view(folder(0) + "/hauberk.gvwstate.dat", std::chrono::milliseconds(500));
+  EXPECT_EQ(at(0).run_alone("create a"), abi::ok);
+  EXPECT_TRUE(at(1).wait_view(abi::disconnected, 0));
+  at(1).unload();
+  ASSERT_TRUE(eventually([&] { return at(0).stat("cluster_weight") == 1; }));
+  EXPECT_GE(add_surely(at(0), 1, 1), 0);
 }
 
 // What it has not applied is dropped, and its clients' transactions are behind that.

@@ -43,6 +43,7 @@ bool sender::wait_out_hiccup(group& in, os::instant since) const {
 void sender::use(std::shared_ptr<group> to) {
   const std::lock_guard hold(group_mutex_);
   group_.swap(to);
+  leaves_with_quorum_ = false;
 }
 
 std::shared_ptr<group> sender::to() const {
@@ -50,8 +51,17 @@ std::shared_ptr<group> sender::to() const {
   return group_;
 }
 
-void sender::leave() const {
-  if (const auto group = to()) static_cast<void>(group->begin_leaving());
+void sender::leave() {
+  const auto group = to();
+  if (!group) return;
+  leaves_with_quorum_ = has_quorum_to_leave();
+  static_cast<void>(group->begin_leaving());
+}
+
+bool sender::has_quorum_to_leave() const {
+  const auto group = to();
+  const auto view = group ? group->current_view() : std::nullopt;
+  return !view || view->primary || leaves_with_quorum_;
 }
 
 // What it has seen is read first, and then whether it was aborted. So the change that aborts it is either

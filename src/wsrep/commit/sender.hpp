@@ -45,7 +45,10 @@ class sender {
   void use(std::shared_ptr<group> to);
   [[nodiscard]] std::shared_ptr<group> to() const;
   /// Leaves the group, without waiting for that.
-  void leave() const;
+  void leave();
+  /// Whether the group can let it go. A node that has begun to leave is not primary any more, so the moment
+  /// before that counts.
+  [[nodiscard]] bool has_quorum_to_leave() const;
 
   /// Sends it, and waits only while too much is under way, in a hiccup, and for closed tables. Its fate comes
   /// through `take` or `lose`.
@@ -114,6 +117,7 @@ class sender {
   std::atomic<std::uint64_t> delay_round_{0};
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
   std::shared_ptr<group> group_;
+  std::atomic<bool> leaves_with_quorum_{false};  // of that group
   os::mutex mutex_;
   std::unordered_map<cookie_t, waiter> waiting_;
 };

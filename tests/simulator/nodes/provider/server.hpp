@@ -52,7 +52,7 @@ class server final : public node {
   bool fails_recovery = false, cannot_alter = false, cannot_apply = false,
        cannot_open = false;        ///< see `start_order`
   bool was_outvoted = false;       ///< by the log of its last process
-  bool has_left_outvoted = false;  ///< and that process has lived to see its last view
+  bool has_left_outvoted = false;  ///< and the group has let that process go
   bool was_heavy = false;          ///< it had half of the group's weight when it was outvoted
   std::uint64_t starts = 0;
   std::uint64_t last_ddl_at = 0;  ///< milliseconds since 1970

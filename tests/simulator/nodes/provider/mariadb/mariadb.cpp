@@ -213,6 +213,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
                                         : log_level::info,
             text);
   if (text.find("Inconsistency detected") != std::string::npos) home_.was_outvoted = true;
+  if (text.find("left as it was told") != std::string::npos) home_.has_left_outvoted = home_.was_outvoted;
   if (text.starts_with("Shifting SYNCED")) around_.has_lost_synced = true;
   if (text.starts_with("DDL has ended while commits")) fail("calls", text);
   if (text.starts_with("a call of the server failed")) fail("calls", text);
@@ -355,7 +356,6 @@ void mariadb::show(const abi::view& now) {
   synced_at_.reset();
   if (now.status == abi::non_primary) return home_.reach(moment::quorum_lost);
   store_.drop_streams();
-  home_.has_left_outvoted = home_.was_outvoted;
   link_ = link::disconnected;
   store_.notify();
 }
