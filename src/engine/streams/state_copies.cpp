@@ -14,7 +14,8 @@ constexpr auto asks_again_after = 200ms;
 /// An application that chooses may ask each member several times in a round.
 constexpr auto chooses_again_after = 500ms;
 constexpr auto tells_every = 10s;
-/// For links with those that may be asked first: they come one after the other.
+/// For the first link. And from then on for links with those that may be asked first: they come one after the
+/// other.
 constexpr auto first_donor_max = 1s;
 constexpr auto looks_again_after = 5ms;
 /// An application that is behind has to take what waits for it before it hears of the request.
@@ -41,26 +42,35 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   const auto named = std::ranges::find_if(first, [&](const std::string& name) {
     return name != settings_.name && !wishes.failed.contains(name);
   });
-  const auto is_ready = [&] {
-    const std::vector<donor> all = donors();
+  const auto has_first = [&](const std::vector<donor>& all) {
     const bool are_all_far = !all.empty() && std::ranges::all_of(all, &donor::is_far);
     if (named == first.end())
       return all.size() >= answer_of(strand_, [this] { return strand_.mesh->other_seeds(); }) && !are_all_far;
     return std::ranges::find(all, *named, &donor::name) != all.end();
   };
+  // Counted in looks: while the machine stalls no link can come up, so that time is not held against a donor.
+  auto looks_left = first_donor_max / looks_again_after;
   const auto waits_for_first = [&] {
+    const bool has_time =
+        std::chrono::steady_clock::now() < since + std::min<std::chrono::milliseconds>(patience, 24h);
+    return has_time && !waits_.is_stopping() && looks_left-- > 0;
+  };
+  const auto waits_for_any = [&] {
     return !waits_.is_stopping() && std::chrono::steady_clock::now() < std::min(begun + first_donor_max, end);
   };
-  while (waits_for_first() && !is_ready()) waits_.pause(looks_again_after);
   for (auto told = begun;;) {
+    std::vector<donor> all = donors();
+    for (; !has_first(all) && (all.empty() ? waits_for_any() : waits_for_first()); all = donors())
+      waits_.pause(looks_again_after);
     std::map<std::string, std::string> refusals;  // the last one of each member
     std::set<std::string> silent;                 // not waited for twice in a round
-    for (const auto& [name, purpose, is_notice] : next_round(wishes)) {
+    for (const auto& [name, purpose, is_notice] : next_round(std::move(all), wishes)) {
       if (silent.contains(name)) continue;
+      const auto retries_until = std::chrono::steady_clock::now() + first_donor_max;
       auto made = streams_.open(name, purpose, answer_max, true);
       // Its link may just be replaced by the one that both ends keep.
       while (!made && made.error().code != errc::refused && named != first.end() && name == *named &&
-             waits_for_first()) {
+             std::chrono::steady_clock::now() < retries_until && waits_for_first()) {
         waits_.pause(looks_again_after);
         made = streams_.open(name, purpose, answer_max, true);
       }
@@ -94,9 +104,10 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   }
 }
 
-std::vector<state_question> state_copies::next_round(const donor_wishes& wishes) {
+std::vector<state_question> state_copies::next_round(std::vector<donor> all,
+                                                     const donor_wishes& wishes) const {
   const std::vector<std::string> members =
-      in_order(donors(), settings_.name, wishes.preferred, wishes.failed);
+      in_order(std::move(all), settings_.name, wishes.preferred, wishes.failed);
   if (wishes.choose) return wishes.choose(members);
   std::vector<state_question> round;
   round.reserve(members.size());

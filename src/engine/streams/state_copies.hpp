@@ -40,7 +40,8 @@ class state_copies {
 
   [[nodiscard]] standing own_standing();
   [[nodiscard]] std::vector<donor> donors();
-  [[nodiscard]] std::vector<state_question> next_round(const donor_wishes& wishes);
+  [[nodiscard]] std::vector<state_question> next_round(std::vector<donor> all,
+                                                       const donor_wishes& wishes) const;
 
   const settings& settings_;
   strand& strand_;

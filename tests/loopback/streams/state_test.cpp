@@ -199,7 +199,8 @@ class GroupState : public GroupTest {
     }
   }
 
-  const std::string small_ = "gcache.size=4M";
+  /// A stall of the machine is not to cost a donor its quorum.
+  const std::string small_ = "gcache.size=4M; evs.suspect_timeout=PT5S; evs.inactive_timeout=PT15S";
   std::vector<std::unique_ptr<accountant>> all_;
   accountant* writer_ = nullptr;  // the first of them: others are added while it writes
   std::mutex making_;             // of certificates
@@ -314,6 +315,32 @@ TEST_F(GroupState, AJoinerThatIsAmongItsOwnPeersDoesNotWaitForItself) {
   }));
 }
 
+TEST_F(GroupState, ThePreferredDonorHasItsSecondAlsoIfTheFirstLinkComesLate) {
+  using clock = std::chrono::steady_clock;
+  begin(1);
+  std::atomic<bool> admits{false};
+  clock::time_point alone_at;
+  clock::duration waited{};
+  ledger taken;
+  host hooks = words_.hooks("db3");
+  hooks.needs_copy = true;
+  hooks.take_state = taker(taken);
+  hooks.donors = {"db2"};
+  hooks.admit = [&](const peer&) { return admits ? std::nullopt : std::optional<std::string>("not yet"); };
+  hooks.choose_donors = [&](const std::vector<std::string>& members) -> std::vector<donor_request> {
+    if (members.empty()) {
+      admits = true;
+      alone_at = clock::now();
+      return {};
+    }
+    if (waited == clock::duration::zero()) waited = clock::now() - alone_at;
+    return {{members.front()}};
+  };
+  const auto joined = group::join(config::parse(options("db3", small_)).value(), std::nullopt, hooks);
+  ASSERT_TRUE(joined) << joined.error().text;
+  EXPECT_GE(waited, 1s);
+}
+
 TEST_F(GroupState, AJoinerThatGivesUpLeavesTheDonorFree) {
   begin(3);
   const auto broken = join_with("db4",
@@ -397,7 +424,8 @@ TEST_F(GroupState, WhoseStateDidNotBeginWithNothingTakesACopyThoughTheWindowReac
 TEST_F(GroupState, WhoNeedsACopyAndGetsNoneDoesNotJoin) {
   host hooks = words_.hooks("db1");
   hooks.needs_copy = true;
-  auto founder = group::join(config::parse(options("db1", "pc.bootstrap=yes")).value(), std::nullopt, hooks);
+  auto founder =
+      group::join(config::parse(options("db1", small_ + "; pc.bootstrap=yes")).value(), std::nullopt, hooks);
   ASSERT_TRUE(founder) << founder.error().text;
   peers_ = "127.0.0.1:" + std::to_string(founder->port());
   all_.push_back(std::make_unique<accountant>());
@@ -511,7 +539,7 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed));
   const ledger old = crash_last();
   ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed + 100));
-  ASSERT_TRUE(eventually([&] { return writer_->messages == sent_; }));
+  ASSERT_TRUE(eventually([&] { return has_all(*writer_); }));
   (void)crash_last();
   ASSERT_TRUE(eventually([&] { return !(**writer_).current_view()->primary; }));
 
@@ -520,8 +548,9 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
   EXPECT_THAT(words_.said(), HasSubstr("joins as an arbitrator"));
   EXPECT_TRUE(has_keepers(2));
   ASSERT_TRUE((**writer_).wait_primary(patience));
+  const std::size_t before = writer_->messages;
   send("with the quorum of db1 and db3");
-  EXPECT_TRUE(eventually([&] { return writer_->messages == sent_; }));
+  EXPECT_TRUE(eventually([&] { return writer_->messages == before + 1; }));
   expect_equal();
 }
 
@@ -536,7 +565,7 @@ TEST_F(DurableGroupState, AKeeperThatStandsInGoesOnFromItsOwnFileIfItGetsNoCopy)
   const ledger long_ago = crash_last();
   ASSERT_TRUE(overwrite_file_behind((**writer_).metrics().committed + 100));
   const auto await = [&](accountant& other) {
-    return eventually([&] { return writer_->messages == sent_ && other.kept().sum == writer_->kept().sum; });
+    return eventually([&] { return has_all(*writer_) && other.kept().sum == writer_->kept().sum; });
   };
   ASSERT_TRUE(await(*all_[1]));
   const ledger of_db2 = all_[1]->kept();
