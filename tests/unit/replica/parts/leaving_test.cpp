@@ -54,18 +54,18 @@ TEST_F(going, a_removed_member_votes_as_long_and_then_asks_again) {
 
 class evicted_from_durable : public going {
  protected:
-  /// Two of six broadcasts lie above what the removal names.
-  std::size_t denied_when_it_ends(bool is_stored) {
-    (void)tickets_.take(6);
+  void evict(char name, bool is_stored) {
     view next = view_of("abc", 2);
+    next.forks = {{earlier_history_, 0}};
     next.keepers.era = 2;
     for (const member& m : next.members) next.keepers.now.emplace_back().name = m.name;
     log_.store_upto(2);
     commit(next);
     next.number = 3;
-    next.evicted = {next.members.front()};
-    next.removed = {{my_.self, 4, 3}};
-    next.members.erase(next.members.begin());
+    const auto gone = std::ranges::find(next.members, seat_of(name), &member::seat);
+    next.evicted = {*gone};
+    next.removed = {{gone->seat, 4, 3}};
+    next.members.erase(gone);
     log_.append_view(my_.epoch(), std::make_shared<const view>(std::move(next)));
     log_.apply_past();
     log_.put_in_force(my_.log.end());
@@ -74,6 +74,11 @@ class evicted_from_durable : public going {
       log_.deliver_upto(3, my_.progress.backlog_bytes());
     }
     (void)seats_.note_committed(*my_.views.committed);
+  }
+  /// Two of six broadcasts lie above what the removal names.
+  std::size_t denied_when_it_ends(bool is_stored) {
+    (void)tickets_.take(6);
+    evict('a', is_stored);
     for (const char name : {'b', 'c'}) knows_of_it(name);
     my_.now += my_.settings.inactive_timeout;
     EXPECT_TRUE(is<step::say_farewell>(leaving_.consider()));
@@ -84,6 +89,16 @@ class evicted_from_durable : public going {
     }
     return denied;
   }
+  /// What a member that is still in the history before this one hears of its seat.
+  removed told_to_ancestor(bool is_stored) {
+    evict('c', is_stored);
+    peer_table::note_history(peer_of('c'), earlier_history_);
+    outsiders_.notice(peer_of('c'));
+    return sent<removed>().at(0);
+  }
+
+ private:
+  const uuid earlier_history_ = process_of('G');
 };
 
 TEST_F(evicted_from_durable, denies_nothing_while_that_view_is_on_no_disk) {
@@ -92,6 +107,21 @@ TEST_F(evicted_from_durable, denies_nothing_while_that_view_is_on_no_disk) {
 
 TEST_F(evicted_from_durable, denies_the_rest_once_that_view_is_stored) {
   EXPECT_EQ(denied_when_it_ends(true), 2U);
+}
+
+TEST_F(evicted_from_durable, hears_in_an_earlier_history_that_the_view_is_on_no_disk) {
+  EXPECT_TRUE(told_to_ancestor(false).is_unstored);
+}
+
+TEST_F(evicted_from_durable, hears_in_an_earlier_history_that_the_view_is_stored) {
+  EXPECT_FALSE(told_to_ancestor(true).is_unstored);
+}
+
+TEST_F(going, a_removal_from_another_history_is_final_only_if_it_is_stored) {
+  for (const bool is_unstored : {true, false}) {
+    const removed told{process_of('G'), {my_.self, 4, forced_step + 1}, true, 9, is_unstored};
+    EXPECT_EQ(std::get<step::end_seat>(seats_.handle(peer_of('b'), told)).is_known, !is_unstored);
+  }
 }
 
 TEST_F(going, only_the_leader_of_this_epoch_gets_consent_to_an_eviction) {
