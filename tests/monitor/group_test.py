@@ -121,8 +121,8 @@ class Reports(GroupTest):
         unread, output = os.pipe()
         for descriptor in (unread, output):
             self.addCleanup(os.close, descriptor)
-        self.start(0, "--bootstrap", "--size=100000", rate=400)
-        self.start(1, output=output)
+        self.start(1, "--bootstrap", output=output)  # nobody waits for a joiner that has not caught up
+        self.start(0, "--size=100000", rate=400)
         monitor = self.monitor()
         status = monitor.wait(lambda now: kinds(now) == {
             ("member_slow", "db2"), ("member_lagging", "db2"), ("throttled", None),
