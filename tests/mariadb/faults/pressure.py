@@ -82,7 +82,7 @@ def status(cluster, given):
         (slowest, _), (least, _) = calls.end(), trivial.end()
         beyond = calls.slowest_beyond(trivial)
         now.note(f"{len(calls.answers)} answers, the slowest in {1000 * slowest:.1f} ms, a trivial one in {1000 * least:.1f} ms;"
-                 f" at most {1000 * beyond:.1f} ms beyond a trivial one at the same time")
+                 f" at most {1000 * beyond:.1f} ms beyond a trivial one at the same time, or the wait for a core")
         bound(beyond, SLOW_CALL, "status", now)
 
 
