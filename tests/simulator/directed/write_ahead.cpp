@@ -40,6 +40,15 @@ void lose_power(stage& s) {
   s.group().heal();
 }
 
+void lose_power_once_seat_ends(stage& s, machine_index sender, const seat_id& seat) {
+  s.expect([&] { return s.status(sender).self != seat; });
+  s.wait(s.suspect() / 4);
+  lose_power(s);
+  s.arrive();
+  bring_back(s, shuffled(s));
+  s.settle();
+}
+
 }  // namespace
 
 // Without the padding, the file of the deposed leader would be the longest.
@@ -92,12 +101,7 @@ void removed_sender_is_not_denied_early(stage& s) {
   s.at(after.deposed).hang_history();
   const seat_id seat = s.status(after.deposed).self;
   s.group().heal();
-  s.expect([&] { return s.status(after.deposed).self != seat; });
-  s.wait(s.suspect() / 4);
-  lose_power(s);
-  s.arrive();
-  bring_back(s, shuffled(s));
-  s.settle();
+  lose_power_once_seat_ends(s, after.deposed, seat);
 }
 
 // The same, but another member of four is away. So the sender's vote is needed, and it finds that view in
@@ -113,12 +117,7 @@ void sender_that_holds_its_removal_is_not_denied_early(stage& s) {
   s.group().heal();
   s.split({after.others[0]}, {leader, after.others[1], after.deposed});
   s.expect([&] { return has_view(after.deposed); });
-  s.expect([&] { return s.status(after.deposed).self != seat; });
-  s.wait(s.suspect() / 4);
-  lose_power(s);
-  s.arrive();
-  bring_back(s, shuffled(s));
-  s.settle();
+  lose_power_once_seat_ends(s, after.deposed, seat);
 }
 
 // It would deliver a part of the padding, and could not compare its file with a founder's.
