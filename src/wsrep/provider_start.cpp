@@ -49,6 +49,9 @@ std::runtime_error unwritable_position_file(const std::string& folder) {
 provider::provider(const abi::start& from, const certify_sizes& sizes)
     : sizes_(sizes), cache_(settled_cache(from)), node_(with_position(from)), options_(node_.host.options) {
   const std::optional<saved_position> saved = node_.folder.file.load();
+  if (node_.folder.file.has_overruled_consent())
+    node_.host.log(log_level::warning,
+                   "grastate.dat has several safe_to_bootstrap lines. The last one counts, and it says 0");
   if (found_.is_unchecked) note_unchecked(saved, from);
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   if (saved && saved->is_own && (saved->says_doubt() || saved->history.is_nil()) &&

@@ -160,6 +160,12 @@ std::string lines_of(std::string text) {
   return text;
 }
 
+std::string without_blanks(const std::string& path) {
+  std::string text = os::read_file(path).value_or("");
+  std::erase_if(text, [](char one) { return one == ' ' || one == '\t'; });
+  return text;
+}
+
 void add_weight(std::string_view text, weights& to) {
   const std::size_t blank = text.find(' ');
   if (blank == text.npos) return;
@@ -293,9 +299,13 @@ bool position_file::is_typed_anew(const std::optional<saved_position>& found) co
 }
 
 bool position_file::has_only_consent() const {
-  std::string text = os::read_file(path_).value_or("");
-  std::erase_if(text, [](char one) { return one == ' ' || one == '\t'; });
-  return !load() && text.find("safe_to_bootstrap:1") != std::string::npos;
+  return !load() && without_blanks(path_).find("safe_to_bootstrap:1") != std::string::npos;
+}
+
+bool position_file::has_overruled_consent() const {
+  const std::string text = "\n" + lines_of(without_blanks(path_));
+  const std::size_t consent = text.rfind("\nsafe_to_bootstrap:1");
+  return consent != text.npos && text.find("\nsafe_to_bootstrap:0", consent) != text.npos;
 }
 
 // In place: what Galera writes fits one sector.

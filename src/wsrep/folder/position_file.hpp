@@ -30,6 +30,9 @@ class position_file {
   [[nodiscard]] std::optional<saved_position> load_or_copy() const;
   /// It names no history, as after a full disk, and an operator has written `safe_to_bootstrap: 1` into it.
   [[nodiscard]] bool has_only_consent() const;
+  /// An operator has added `safe_to_bootstrap: 1` above the line that says 0. As with Galera, the last
+  /// counts.
+  [[nodiscard]] bool has_overruled_consent() const;
   /// Of what `load` has found: neither provider has written it.
   [[nodiscard]] bool is_typed_anew(const std::optional<saved_position>& found) const;
   /// False where the disk refuses: errno says why.

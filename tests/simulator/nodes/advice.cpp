@@ -279,8 +279,18 @@ void administrator::stop_wrong_line(node& /*at*/) {
 // The other one has begun at a node that had lost its files. Or it is a restore, and meant to replace these
 // data.
 void administrator::keep_newer_group(node& at) {
+  // Also a member that takes no clients, since it doubts its data or waits for a copy.
+  const auto is_member = [](node* one) {
+    return replica_of(*one) != nullptr && replica_of(*one)->current().primary;
+  };
+  std::vector<node*> wrong = group_.nodes;
+  std::erase_if(wrong, std::not_fn(is_member));
+  // An arbitrator may remember a history whose data no server has any more. The others cannot go on without
+  // it.
+  const bool is_last_witness = at.is_arbitrator && wrong.empty();
   const bool has_nothing_to_keep =
-      lacks_state(at) && std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
+      (lacks_state(at) || is_last_witness) &&
+      std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
   // The only server cannot go on without it, and there is no other state that its entries would apply to.
   const bool is_witness_of_only_server =
       at.is_arbitrator && group_.nodes.size() == 2 && std::ranges::none_of(group_.nodes, &node::serves);
@@ -290,12 +300,6 @@ void administrator::keep_newer_group(node& at) {
       std::ranges::any_of(group_.nodes, [this](node* one) { return one->serves() && is_sound(*one); });
   keeps_bootstrap_ = false;
   if (is_running_one_right) return accept_running_group(at);
-  // Also a member that takes no clients, since it doubts its data or waits for a copy.
-  const auto is_member = [](node* one) {
-    return replica_of(*one) != nullptr && replica_of(*one)->current().primary;
-  };
-  std::vector<node*> wrong = group_.nodes;
-  std::erase_if(wrong, std::not_fn(is_member));
   for (node* one : wrong) wipe(*one);
 }
 

@@ -211,6 +211,18 @@ TEST_F(FolderState, a_file_that_was_typed_may_have_an_order_mark_and_a_line_appe
   EXPECT_TRUE(file.load().value_or(saved_position()).may_found);
 }
 
+TEST_F(FolderState, of_two_lines_of_consent_the_last_counts_and_an_overruled_one_is_noticed) {
+  const std::string position = "uuid: " + to_string(line) + "\nseqno: 30\n";
+  std::ofstream(file.path()) << "safe_to_bootstrap: 1\r\n" << position << "safe_to_bootstrap: 0\n";
+  EXPECT_FALSE(file.load().value_or(saved_position()).may_found);
+  EXPECT_TRUE(file.has_overruled_consent());
+  std::ofstream(file.path()) << position << "safe_to_bootstrap: 0\nsafe_to_bootstrap: 1\n";
+  EXPECT_TRUE(file.load().value_or(saved_position()).may_found);
+  EXPECT_FALSE(file.has_overruled_consent());
+  std::ofstream(file.path()) << position << "# safe_to_bootstrap: 1\nsafe_to_bootstrap: 0\n";
+  EXPECT_FALSE(file.has_overruled_consent());
+}
+
 TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {
   EXPECT_EQ(start(7).here(), at(7));
   EXPECT_TRUE(start(7).is_apart());

@@ -18,7 +18,8 @@ std::string uuid_of(std::uint64_t time, std::uint64_t writer) {
 void server::start_program(process& in, const start_order& how) {
   if (how.forces) {
     std::string says = disk.read(position_file).value_or("");
-    const std::size_t line = says.find("safe_to_bootstrap: ");
+    // The last such line counts. A power cut may have left an earlier one.
+    const std::size_t line = says.rfind("safe_to_bootstrap: ");
     line == std::string::npos ? void(says += "safe_to_bootstrap: 1\n")
                               : void(says.at(says.find_first_of("01", line)) = '1');
     disk.write(position_file, says);
