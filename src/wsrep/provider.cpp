@@ -48,6 +48,7 @@ provider::~provider() { static_cast<void>(disconnect()); }
 
 abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const std::lock_guard hold(coming_and_going_);
+  after_stays_ = stage::over;
   reader_.reset();
   if (!to.address.empty() && !to.address.starts_with("gcomm://")) {
     const std::size_t scheme = to.address.find("://");
@@ -96,6 +97,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   node_.schema.keep_turn(0);
   node_.decide(&stays::connect, to.founds);
   is_connecting_ = true;
+  after_stays_ = stage::out;
   reader_.emplace([this, settings, founds = to.founds, donors = std::move(donors)] {
     for (bool goes_on = true; goes_on;) {
       std::atomic<stage> now{stage::joining};
@@ -108,6 +110,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
       goes_on = stay(settings + options_.lasting(), founds, donors, now);
       now = stage::over;
     }
+    watch_for_stop(after_stays_);  // a server that has failed may hang in its start, too
   });
   const abi::status status = wait_for_connect();
   is_connecting_ = false;
@@ -302,6 +305,7 @@ std::optional<rebuilt_index> provider::rebuild(const history_reader& read, posit
 abi::status provider::disconnect() {
   const std::lock_guard hold(coming_and_going_);
   if (!reader_) return abi::ok;
+  after_stays_ = stage::over;
   node_.decide(&stays::leave);
   state.stop();
   // Who has an error put to the vote hears first how it ended: else it would take its data for bad.

@@ -63,8 +63,8 @@ class provider {
   void reset_counters();
 
  private:
-  /// Of a stay.
-  enum class stage : std::uint8_t { joining, copying, member, over };
+  /// Of a stay. `out` lasts from the end of the last one until the server disconnects.
+  enum class stage : std::uint8_t { joining, copying, member, out, over };
 
   /// With the position of the tables, if the server was given none and grastate.dat has none.
   [[nodiscard]] abi::start with_position(abi::start from);
@@ -94,6 +94,7 @@ class provider {
   mutable os::mutex coming_and_going_;
   std::optional<config> at_start_;  // what it connected with
   std::string exposed_history_;     // see `exposed_history_file`
+  std::atomic<stage> after_stays_{stage::over};
   std::optional<os::thread> reader_;
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<bool> has_had_applier_{false}, is_connecting_{false};

@@ -41,7 +41,7 @@ bool is_consent_outdated(const position_file& file, const recovered_position& ta
 }
 
 std::runtime_error unwritable_position_file(const std::string& folder) {
-  return std::runtime_error("grastate.dat in " + folder + " cannot be written: " + os::last_cause());
+  return std::runtime_error(position_file(folder).why_not_saved());
 }
 
 }  // namespace

@@ -15,8 +15,7 @@ result<void> settle_change_over(const std::string& folder, const galera_cache& c
   const bool has_crashed = saved && !saved->position && !saved->history.is_nil();
   if (has_crashed && !saved->is_own && cache.was_closed_empty() && !os::is_missing(verdicts)) {
     saved->is_own = saved->is_in_doubt = true;
-    if (!file.save(*saved))
-      return error(errc::bad_file, file.path() + " cannot be written: " + os::last_cause());
+    if (!file.save(*saved)) return error(errc::bad_file, file.why_not_saved());
   }
   drop_outdated_cache(file, cache);
   if (!saved || saved->is_own || !cache.exists()) return {};

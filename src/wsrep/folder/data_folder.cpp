@@ -277,7 +277,7 @@ void data_folder::await_threads() {
 
 bool data_folder::write(const saved_position& now) {
   if (file.save(now)) return true;
-  host_.log(log_level::error, file.path() + " cannot be written: " + os::last_cause());
+  host_.log(log_level::error, file.why_not_saved());
   return false;
 }
 

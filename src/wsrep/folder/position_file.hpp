@@ -35,8 +35,10 @@ class position_file {
   [[nodiscard]] bool has_overruled_consent() const;
   /// Of what `load` has found: neither provider has written it.
   [[nodiscard]] bool is_typed_anew(const std::optional<saved_position>& found) const;
-  /// False where the disk refuses: errno says why.
+  /// False where the disk refuses.
   [[nodiscard]] bool save(const saved_position& now) const;
+  /// Right after that: which file, and the cause.
+  [[nodiscard]] std::string why_not_saved() const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
   [[nodiscard]] const std::string& doubt_path() const noexcept { return doubt_path_; }
 

@@ -223,6 +223,12 @@ TEST_F(FolderState, of_two_lines_of_consent_the_last_counts_and_an_overruled_one
   EXPECT_FALSE(file.has_overruled_consent());
 }
 
+TEST_F(FolderState, the_file_that_cannot_be_written_is_named_with_its_own_cause) {
+  std::filesystem::create_directory(file.doubt_path());
+  ASSERT_FALSE(file.save({.history = line, .position = {}, .is_in_doubt = true}));
+  EXPECT_EQ(file.why_not_saved(), file.doubt_path() + " cannot be written: Is a directory");
+}
+
 TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {
   EXPECT_EQ(start(7).here(), at(7));
   EXPECT_TRUE(start(7).is_apart());
