@@ -4,7 +4,7 @@ import random, re, shutil, time
 from cluster import free_ports
 from faults import AT_ONCE, SUSPECTED, fault, gap_below, load
 from faults.ddl_ends import error_of
-from faults.copying import fill
+from faults.copying import fill, overwrite_history
 from faults.fragments import isolate
 from steps import demand, step, wait
 
@@ -179,10 +179,7 @@ def behind_history(cluster, given):
     with step("n3 misses 12 MB, and ends by a signal"):
         isolate(third, 1)
         first.wait_synced(2)
-        missed = int(first.status()["last_committed"]) + 1
-        fill(first, 12)
-        for one in (first, second):  # their history files are written behind the commits
-            wait(f"{one.name} has overwritten it", lambda: int(one.status()["local_cached_downto"]) > missed)
+        overwrite_history([first, second], 12)
         isolate(third, 0)
         third.wait_end(30)
         demand(f"not with {third.process.returncode}", third.process.returncode < 0)

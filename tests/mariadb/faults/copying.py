@@ -16,6 +16,14 @@ def fill(server, megabytes):
                          " FROM hauberk.seq_1_to_16")
 
 
+def overwrite_history(servers, megabytes):
+    """Until none of them can offer what follows now. Their history files are written behind the commits."""
+    missed = int(servers[0].status()["last_committed"]) + 1
+    fill(servers[0], megabytes)
+    for one in servers:
+        wait(f"{one.name} has overwritten it", lambda: int(one.status()["local_cached_downto"]) > missed)
+
+
 @contextlib.contextmanager
 def served(donor):
     """Who is copied answers its clients all the time."""

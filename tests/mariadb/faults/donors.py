@@ -6,7 +6,7 @@ import shutil
 import signal
 
 from faults import fault, load
-from faults.copying import fill
+from faults.copying import fill, overwrite_history
 from faults.fragments import Transaction, make_table
 from steps import demand, step, wait
 
@@ -150,7 +150,7 @@ def skipped_copy(cluster, _):
         cluster.check_equal()
     with step("n3 misses more than the history, and ends with a reason"):
         third.stop()
-        fill(first, 12)
+        overwrite_history(cluster.servers[:2], 12)
         saved = third.saved_state()
         third.restart()
         third.wait_end()
@@ -201,7 +201,7 @@ def dump(cluster, _):
         third.freeze()
         first.wait_synced(2)
         ended.commit()
-        fill(first, 8)
+        overwrite_history(cluster.servers[:2], 8)
         goes_on = Transaction(first)
         goes_on.add()
     with load(cluster, first), step("n3 takes a dump while it runs, with fragments of another transaction"):
