@@ -332,8 +332,11 @@ void record::give_up(position_t upto, position_t shared) {
 }
 
 bool record::note_copy(const view* donor) {
-  const bool is_other =
-      donor != nullptr && !is_empty() && (donor->parts_from(line) || !donor->goes_on_from(newest()->history));
+  // Nothing refuses a copy to a node without data. Its record must not then guard that copy against its
+  // donor.
+  const bool is_other = donor != nullptr && !is_empty() &&
+                        (donor->parts_from(line) || !donor->goes_on_from(newest()->history) ||
+                         donor->has_missed({line, newest()->number, newest()->origin()}));
   if (!is_other && given_up.value_or(0) == 0) return false;
   give_up(0, donor == nullptr ? 0 : donor->parts_from(line).value_or(0));
   return true;

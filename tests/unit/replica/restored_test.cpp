@@ -332,6 +332,21 @@ TEST_F(two_lines, one_option_gives_data_up_for_an_unrelated_group_that_has_resum
   EXPECT_NE(refusal(node_.history), "");
 }
 
+TEST_F(two_lines, a_node_without_data_is_not_refused_for_the_copy_that_it_has_taken) {
+  node_.launches = {{chance_.id(), 15}};  // a take-over
+  group_ = node_;
+  group_.fork(chance_.id(), 0);  // by force, at a node without data
+  group_.add_launch({chance_.id(), 0});
+  group_.number += forced_step;
+  record known;
+  known.decided = outline_of(node_);
+  known.line = {node_.launches, {node_.history, 80}};
+  ASSERT_NE(group_.refusal_for(known.terms({{node_.history, 80}}), 4), "");
+  ASSERT_EQ(group_.refusal_for(known.terms({}), 4), "");
+  EXPECT_TRUE(known.note_copy(&group_));
+  EXPECT_EQ(group_.refusal_for(known.terms({{group_.history, 4}}), 4), "");
+}
+
 TEST_F(two_lines, a_group_in_memory_resumes_without_last_views_but_not_without_a_history) {
   resume(group_);
   EXPECT_FALSE(is_refused(51));
