@@ -141,13 +141,21 @@ abi::status provider::wait_for_connect() {
   }
 }
 
+// Other lines advise a force while this server waits. The way that loses nothing must not scroll out of
+// sight.
+void provider::remind_of_failed_recovery() {
+  if (!found_.failure.empty() && !node_.folder.with(&folder_state::here))
+    node_.host.log(log_level::warning, "this server still waits for a copy: " + found_.failure);
+}
+
 // It has applied nothing, and ends as if by a crash: the others may be waiting for its data.
 // During a copy `copies` looks for the signal, and after it the server takes that itself.
 void provider::watch_for_stop(const std::atomic<stage>& now) {
   const auto waits = [&] {
     return now == stage::joining || (now == stage::member && node_.life().is_holding());
   };
-  constexpr auto patience = 10s;
+  constexpr auto patience = 10s, reminder_period = 10s;
+  auto reminds_at = os::now() + reminder_period;
   for (auto ends_at = os::now() + patience; now != stage::over; os::sleep(100ms)) {
     const bool is_on_its_way = (now < stage::member || waits()) && !node_.life().is_leaving();
     if (!is_on_its_way && !is_starting(node_.host)) return;
@@ -155,6 +163,10 @@ void provider::watch_for_stop(const std::atomic<stage>& now) {
     // thread of its own that has ended already. It has had no client by then.
     if (!is_stopped_in_start(node_.host)) ends_at = os::now() + patience;
     if (os::now() > ends_at) end_for_stop_signal(node_.host);
+    if (now == stage::joining && os::now() > reminds_at) {
+      remind_of_failed_recovery();
+      reminds_at = os::now() + reminder_period;
+    }
     if (!is_on_its_way || is_connecting_ || !waits()) continue;
     const bool is_told = is_stop_signal_pending(node_.host) || is_stopped_in_start(node_.host);
     if (is_told && waits()) end_for_stop_signal(node_.host);
