@@ -288,8 +288,14 @@ void administrator::keep_newer_group(node& at) {
   // An arbitrator may remember a history whose data no server has any more. The others cannot go on without
   // it.
   const bool is_last_witness = at.is_arbitrator && wrong.empty();
+  // So may a server whose tables are gone, by its state file.
+  const auto has_other_tables = [&](node* one) {
+    return !is_member(one) && (!one->data().at.history.is_nil() || group_.book.count(one->data()) != 0);
+  };
+  const bool are_all_tables_gone =
+      group_.is_mariadb && !at.is_arbitrator && std::ranges::none_of(group_.nodes, has_other_tables);
   const bool has_nothing_to_keep =
-      (lacks_state(at) || is_last_witness) &&
+      (lacks_state(at) || is_last_witness || are_all_tables_gone) &&
       std::ranges::none_of(group_.nodes, [this](node* one) { return is_sound(*one); });
   // The only server cannot go on without it, and there is no other state that its entries would apply to.
   const bool is_witness_of_only_server =
