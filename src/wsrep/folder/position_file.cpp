@@ -333,12 +333,12 @@ bool position_file::save(const saved_position& now) const {
 // `save` goes on after a file beside grastate.dat has failed, so errno may no longer tell of that one.
 std::string position_file::why_not_saved() const {
   const std::string last_cause = os::last_cause();
-  for (const std::string& one : {path_, doubt_path_, outvoted_mark_, copy_mark_, tables_mark_}) {
-    if (os::is_usable(one)) continue;
-    const std::string cause = os::last_cause();
-    return one + " cannot be written: " + cause;
-  }
-  return path_ + " cannot be written: " + last_cause;
+  const auto with_cause = [](const std::string& file, const std::string& cause) {
+    return file + " cannot be written: " + cause;
+  };
+  for (const std::string& one : {path_, doubt_path_, outvoted_mark_, copy_mark_, tables_mark_})
+    if (!os::is_usable(one)) return with_cause(one, os::last_cause());
+  return with_cause(path_, last_cause);
 }
 
 bool position_file::is_copy_in_doubt() const {
