@@ -152,8 +152,15 @@ void recorder::forget_cut() {
 // The epoch shows whose log is newer if some members have lost their memory. So it is on file before others
 // hear that one of its entries is held.
 void recorder::keep_epoch(position_t at) {
-  if (!my_.seat.is_admitted || known_.is_empty() || known_.epoch == my_.matched()) return;
-  save({.held = at});
+  if (known_.is_empty() || known_.epoch == my_.matched()) return;
+  if (my_.seat.is_admitted) return save({.held = at});
+  // AHEAD 6. A joiner's application gets a padding at once, but its history file gives up the tail only once
+  // it is admitted. Without the later epoch, the next process would take that tail for what was applied.
+  const bool replaces_tail = my_.file.may_have_tail && at <= my_.file.end.position && my_.log.holds(at) &&
+                             my_.log.epoch_at(at) > my_.file.last_epoch;
+  if (!replaces_tail) return;
+  known_.epoch = my_.log.epoch_at(at);
+  amend();
 }
 
 void recorder::handle_recorded(std::uint64_t number) {

@@ -349,6 +349,7 @@ constexpr scenario all[] = {
     {"leader_moves_to_a_far_writer", leader_moves_to_a_far_writer, across_a_line<7>},
     {"stored_entries_outrank_a_tail", stored_entries_outrank_a_tail, plain<3>},
     {"tail_outranks_a_part_of_the_padding", tail_outranks_a_part_of_the_padding, plain<3>},
+    {"joiner_stops_within_the_padding", joiner_stops_within_the_padding, plain<3>},
     {"removed_sender_is_not_denied_early", removed_sender_is_not_denied_early, plain<3>},
     {"sender_that_holds_its_removal_is_not_denied_early", sender_that_holds_its_removal_is_not_denied_early,
      plain<4>},

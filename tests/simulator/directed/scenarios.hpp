@@ -220,6 +220,7 @@ void joiner_behind_a_window_that_moves(stage& s);
 // write_ahead.cpp
 void stored_entries_outrank_a_tail(stage& s);
 void tail_outranks_a_part_of_the_padding(stage& s);
+void joiner_stops_within_the_padding(stage& s);
 void removed_sender_is_not_denied_early(stage& s);
 void sender_that_holds_its_removal_is_not_denied_early(stage& s);
 void older_release_waits_for_the_padding(stage& s);

@@ -93,6 +93,28 @@ void tail_outranks_a_part_of_the_padding(stage& s) {
   s.settle();
 }
 
+// The deposed leader joins again. Its application has the padding, and its file still has the tail.
+void joiner_stops_within_the_padding(stage& s) {
+  const deposition after = cut_off_leader(s, replica::tail_entries_max);
+  const position_t within = after.committed + replica::tail_entries_max / 2;
+  const recovered_position saved{s.at(after.deposed).state().history, within};
+  s.expect([&] { return s.weight(after.deposed, after.others[0]) < 0; });
+  write(s, after.others[0], 20);  // it holds no view of its own before it has fetched these
+  s.at(after.deposed).hang_history();
+  s.group().heal();
+  s.expect([&] { return s.delivered(after.deposed) >= within; });
+  s.split({after.deposed}, after.others);
+  s.wait(s.suspect() / 4);
+  s.expect([&] { return s.delivered(after.deposed) < s.delivered(after.others[0]); }, 0s);
+  lose_power(s);
+  s.arrive();
+  bring_back(s, after.others);
+  demand_primary(s, after.others);
+  s.restart(after.deposed, saved);
+  demand_primary(s, {after.deposed});
+  s.settle();
+}
+
 // The view that removes the sender is committed and not stored. A founder then takes that sender's tail.
 void removed_sender_is_not_denied_early(stage& s) {
   const deposition after = cut_off_leader(s, 5);
