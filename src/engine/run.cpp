@@ -248,7 +248,9 @@ void core::handle(link_down& one) {
   has_new_troubles_ = true;
   const link::down& end = one.why;
   constexpr std::array doubts{tls::check::chain, tls::check::date, tls::check::policy, tls::check::by_peer};
-  if (end.why.code != errc::closed && std::ranges::find(doubts, end.failed) != doubts.end())
+  const bool is_own_address = end.why.text.ends_with(mesh::words_itself);  // it is among its own peers
+  if (end.why.code != errc::closed && !is_own_address &&
+      std::ranges::find(doubts, end.failed) != doubts.end())
     anchors_.look_at_files();
   const bool is_of_timing = policy_.is_settled_by_timing(end.told);
   if (!end.told.text.empty()) policy_.hear(end.told);
@@ -259,7 +261,7 @@ void core::handle(link_down& one) {
     return;
   }
   const bool is_dialled = one.dial != 0;
-  if (!is_dialled && end.why.text.ends_with(mesh::words_itself)) return;  // it is among its own peers
+  if (!is_dialled && is_own_address) return;
   is_of_timing ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
   if (!is_dialled) return;
   if (end.told.is_member) founding_.note_unlinked_group();

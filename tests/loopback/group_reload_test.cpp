@@ -27,6 +27,19 @@ TEST_F(GroupReload, ANewCertificateIsTakenUpByAllLinksUnderLoad) {
   EXPECT_TRUE(said("certificates were loaded again, as number 2: certificate CN=db1 (db1), serial"));
 }
 
+// All nodes often have the same list of peers. That refusal says nothing about certificates.
+TEST_F(GroupReload, ANodeThatDialsItselfLoadsNothing) {
+  begin([&](const std::string& name) { return ca_.node(name); });
+  at_[0].install(ca_.node("db1"));
+  node& db1 = *nodes_[0];
+  const std::uint64_t refused = db1->metrics().links_refused;
+  ASSERT_TRUE(db1->set_option("gmcast.peers", "127.0.0.1:" + std::to_string(db1->port())));
+  ASSERT_TRUE(eventually([&] { return db1->metrics().links_refused > refused; }));
+  ASSERT_TRUE(reload(0));  // it waits for a look at the files that has begun
+  EXPECT_THAT(words_.said(), testing::Not(testing::HasSubstr("do not trust each other's CA")));
+  EXPECT_EQ(db1->metrics().reloads, 1U);
+}
+
 // One node after the other, as a runbook has it: in the end every cell of the link matrix has a new
 // certificate.
 TEST_F(GroupReload, AllCertificatesAreRenewedInTurnUnderLoad) {
