@@ -85,6 +85,15 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
                        "This server takes a copy unless no other has more");
     if (!node_.folder.with(&folder_state::distrust)) throw unwritable_position_file(node_.host.folder);
   }
+  if (node_.host.recovered && node_.folder.has_forgotten_statement(*node_.host.recovered) &&
+      !node_.folder.with(&folder_state::is_apart)) {
+    node_.host.log(
+        log_level::warning,
+        node_.folder.statements.path() +
+            " tells of unfinished DDL, and grastate.dat does not, as when an older one was put back. "
+            "This server takes a copy unless no other has more");
+    if (!node_.folder.with(&folder_state::distrust)) throw unwritable_position_file(node_.host.folder);
+  }
   if (saved && !saved->members.empty()) node_.source.hold(!saved->position);
   if (saved && saved->is_change_of_source) node_.source.doubt_change(saved->history);
   if (const std::string remark = node_.folder.with(&folder_state::remark); !remark.empty())

@@ -143,6 +143,22 @@ bool data_folder::close_change() {
   return is_closed;
 }
 
+// A crash alone leaves the statement without an open change only before it runs, or after its end is noted.
+bool data_folder::has_forgotten_statement(const recovered_position& tables) const {
+  const std::optional<saved_statement> statement = statements.load();
+  const std::optional<saved_position> saved = file.load();
+  if (!statement || !saved || !saved->is_own || saved->open || saved->says_doubt()) return false;
+  if (tables.position < statement->at)
+    return statement->table && files_of_tables.effect_since(*statement->table, false) != table_effect::none;
+  const position_t noted = std::max(saved->joined_at, saved->tables.value_or(0));
+  return noted != 0 && noted < statement->at;
+}
+
+void data_folder::drop_stale_statement() {
+  const bool is_stale = !with(&folder_state::open_one) && !os::is_missing(statements.path());
+  if (is_stale) os::remove_file(statements.path());
+}
+
 // It looks for the file that tells of a failed flush. Each later script removes that first.
 void data_folder::dismiss_orphaned_script() const {
   if (!os::is_missing(tables_folder() + "/wsrep_sst.pid"))

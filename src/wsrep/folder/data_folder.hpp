@@ -89,6 +89,10 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool save_statement(const saved_statement& one);
   /// Behind the barrier at its END. The same.
   [[nodiscard]] bool close_change();
+  /// At the start: the statement's file tells of DDL that may be half done, and grastate.dat does not.
+  [[nodiscard]] bool has_forgotten_statement(const recovered_position& tables) const;
+  /// In a primary view. A copy, or a group that went on without that DDL, leaves its file behind.
+  void drop_stale_statement();
   /// Once the server has opened its tables. The donor's script of a server that was killed may still wait for
   /// that, and block the next SST.
   void dismiss_orphaned_script() const;

@@ -27,6 +27,7 @@ class statement_file {
  public:
   explicit statement_file(const std::string& folder) : file_(folder, "statement") {}
 
+  [[nodiscard]] std::optional<saved_statement> load() const;
   /// Nothing also if it has the statement of another position.
   [[nodiscard]] std::optional<saved_statement> load(position_t at) const;
   [[nodiscard]] bool save(const saved_statement& one) const;

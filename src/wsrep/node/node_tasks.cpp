@@ -94,6 +94,7 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
   folder.expect_other_tables();  // they are open now, also those of a founder that was never introduced
   if (image.status != abi::primary) return true;
   if (!life().is_leaving() && !has_failed()) folder.end_leaving();
+  folder.drop_stale_statement();
   std::vector<uuid> servers;
   for (const server_card& one : image.members)
     if (!one.server.is_nil()) servers.push_back(one.server);

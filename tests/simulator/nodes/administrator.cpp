@@ -91,6 +91,7 @@ void administrator::work() {
   if (group_.is_mariadb && group_.is_durable && chance_.percent(25))
     bootstrap_older_server_without_position();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(15)) wipe_after_crash();
+  if (group_.is_mariadb && chance_.percent(30)) hide_open_change();
 }
 
 void administrator::level() {

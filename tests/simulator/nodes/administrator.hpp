@@ -111,6 +111,7 @@ class administrator {
 
   // positions.cpp
   void hide_half_copy();
+  void hide_open_change();
   void bootstrap_older_server_without_position();
   void wipe_after_crash();
 

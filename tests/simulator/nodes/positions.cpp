@@ -39,6 +39,31 @@ void administrator::hide_half_copy() {
   judge(false, false);
 }
 
+// A server crashes in non-blocking DDL. Afterwards only the file with the statement tells of that.
+void administrator::hide_open_change() {
+  node& crashed = *group_.nodes.front();
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 3) return;
+  group_.time.say("", "-- the operator begins to hide an open change --");
+  done_.clear();
+  group_.spares_schema = false;
+  level();
+  const std::string older = crashed.disk.read("grastate.dat").value_or("");
+  bool is_passed = false;
+  group_.aim = [&](moment what, std::size_t where) {
+    is_passed = is_passed || (what == moment::alter_passed && where == crashed.index);
+  };
+  for (int tries = 0; tries < 100 && !is_passed; ++tries) write_for(20ms);
+  group_.aim = nullptr;
+  if (!is_passed) return;
+  write_for(chance_.below(duration(100ms)));
+  crashed.kill();
+  crashed.disk.write("grastate.dat", older);
+  crashed.disk.remove("hauberk.doubt.gvwstate.dat");
+  crashed.reach(moment::file_restored);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
 // It has removed that file to get a copy. Then all crash, and it bootstraps there, as it would with Galera.
 void administrator::bootstrap_older_server_without_position() {
   std::vector<node*> servers = shuffled();
