@@ -148,8 +148,9 @@ bool data_folder::has_forgotten_statement(const recovered_position& tables) cons
   const std::optional<saved_statement> statement = statements.load();
   const std::optional<saved_position> saved = file.load();
   if (!statement || !saved || !saved->is_own || saved->open || saved->says_doubt()) return false;
+  // A temporary definition counts as an effect, since the server's recovery may complete the statement.
   if (tables.position < statement->at)
-    return statement->table && files_of_tables.effect_since(*statement->table, false) != table_effect::none;
+    return statement->table && files_of_tables.effect_since(*statement->table, true) != table_effect::none;
   const position_t noted = std::max(saved->joined_at, saved->tables.value_or(0));
   return noted != 0 && noted < statement->at;
 }

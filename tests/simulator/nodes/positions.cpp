@@ -55,7 +55,16 @@ void administrator::hide_open_change() {
   for (int tries = 0; tries < 100 && !is_passed; ++tries) write_for(20ms);
   group_.aim = nullptr;
   if (!is_passed) return;
-  write_for(chance_.below(duration(100ms)));
+  // Perhaps InnoDB has the new table, and the definition has yet to be renamed.
+  group_.aim = [&](moment what, std::size_t where) {
+    if (what == moment::change_half_done && where == crashed.index)
+      group_.time.after(0ms, [&crashed] { crashed.kill(); });
+  };
+  if (chance_.percent(50))
+    group_.run_until([&] { return !crashed.is_up(); }, 2s);
+  else
+    write_for(chance_.below(duration(100ms)));
+  group_.aim = nullptr;
   crashed.kill();
   crashed.disk.write("grastate.dat", older);
   crashed.disk.remove("hauberk.doubt.gvwstate.dat");
