@@ -156,7 +156,8 @@ void core::carry_out(replica::bring_history& one) {
   const recovered_position here = !is_for_founding ? past_.own.beyond(one.from)
                                   : is_as_planned  ? one.upto
                                                    : recovered_position{};
-  if (!one.lender.empty() && is_as_planned)
+  const bool is_unmarked = past_.own.is_at_rest() && !past_.own.kept().can_claim();
+  if (!one.lender.empty() && (is_as_planned || is_unmarked))
     return past_.to_replica.begin_copy(one.from, one.lender, one.upto);
   const auto own = here.history.is_nil() || !one.may_use_own ? nullptr : past_.own.source(one.from, here);
   if (one.is_own) return past_.to_replica.begin_with(one.from, own);

@@ -141,7 +141,7 @@ struct bring_history {
   recovered_position upto{};  ///< with `is_own`, in a durable group: the end of the file
   uuid leader{};              ///< nil if it is not known
   bool may_use_own = true;    ///< for a part of it, once a member has said that the group went on from there
-  std::string lender{};       ///< with `upto`: the file of this node is read instead, if it has that end, too
+  std::string lender{};       ///< with `upto`: the file of this node is read instead, if it has that end
 };
 /// Change the label of the history file, behind all that was handed to it, sync it, and say so by
 /// `handle_file`; also if that has failed.

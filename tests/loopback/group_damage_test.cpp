@@ -1,4 +1,5 @@
 // A durable group with a bad disk, with a restored folder, and with an operator who forces it.
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 #include <thread>
@@ -38,6 +39,14 @@ class GroupDamage : public GroupDurable {
     ASSERT_NE(at, std::string::npos);
     std::fstream file(file_of(name), std::ios::in | std::ios::out | std::ios::binary);
     file.seekp(static_cast<std::streamoff>(at - at % 4096)) << std::string(4096, '\0');
+  }
+  /// The label, the proof and the header of the first segment stay.
+  void zero_records_of(const std::string& name) const {
+    constexpr std::size_t header_bytes = 512, zeroed_bytes = 65536;
+    const std::size_t segment = bytes_in(file_of(name)).find("HBKHIST");
+    ASSERT_NE(segment, std::string::npos);
+    std::fstream file(file_of(name), std::ios::in | std::ios::out | std::ios::binary);
+    file.seekp(static_cast<std::streamoff>(segment + header_bytes)) << std::string(zeroed_bytes, '\0');
   }
   /// Its one file with "lost" in the name, which an error has named.
   std::string lost_at(const std::string& name) {
@@ -118,6 +127,36 @@ TEST_F(GroupDamage, AnArbitratorKeepsAndLendsWhatTheOnlyMemberWithDataHasNotSave
   restart("db1", {}, saved);
   expect_messages("db1", all);
   EXPECT_TRUE(has_said("gets what it missed from the history file of arbiter"));
+  expect_nothing_lost();
+}
+
+TEST_F(GroupDamage, AMemberWhoseFileHasLostAllItsViewsGoesOnFromThatOfAnArbitrator) {
+  common_ += "; gcache.size=8M";
+  form({"db1", "db2", "arbiter"});
+  ASSERT_TRUE(has_keepers(3));
+  at("db2")->isolate();
+  nodes_.erase("db2");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "arbiter"}));
+  const recovered_position saved{at("db1").log().views().back().history, write("db1", 1).back().position};
+  ASSERT_TRUE(at("db1")->saved(saved.position));
+  std::vector<seen_message> all = write("db1", 10);
+  all.erase(all.begin());
+  crash_all();
+  zero_records_of("db1");
+  restart("arbiter");
+  restart("db1", {}, saved);
+  expect_messages("db1", all);
+  EXPECT_TRUE(has_said("gets what it missed from the history file of arbiter"));
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "arbiter"}));
+  all = write("db1", 1);
+  crash_all();
+  restart("arbiter");
+  restart("db1", {}, saved);
+  ASSERT_TRUE(at("db1").log().wait_messages(all.size()));
+  // The first of its three processes is known only by its id now.
+  const auto content = [](const seen_message& one) { return std::pair(one.position, one.text); };
+  EXPECT_TRUE(std::ranges::equal(at("db1").log().messages(), all, {}, content, content));
+  EXPECT_TRUE(has_said("gets what it missed from the history file of db1"));
   expect_nothing_lost();
 }
 

@@ -117,13 +117,15 @@ void archive::damage(base::random& chance) {
   (void)sync();
   const std::size_t near_end = all_.size() - 1 - chance.below(std::min<std::size_t>(all_.size() - 1, 6));
   const std::size_t hit = chance.percent(60) ? near_end : 1 + chance.below(all_.size() - 1);
-  if (chance.percent(65)) {
-    lost_upto_ = std::max(lost_upto_, last_);
-    drop_behind(all_[hit].what.first() - 1);
-    synced_last_ = last_;
-    return;
-  }
+  if (chance.percent(65)) return damage_behind(all_[hit].what.first() - 1);
   for (std::size_t i = 0; i < hit; ++i, all_.pop_front()) bytes_ -= bytes_of(all_.front().what);
+}
+
+void archive::damage_behind(position_t kept) {
+  (void)sync();
+  lost_upto_ = std::max(lost_upto_, last_);
+  drop_behind(kept);
+  synced_last_ = last_;
 }
 
 void archive::clear(const uuid& history) {

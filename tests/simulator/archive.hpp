@@ -40,6 +40,7 @@ class archive final : public history::durable_store {
   void cut_power(base::random& chance);
   /// Of a file that no process has open: its end is lost, or its beginning, as a ring finds it.
   void damage(base::random& chance);
+  void damage_behind(position_t kept);
   /// The call after so many more fails, and all behind it until `mend`.
   void fail_after(std::size_t calls) { calls_left_ = calls; }
   void mend() { calls_left_.reset(); }

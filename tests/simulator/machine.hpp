@@ -112,6 +112,7 @@ class machine {
   /// Until it starts again, its application saves no more than it has now.
   void stop_saving() { keeping_.saves_upto = state().position; }
   void damage_history() { archive_.damage(chance_); }
+  void damage_history_behind(position_t kept) { archive_.damage_behind(kept); }
   [[nodiscard]] position_t history_end() const { return archive_.last(); }
   void mend_history() { archive_.mend(); }
   /// Its folder is restored from a backup with this state file, and without a history file.

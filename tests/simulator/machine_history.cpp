@@ -119,7 +119,11 @@ void machine::bring_own(const replica::bring_history& wanted) {
                                   : is_as_planned              ? wanted.upto
                                                                : recovered_position{};
   process_->who->filed = upto;
-  if (is_as_planned && !wanted.lender.empty()) return bring_lent(wanted);
+  const bool is_unmarked = !keeping_.is_syncing && !keeper_->state().can_claim();
+  if ((is_as_planned || is_unmarked) && !wanted.lender.empty()) {
+    process_->who->filed = wanted.upto;
+    return bring_lent(wanted);
+  }
   bring_own_next(from.position + 1, upto, [this, upto] {
     is_brought_ = false;
     process_->core.handle_past_end(local(), upto.history);

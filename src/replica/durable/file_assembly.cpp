@@ -55,7 +55,10 @@ file_assembly::file_assembly(std::vector<one> all) : all_(std::move(all)) {
 
 // Damage may have taken the entries that lead from every application to the highest file.
 void file_assembly::pass_over_unusable() {
-  if (best_ == nullptr || !is_durable() || ahead() != nullptr || founder() != nullptr) return;
+  const auto has_founder = [this] {
+    return std::ranges::any_of(all_, [this](const one& c) { return can_found(*c.said); });
+  };
+  if (best_ == nullptr || !is_durable() || ahead() != nullptr || has_founder()) return;
   std::vector<const one*> lower;
   for (const one& c : all_)
     if (c.said->file.can_claim() && c.said->file.rank() < best_->said->file.rank()) lower.push_back(&c);
@@ -64,8 +67,7 @@ void file_assembly::pass_over_unusable() {
   const one* const highest = best_;
   for (const one* c : lower) {
     best_ = c;
-    if (c->said->file.newest().keepers.is_binding() && has_quorum() && ahead() == nullptr &&
-        founder() != nullptr)
+    if (c->said->file.newest().keepers.is_binding() && has_quorum() && ahead() == nullptr && has_founder())
       return;
   }
   best_ = highest;
@@ -383,18 +385,30 @@ bool file_assembly::can_found(const claim& said) const {
   return said.file.rank() == best.rank() || source_for(said.file) != nullptr;
 }
 
+// Its own file only has to keep its promise. That file gets the new history as a joiner's does.
+bool file_assembly::can_found_without_marks(const claim& said) const {
+  const file_state& best = best_->said->file;
+  const recovered_position& has = said.recovered;
+  if (said.file.id.is_nil() || said.file.can_claim() || has.history.is_nil() || !best.newest().continues(has))
+    return false;
+  return has.position == best.end.position ||
+         (has.position < best.end.position && lender_for(said) != nullptr);
+}
+
 // If a file has lost entries unnoticed, no quorum proves anything: any keeper may have had more.
 const file_assembly::one* file_assembly::founder() const {
   if (best_ == nullptr) return nullptr;
   if (const one* further = ahead())
     return absent().empty() && further->said->file.can_claim() ? further : nullptr;
   const auto merit = [&](const one& c) {
-    return std::tuple(needs_no_help(*c.said), lender_for(*c.said) == nullptr, c.said->weight > 0,
-                      c.said->file.rank(), c.process);
+    return std::tuple(c.said->file.can_claim(), needs_no_help(*c.said), lender_for(*c.said) == nullptr,
+                      c.said->weight > 0, c.said->file.rank(), c.process);
   };
   const one* found = nullptr;
-  for (const one& c : all_)
-    if (can_found(*c.said) && (found == nullptr || merit(c) > merit(*found))) found = &c;
+  for (const one& c : all_) {
+    const bool is_able = can_found(*c.said) || can_found_without_marks(*c.said);
+    if (is_able && (found == nullptr || merit(c) > merit(*found))) found = &c;
+  }
   return found;
 }
 
@@ -415,11 +429,16 @@ const file_assembly::one* file_assembly::source_for(const file_state& own) const
 const file_assembly::one* file_assembly::lender_for(const claim& said) const {
   const recovered_position& has = said.recovered;
   const auto leads_on = [&](const file_state& file) { return file.first <= has.position + 1; };
-  if (has.history.is_nil() || leads_on(said.file)) return nullptr;
+  if (has.history.is_nil() || (said.file.can_claim() && leads_on(said.file))) return nullptr;
+  const recovered_position& end = file_to_found_from(said.file).end;
   const auto found = std::ranges::find_if(all_, [&](const one& c) {
-    return c.said->file.can_claim() && c.said->file.end == said.file.end && leads_on(c.said->file);
+    return c.said->file.can_claim() && c.said->file.end == end && leads_on(c.said->file);
   });
   return found == all_.end() ? nullptr : &*found;
+}
+
+const file_state& file_assembly::file_to_found_from(const file_state& own) const {
+  return own.can_claim() || best_ == nullptr ? own : best_->said->file;
 }
 
 position_t file_assembly::stored_of(const file_state& own) const {

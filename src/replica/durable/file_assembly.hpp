@@ -53,8 +53,10 @@ class file_assembly {
   [[nodiscard]] const one* ahead() const;
   /// The highest file that is higher than `own`, and has what follows their common entries; null if none has.
   [[nodiscard]] const one* source_for(const file_state& own) const;
-  /// Damage has taken from that node's file what follows its state: the node whose file has that, and the
-  /// same end. Null if it needs none, or there is none.
+  /// A founder's own file, or the best one if its own has no marks.
+  [[nodiscard]] const file_state& file_to_found_from(const file_state& own) const;
+  /// That node's file has lost what follows its state, or has no marks: the node whose file has those
+  /// entries, and ends where that node would found. Null if it needs none, or there is none.
   [[nodiscard]] const one* lender_for(const claim& said) const;
   /// Up to where `own` is known to be stored.
   [[nodiscard]] position_t stored_of(const file_state& own) const;
@@ -74,6 +76,8 @@ class file_assembly {
   [[nodiscard]] bool needs_no_help(const claim& said) const;
   /// Its application can be brought to the end of the best file.
   [[nodiscard]] bool can_found(const claim& said) const;
+  /// The same from another node's file alone, since its own cannot claim.
+  [[nodiscard]] bool can_found_without_marks(const claim& said) const;
   [[nodiscard]] bool may_have_had_more(const one& who) const;
   /// The same, and that may have been stored by a quorum of this side of `keepers()`.
   [[nodiscard]] bool may_have_had_more(const one& who, const std::vector<keeper>& side) const;

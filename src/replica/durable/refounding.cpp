@@ -228,7 +228,8 @@ bool refounding::is_copying(const file_assembly& those) {
   if (const file_assembly::one* further = those.ahead();
       further != nullptr && further->process == my_.self.process)
     return false;
-  const file_assembly::one* source = my_.file.can_claim() ? those.source_for(my_.file) : nullptr;
+  if (!my_.file.can_claim()) return false;  // without marks it cannot be compared: a lender's is read
+  const file_assembly::one* source = those.source_for(my_.file);
   if (source == nullptr) return !is_insisting_ && my_.file.rank() < those.best()->said->file.rank();
   if (my_.now >= copies_at_) {
     copies_at_ = my_.now + my_.settings.suspect_timeout;
@@ -243,12 +244,13 @@ refounding::plan refounding::plan_for(const file_assembly& those, std::uint64_t 
   plan made;
   reform_plan& history = made.history;
   const recovered_position& has = joining_.recovered();
-  const bool has_more = (claims_.mine().can_replay || !is_insisting_) && my_.file.can_claim() &&
-                        my_.file.newest().continues(has) && has.position < my_.file.end.position;
-  made.end = has_more ? my_.file.end : has;
+  const file_state& file = is_insisting_ ? my_.file : those.file_to_found_from(my_.file);
+  const bool has_more = (claims_.mine().can_replay || !is_insisting_) && file.can_claim() &&
+                        file.newest().continues(has) && has.position < file.end.position;
+  made.end = has_more ? file.end : has;
   if (const auto* lender = has_more ? those.lender_for(claims_.mine()) : nullptr) made.lender = lender->name;
-  made.stored = those.stored_of(my_.file);
-  view base = my_.file.can_claim() ? my_.file.newest() : view{};
+  made.stored = those.stored_of(file);
+  view base = file.can_claim() ? file.newest() : view{};
   if (!is_insisting_) {
     // DURABLE 16: its state may have come by a copy, from a later history than its file has.
     if (those.ahead() != nullptr && !base.continues(has)) base = those.best()->said->file.newest();

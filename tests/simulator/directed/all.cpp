@@ -209,6 +209,7 @@ constexpr scenario all[] = {
     {"lifted_ban_is_only_in_history_files", lifted_ban_is_only_in_history_files, plain<3>},
     {"joiner_files_what_is_never_stored", joiner_files_what_is_never_stored, little_credit<2>},
     {"only_copy_beside_an_arbitrator_is_damaged", only_copy_beside_an_arbitrator_is_damaged, plain<3>},
+    {"only_an_arbitrators_file_has_marks", only_an_arbitrators_file_has_marks, plain<3>},
     {"founder_dies_with_its_first_view_on_file", founder_dies_with_its_first_view_on_file, plain<2>},
     {"few_files_are_lost", few_files_are_lost, three_or_five},
     {"most_files_are_lost", most_files_are_lost, plain<3>},

@@ -115,6 +115,40 @@ void only_copy_beside_an_arbitrator_is_damaged(stage& s) {
   s.demand([&] { return s.delivered(b) > last; }, "it goes on with all that was stored");
 }
 
+// A is away. Damage takes all marks from B's file, and the arbitrator's leads on from B's state. The power
+// may fail again at any moment of the re-forming.
+void only_an_arbitrators_file_has_marks(stage& s) {
+  const machine_index a = 0, b = 1, arbitrator = 2;
+  configure_durable(s);
+  s.form(2);
+  start_mode how;
+  how.is_arbitrator = true;
+  s.at(arbitrator).start(how);
+  await_keepers(s, 3);
+  s.settle();
+  remove_by_crash(s, a, b);
+  s.at(b).stop_saving();
+  recovered_position saved = s.at(b).state();
+  write(s, b, 1 + s.chance().below(30));
+  s.wait(s.suspect());
+  if (s.chance().percent(25)) saved = s.at(b).state();
+  const position_t last = s.delivered(b);
+  cut_power(s, {b, arbitrator});
+  s.at(b).damage_history_behind(s.chance().below(s.at(b).kept_history().marks.front().at));
+  s.arrive();
+  for (std::uint64_t cuts = s.chance().below(3);; --cuts) {
+    s.restart(b, saved);
+    s.at(arbitrator).start(how);
+    if (cuts == 0) break;
+    s.wait_below(s.suspect() * 5);
+    cut_power(s, {b, arbitrator});
+  }
+  demand_primary(s, {b, arbitrator});
+  s.demand([&] { return s.delivered(b) > last; }, "it goes on with all that was stored");
+  bring_back(s, {a});
+  s.settle();
+}
+
 // The founder comes back with nothing, waits for the other in vain, and founds from position 0. It dies as
 // soon as that view is on file. Its successor cannot tell how far that history got, and goes on from it.
 void founder_dies_with_its_first_view_on_file(stage& s) {

@@ -73,6 +73,7 @@ void ban_is_decided_in_a_lost_file(stage& s);
 void lifted_ban_is_only_in_history_files(stage& s);
 void joiner_files_what_is_never_stored(stage& s);
 void only_copy_beside_an_arbitrator_is_damaged(stage& s);
+void only_an_arbitrators_file_has_marks(stage& s);
 void founder_dies_with_its_first_view_on_file(stage& s);
 
 // lost_files.cpp

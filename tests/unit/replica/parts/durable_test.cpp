@@ -120,6 +120,28 @@ TEST_F(claimed_files, count_one_that_damage_has_left_without_marks_by_what_it_ha
   EXPECT_TRUE(those().has_quorum());
 }
 
+TEST_F(claimed_files, let_a_node_without_marks_found_only_if_no_other_can) {
+  claim& arbitrator = add('a', three_, 10);
+  arbitrator.can_replay = false;
+  arbitrator.file.first = 4;
+  claim& damaged = add('b', three_, 2);
+  damaged.can_replay = false;
+  damaged.file.marks.clear();
+  damaged.file.lost = {2, 10};
+  const auto founder_if_at = [&](const recovered_position& state) {
+    damaged.recovered = state;
+    const file_assembly all = those();
+    return std::string(all.founder() == nullptr ? "" : all.founder()->name);
+  };
+  EXPECT_EQ(founder_if_at({the_history, 2}), "") << "no file has position 3";
+  EXPECT_EQ(founder_if_at({process_of('x'), 5}), "") << "another history";
+  EXPECT_EQ(founder_if_at({the_history, 11}), "") << "a file has lost entries";
+  EXPECT_EQ(founder_if_at({the_history, 3}), "b");
+  EXPECT_EQ(founder_if_at({the_history, 10}), "b");
+  add('c', three_, 5).recovered = {the_history, 1};
+  EXPECT_EQ(founder_if_at({the_history, 10}), "c");
+}
+
 TEST_F(claimed_files, know_that_a_damaged_one_was_alone_with_more_if_the_third_has_taken_a_new_id_before) {
   add('a', three_, 10);
   add('b', three_, 8).file.lost = {2, 12};
