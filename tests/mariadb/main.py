@@ -31,6 +31,7 @@ import faults.sources
 from booted import command as booted
 from chaos import command as chaos, cuts, durable
 import faults.standing_still
+import faults.hidden_ddl
 from client import Lost, SqlError
 from cluster import Cluster
 from machines import command as machines

@@ -1,0 +1,38 @@
+# An operator's changes to the data folder hide that a server has crashed during non-blocking DDL.
+from faults import fault
+from faults.alters import make_slow_table
+from faults.nonblocking import check_end, unfinished
+from steps import demand, step
+from writer import Writer
+
+# By the state that the server was in when its grastate.dat was copied.
+CAUSES = {"running": "tells of unfinished DDL", "stopped": "That file was put back"}
+
+
+@fault("hidden-ddl", "with an older grastate.dat, a server that has crashed during an ALTER takes a copy",
+       options="pc.durable=yes;repl.nonblocking_ddl=yes")
+def hidden_ddl(cluster, _):
+    first, _, third = cluster.servers
+    grastate = third.folder / "data/grastate.dat"
+    make_slow_table(first)
+    copies = cluster.full_copies()
+    for count, (state, cause) in enumerate(CAUSES.items(), 1):
+        with step(f"that of the {state} server is put back, and the copy of the doubt is removed"):
+            if state == "stopped":
+                third.stop()
+            older = grastate.read_bytes()
+            if state == "stopped":
+                third.restart()
+                cluster.wait_synced()
+            with unfinished(cluster) as answer, Writer(cluster.servers[1]) as rows:
+                rows.wait_more()
+                third.kill()
+            demand("the others end it", answer.result() is None)
+            grastate.write_bytes(older)
+            (third.folder / "data/hauberk.doubt.gvwstate.dat").unlink()
+            known = len(third.log())
+            third.restart()
+            check_end(cluster, count)
+            rows.check(cluster.servers)
+            demand("its log says why", cause in third.log()[known:])
+            demand("it has taken a copy", cluster.full_copies() == copies + count)
