@@ -67,7 +67,9 @@ void administrator::hide_open_change() {
   group_.aim = nullptr;
   crashed.kill();
   crashed.disk.write("grastate.dat", older);
-  crashed.disk.remove("hauberk.doubt.gvwstate.dat");
+  // The crash may have fallen into later DDL that blocks. Without both files, that folder is the same as
+  // after a crash just before it.
+  if (crashed.disk.read("hauberk.statement.gvwstate.dat")) crashed.disk.remove("hauberk.doubt.gvwstate.dat");
   crashed.reach(moment::file_restored);
   bring_up(force::needless);
   judge(false, false);
