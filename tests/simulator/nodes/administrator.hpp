@@ -186,6 +186,7 @@ class administrator {
   void begin_without_them(node& at);
   void bootstrap_first(node& at);
   void force_newest(node& at);
+  [[nodiscard]] std::vector<node*> wrong_line(const node& at);
   void stop_wrong_line(node& at);
   void keep_newer_group(node& at);
   void accept_running_group(node& at);

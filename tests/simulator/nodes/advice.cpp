@@ -34,6 +34,17 @@ bool asks_for_force_here(const node& one) {
          has_said(one, "without them, stop this node, and ");
 }
 
+/// By the list in the latest words of `at` about two lines.
+bool is_in_named_line(const node& one, const node& at) {
+  constexpr std::string_view before = "One of them is at";
+  const auto said = std::find_if(at.complaints.rbegin(), at.complaints.rend(),
+                                 [&](const std::string& line) { return line.find(before) != line.npos; });
+  if (said == at.complaints.rend()) return false;
+  const std::size_t first = said->find(before) + before.size();
+  const std::string names = said->substr(first, said->find(". ", first) - first) + ",";
+  return names.find(" " + one.name + ",") != names.npos;
+}
+
 /// A service's: it never forces then.
 bool lacks_state(const node& one) {
   const auto is_damage = [](const std::string& line) {
@@ -254,15 +265,28 @@ void administrator::replay_all_commands(node& at) {
   at.reach(moment::replayed_by_advice);
 }
 
-// If it has restored all, it keeps the line that reaches furthest.
-void administrator::stop_wrong_line(node& /*at*/) {
+// Those that it has restored; of all, it keeps the one that reaches furthest. If force has begun a line, it
+// keeps the one with more transactions.
+std::vector<node*> administrator::wrong_line(const node& at) {
   const auto is_restored = [this](node* one) { return done_[one->index].is_rolled_back; };
   const auto rank = [](node* one) { return history_of(*one).rank(); };
-  const node* const kept = std::ranges::all_of(group_.nodes, is_restored)
-                               ? *std::ranges::max_element(group_.nodes, {}, rank)
-                               : nullptr;
-  for (node* one : group_.nodes)
-    if (is_restored(one) && one != kept) stop_in_order(*one);
+  std::vector<node*> wrong = group_.nodes;
+  if (std::ranges::all_of(wrong, is_restored)) {
+    wrong.erase(std::ranges::max_element(wrong, {}, rank));
+  } else if (std::ranges::any_of(wrong, is_restored)) {
+    std::erase_if(wrong, std::not_fn(is_restored));
+  } else {
+    const auto use = [&](node* one) {
+      return std::pair(group_.book.count(one->data()), is_in_named_line(*one, at));
+    };
+    const bool keeps_named = use(*std::ranges::max_element(wrong, {}, use)).second;
+    std::erase_if(wrong, [&](node* one) { return is_in_named_line(*one, at) == keeps_named; });
+  }
+  return wrong;
+}
+
+void administrator::stop_wrong_line(node& at) {
+  for (node* one : wrong_line(at)) stop_in_order(*one);
   const auto runs = [this] { return std::ranges::any_of(group_.nodes, &node::serves); };
   if (group_.run_until(runs, reads_logs_after)) return;
   for (node* one : group_.nodes) {
