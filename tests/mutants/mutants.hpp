@@ -328,6 +328,7 @@
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
   M(start_trusts_older_file, "believes an older grastate.dat after a crash during DDL")                     \
+  M(start_overlooks_lost_copy, "believes an older grastate.dat once the copy of the doubt is lost")         \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \
   M(start_unproven_joins, "data from behind a take-over count without a state file")                        \
   M(start_joins_empty_group, "a node in memory gives up its data for an empty group")                       \

@@ -82,7 +82,7 @@ server_replay server_replay::of(const std::filesystem::path& data, recovered_pos
   const std::optional<wsrep::cut_change> cut = state.cut_in();
   const bool is_whole = cut ? cut->at <= tables.position : state.is_as_stopped();
   made.ends_before_change = state.is_apart() && !is_whole;
-  made.may_have_next_change = file.is_typed_anew(saved) || state.has_older_tables();
+  made.may_have_next_change = file.may_hide_change(saved) || state.has_older_tables();
   return made;
 }
 

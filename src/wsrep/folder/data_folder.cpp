@@ -30,7 +30,7 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
       changed_files_(begin_table_sync()) {
   if (const std::optional<table_before>& cut = state_.cut_table())
     state_.presume(files_of_tables.effect_since(*cut, false));
-  if (file.is_typed_anew(file.load()) || state_.has_older_tables()) state_.note_typed();
+  if (file.may_hide_change(file.load()) || state_.has_older_tables()) state_.note_typed();
   // With some SST methods the server has opened its tables already, and holds their lock.
   const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
   if (!are_tables_open) stamp_ = stamp_of_tables();

@@ -186,7 +186,7 @@ class folder_state {
   /// That of the tables; nil while there is none.
   [[nodiscard]] const uuid& history() const noexcept { return now_.history; }
 
-  /// At the start: neither provider has written the file for these tables.
+  /// At the start: nothing vouches that a provider has written the file for these tables.
   void note_typed() noexcept { now_.typed_at = here_ ? std::optional(here_->position) : std::nullopt; }
   [[nodiscard]] bool was_typed() const noexcept { return now_.typed_at.has_value(); }
   /// Tables that say this are still as that file has found them.

@@ -30,6 +30,8 @@ constexpr std::string_view servers_key = "# servers:", tables_key = "# tables:",
                            void_key = "# void:", typed_key = "# by hand at:";
 constexpr std::string_view lone_mark = "# the other half may lack transactions that these data have";
 constexpr std::string_view stop_mark = "# stopped";
+constexpr std::string_view has_copy_mark = "# has a copy", no_doubt_mark = "# no doubt";
+constexpr std::uint64_t sector_bytes = 512;
 constexpr std::string_view source_mark = "# the change came from a source";
 constexpr std::string_view doubt_mark =
     "# in doubt: these data are replaced by a copy, unless they are the newest";
@@ -128,7 +130,7 @@ std::string text_of(const saved_position& from) {
   return "# GALERA saved state\nversion: 2.1\nuuid:    " + to_string(from.history) +
          "\nseqno:   " + (seqno ? std::to_string(*seqno) : "-1") +
          "\nsafe_to_bootstrap: " + (from.may_found ? "1" : "0") + "\n" + std::string(own_mark) + "\n" +
-         (from.has_stopped ? std::string(stop_mark) + "\n" : "") +
+         std::string(has_copy_mark) + "\n" + (from.has_stopped ? std::string(stop_mark) + "\n" : "") +
          (from.says_doubt() ? std::string(doubt_mark) + "\n" : "") + line_of(from.open, from.is_in_doubt) +
          whole + (from.has_lone_commits ? std::string(lone_mark) + "\n" : "") +
          (from.tables ? std::string(tables_key) + " " + std::to_string(*from.tables) + "\n" : "") +
@@ -143,10 +145,13 @@ std::string text_of(const saved_position& from) {
 // A write that keeps the size of a file needs no commit of the volume's journal, and each change of the
 // schema takes four. So while the server runs, a line of blanks stands for what its files have had more.
 bool overwrite(const std::string& path, std::string text) {
-  constexpr std::uint64_t sector_bytes = 512;
   const std::uint64_t size = os::size_of(path);
   if (text.size() < size && size <= sector_bytes) text.append(size - text.size() - 1, ' ').push_back('\n');
   return os::write_file(path, text);
+}
+
+bool has_mark(const std::string& path, std::string_view mark) {
+  return os::read_file(path).value_or("").find(mark) != std::string::npos;
 }
 
 // An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
@@ -298,6 +303,14 @@ bool position_file::is_typed_anew(const std::optional<saved_position>& found) co
   return found && !found->is_own && os::is_missing(folder_ + "/galera.cache");
 }
 
+bool position_file::may_hide_change(const std::optional<saved_position>& found) const {
+  if (is_typed_anew(found)) return true;
+  // Earlier releases keep a copy only at times.
+  if (!found || found->says_doubt() || !has_mark(path_, has_copy_mark)) return false;
+  const bool is_copy_of_stop = found->position && has_mark(doubt_path_, stop_mark);
+  return !is_copy_of_stop && !has_mark(doubt_path_, no_doubt_mark);
+}
+
 bool position_file::has_only_consent() const {
   return !load() && without_blanks(path_).find("safe_to_bootstrap:1") != std::string::npos;
 }
@@ -323,11 +336,18 @@ bool position_file::save(const saved_position& now) const {
     if (are_data_replaced && !(os::remove_file(mark) && os::sync_volume(folder_))) return false;
   }
   if (now.says_doubt()) return true;
-  // A full disk does not spoil a regular stop. A doubt counts as long as its copy does, so that is emptied
-  // with a sync first.
+  // A full disk does not spoil a regular stop.
   if (now.has_stopped && os::write_file(doubt_path_, text)) return true;
-  if (is_copy_in_doubt()) return overwrite(doubt_path_, "");
-  return os::remove_file(doubt_path_);
+  return clear_copy();
+}
+
+// The line fills a sector, so that a power cut cannot leave the next doubt too short to be read. A doubt
+// counts as long as its copy does, and the removal of a file has no sync.
+bool position_file::clear_copy() const {
+  if (has_mark(doubt_path_, no_doubt_mark)) return true;
+  const bool was_in_doubt = is_copy_in_doubt();
+  if (os::write_file(doubt_path_, fmt::format("{:{}}\n", no_doubt_mark, sector_bytes - 1))) return true;
+  return !was_in_doubt && os::remove_file(doubt_path_);
 }
 
 // `save` goes on after a file beside grastate.dat has failed, so errno may no longer tell of that one.
@@ -341,8 +361,6 @@ std::string position_file::why_not_saved() const {
   return with_cause(path_, last_cause);
 }
 
-bool position_file::is_copy_in_doubt() const {
-  return os::read_file(doubt_path_).value_or("").find(doubt_mark) != std::string::npos;
-}
+bool position_file::is_copy_in_doubt() const { return has_mark(doubt_path_, doubt_mark); }
 
 }  // namespace hauberk::wsrep

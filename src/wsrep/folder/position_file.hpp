@@ -33,8 +33,8 @@ class position_file {
   /// An operator has added `safe_to_bootstrap: 1` above the line that says 0. As with Galera, the last
   /// counts.
   [[nodiscard]] bool has_overruled_consent() const;
-  /// Of what `load` has found: neither provider has written it.
-  [[nodiscard]] bool is_typed_anew(const std::optional<saved_position>& found) const;
+  /// Of what `load` has found: it may have replaced a file that told of a crash in a change of the schema.
+  [[nodiscard]] bool may_hide_change(const std::optional<saved_position>& found) const;
   /// False where the disk refuses.
   [[nodiscard]] bool save(const saved_position& now) const;
   /// Right after that: which file, and the cause.
@@ -43,6 +43,9 @@ class position_file {
   [[nodiscard]] const std::string& doubt_path() const noexcept { return doubt_path_; }
 
  private:
+  /// Neither provider has written it.
+  [[nodiscard]] bool is_typed_anew(const std::optional<saved_position>& found) const;
+  [[nodiscard]] bool clear_copy() const;
   [[nodiscard]] bool is_copy_in_doubt() const;
   [[nodiscard]] std::optional<saved_position> load(const std::string& path) const;
 
@@ -55,7 +58,8 @@ class position_file {
   std::string copy_mark_, tables_mark_;
   /// A second copy of the file while it says "in doubt". After a crash, operators write grastate.dat anew
   /// with the tables' position, and the server would repeat a change of the schema. It is there after a
-  /// regular stop, too: Galera may run on these tables next, and leave no other trace.
+  /// regular stop, too: Galera may run on these tables next, and leave no other trace. At other times it
+  /// says "no doubt", so that its loss shows.
   std::string doubt_path_;
 };
 

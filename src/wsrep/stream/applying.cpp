@@ -77,9 +77,9 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   at.lose(set.at);
   at.keep(&folder_state::distrust);
   at.decide(&failures::fail_and_restart,
-            "grastate.dat was written by hand or for newer tables, and a change of the schema follows their "
-            "position. These tables may have that change already. This server ends, and takes a copy of the "
-            "state at its next start");
+            "grastate.dat was written by hand or for newer tables, or hauberk.doubt.gvwstate.dat was lost, "
+            "and a change of the schema follows the position of the tables. They may have that change "
+            "already. This server ends, and takes a copy of the state at its next start");
   return true;
 }
 

@@ -92,6 +92,7 @@ void administrator::work() {
     bootstrap_older_server_without_position();
   if (group_.is_mariadb && !group_.is_durable && chance_.percent(15)) wipe_after_crash();
   if (group_.is_mariadb && chance_.percent(30)) hide_open_change();
+  if (group_.is_mariadb && chance_.percent(20)) hide_half_change();
 }
 
 void administrator::level() {

@@ -111,6 +111,8 @@ class administrator {
 
   // positions.cpp
   void hide_half_copy();
+  void hide_change(node& crashed, const std::string& older);
+  void hide_half_change();
   void hide_open_change();
   void bootstrap_older_server_without_position();
   void wipe_after_crash();

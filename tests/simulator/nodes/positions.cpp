@@ -39,7 +39,36 @@ void administrator::hide_half_copy() {
   judge(false, false);
 }
 
-// A server crashes in non-blocking DDL. Afterwards only the file with the statement tells of that.
+// The operator takes away both records of a crash in DDL. Non-blocking DDL has its statement in a third file.
+void administrator::hide_change(node& crashed, const std::string& older) {
+  const std::string copy = "hauberk.doubt.gvwstate.dat";
+  crashed.kill();
+  crashed.disk.write("grastate.dat", older);
+  chance_.percent(70) ? crashed.disk.remove(copy) : crashed.disk.write(copy, "");
+  crashed.reach(moment::file_restored);
+  bring_up(force::needless);
+  judge(false, false);
+}
+
+// A server crashes when DDL has changed its tables, and has yet to give them its position.
+void administrator::hide_half_change() {
+  node& crashed = *group_.nodes.front();
+  if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 3) return;
+  group_.time.say("", "-- the operator begins to hide half a change --");
+  done_.clear();
+  group_.spares_schema = false;
+  level();
+  const std::string older = crashed.disk.read("grastate.dat").value_or("");
+  group_.aim = [&](moment what, std::size_t where) {
+    if (what == moment::change_half_done && where == crashed.index)
+      group_.time.after(0ms, [&crashed] { crashed.kill(); });
+  };
+  for (int tries = 0; tries < 100 && crashed.is_up(); ++tries) write_for(20ms);
+  group_.aim = nullptr;
+  hide_change(crashed, older);
+}
+
+// A server crashes in non-blocking DDL that commits have passed.
 void administrator::hide_open_change() {
   node& crashed = *group_.nodes.front();
   if (std::ranges::count(group_.nodes, false, &node::is_arbitrator) < 3) return;
@@ -65,14 +94,7 @@ void administrator::hide_open_change() {
   else
     write_for(chance_.below(duration(100ms)));
   group_.aim = nullptr;
-  crashed.kill();
-  crashed.disk.write("grastate.dat", older);
-  // The crash may have fallen into later DDL that blocks. Without both files, that folder is the same as
-  // after a crash just before it.
-  if (crashed.disk.read("hauberk.statement.gvwstate.dat")) crashed.disk.remove("hauberk.doubt.gvwstate.dat");
-  crashed.reach(moment::file_restored);
-  bring_up(force::needless);
-  judge(false, false);
+  hide_change(crashed, older);
 }
 
 // It has removed that file to get a copy. Then all crash, and it bootstraps there, as it would with Galera.

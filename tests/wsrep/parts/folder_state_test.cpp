@@ -385,6 +385,31 @@ TEST_F(FolderState, an_older_file_does_not_end_a_doubt) {
   EXPECT_FALSE(start(10).is_apart());
 }
 
+TEST_F(FolderState, an_older_file_may_hide_a_change_once_the_copy_is_lost) {
+  ASSERT_TRUE(run().stop(9, 9, false));
+  const std::string stopped = text(), copy_of_stop = os::read_file(file.doubt_path()).value_or("");
+  EXPECT_FALSE(file.may_hide_change(file.load()));
+  folder_state state = run();
+  const std::string running = text();
+  EXPECT_FALSE(file.may_hide_change(file.load()));
+  ASSERT_TRUE(state.begin_change(10) && state.end_change());
+  EXPECT_FALSE(file.may_hide_change(file.load()));
+
+  ASSERT_TRUE(os::write_file(file.doubt_path(), copy_of_stop));
+  EXPECT_TRUE(file.may_hide_change(file.load())) << "the server has run since that stop";
+  for (const std::string& older : {stopped, running}) {
+    ASSERT_TRUE(os::write_file(file.path(), older) && os::write_file(file.doubt_path(), ""));
+    EXPECT_TRUE(file.may_hide_change(file.load()));
+    ASSERT_TRUE(os::remove_file(file.doubt_path()));
+    EXPECT_TRUE(file.may_hide_change(file.load()));
+  }
+}
+
+TEST_F(FolderState, the_file_of_an_earlier_release_needs_no_copy) {
+  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: -1\n# written by Hauberk\n";
+  EXPECT_FALSE(file.may_hide_change(file.load()));
+}
+
 TEST_F(FolderState, an_aftermath_names_the_streams_that_the_change_has_aborted) {
   const aborted_stream victim{line, 77};
   folder_state state = run();
