@@ -52,6 +52,11 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
   if (node_.folder.file.has_overruled_consent())
     node_.host.log(log_level::warning,
                    "grastate.dat has several safe_to_bootstrap lines. The last one counts, and it says 0");
+  if (saved && !saved->typed_at && node_.folder.file.lacks_sound_copy(saved))
+    node_.host.log(log_level::warning,
+                   node_.folder.file.doubt_path() +
+                       " is missing, or does not go with grastate.dat. If DDL is the first thing that this "
+                       "server has to apply, it ends, and takes a copy at its next start");
   if (found_.is_unchecked) note_unchecked(saved, from);
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   if (saved && saved->is_own && (saved->says_doubt() || saved->history.is_nil()) &&

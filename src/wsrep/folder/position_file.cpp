@@ -304,9 +304,13 @@ bool position_file::is_typed_anew(const std::optional<saved_position>& found) co
 }
 
 bool position_file::may_hide_change(const std::optional<saved_position>& found) const {
-  if (is_typed_anew(found)) return true;
+  return is_typed_anew(found) || lacks_sound_copy(found);
+}
+
+bool position_file::lacks_sound_copy(const std::optional<saved_position>& found) const {
   // Earlier releases keep a copy only at times.
   if (!found || found->says_doubt() || !has_mark(path_, has_copy_mark)) return false;
+  if (has_mark(doubt_path_, typed_key)) return true;
   const bool is_copy_of_stop = found->position && has_mark(doubt_path_, stop_mark);
   return !is_copy_of_stop && !has_mark(doubt_path_, no_doubt_mark);
 }
@@ -337,7 +341,8 @@ bool position_file::save(const saved_position& now) const {
   }
   if (now.says_doubt()) return true;
   // A full disk does not spoil a regular stop.
-  if (now.has_stopped && os::write_file(doubt_path_, text)) return true;
+  const bool needs_copy = now.has_stopped || now.typed_at;
+  if (needs_copy && os::write_file(doubt_path_, text)) return true;
   return clear_copy();
 }
 

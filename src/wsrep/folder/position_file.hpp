@@ -35,6 +35,8 @@ class position_file {
   [[nodiscard]] bool has_overruled_consent() const;
   /// Of what `load` has found: it may have replaced a file that told of a crash in a change of the schema.
   [[nodiscard]] bool may_hide_change(const std::optional<saved_position>& found) const;
+  /// One of the causes for that: its copy does not rule out such a crash.
+  [[nodiscard]] bool lacks_sound_copy(const std::optional<saved_position>& found) const;
   /// False where the disk refuses.
   [[nodiscard]] bool save(const saved_position& now) const;
   /// Right after that: which file, and the cause.
@@ -58,8 +60,8 @@ class position_file {
   std::string copy_mark_, tables_mark_;
   /// A second copy of the file while it says "in doubt". After a crash, operators write grastate.dat anew
   /// with the tables' position, and the server would repeat a change of the schema. It is there after a
-  /// regular stop, too: Galera may run on these tables next, and leave no other trace. At other times it
-  /// says "no doubt", so that its loss shows.
+  /// regular stop, too: Galera may run on these tables next, and leave no other trace. And it is there
+  /// while the file says "by hand". At other times it says "no doubt", so that its loss shows.
   std::string doubt_path_;
 };
 

@@ -53,7 +53,8 @@ def hidden_blocking_ddl(cluster, _):
         (third.folder / "data/hauberk.doubt.gvwstate.dat").unlink()
         third.restart()
         third.wait_end()
-        demand("its log says why it has ended", "hauberk.doubt.gvwstate.dat was lost" in third.log())
+        demand("its log names the file", "hauberk.doubt.gvwstate.dat is missing" in third.log())
+        demand("it says why it has ended", "They may have that change already" in third.log())
     with step("it is started again"):
         third.restart()
         cluster.wait_synced(120)

@@ -405,6 +405,21 @@ TEST_F(FolderState, an_older_file_may_hide_a_change_once_the_copy_is_lost) {
   }
 }
 
+TEST_F(FolderState, a_start_that_fails_does_not_make_up_for_a_lost_copy) {
+  ASSERT_TRUE(run().stop(9, 9, false));
+  const std::string stopped = text();
+  run();
+  const std::string running = text();
+  for (const bool stops : {false, true}) {
+    ASSERT_TRUE(os::remove_file(file.doubt_path()));
+    folder_state failing = start(9);
+    failing.note_typed();
+    ASSERT_TRUE(failing.open() && failing.run() && (!stops || failing.stop(9, 9, false)));
+    ASSERT_TRUE(os::write_file(file.path(), stops ? stopped : running));
+    EXPECT_TRUE(file.may_hide_change(file.load())) << stops;
+  }
+}
+
 TEST_F(FolderState, the_file_of_an_earlier_release_needs_no_copy) {
   std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: -1\n# written by Hauberk\n";
   EXPECT_FALSE(file.may_hide_change(file.load()));
