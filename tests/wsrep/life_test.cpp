@@ -95,14 +95,15 @@ TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
   start(2);
   const std::string as_it_runs = folder(1) + "/as_it_runs";
   std::filesystem::create_directory(as_it_runs);
-  for (const std::string file : {"/grastate.dat", "/hauberk.gvwstate.dat"})
-    std::filesystem::copy_file(folder(1) + file, as_it_runs + file);
+  const std::vector<std::string> files{"/grastate.dat", "/hauberk.doubt.gvwstate.dat",
+                                       "/hauberk.gvwstate.dat"};
+  for (const std::string& file : files) std::filesystem::copy_file(folder(1) + file, as_it_runs + file);
   // Both are cut off, so that neither takes it for a hiccup.
   for (auto& one : all_) EXPECT_EQ(one->provider.options_set(&one->provider, "gmcast.isolate=1"), abi::ok);
   ASSERT_TRUE(at(0).wait_view(abi::non_primary, 1));
   EXPECT_EQ(at(0).provider.options_set(&at(0).provider, "gmcast.isolate=0"), abi::ok);
   at(1).stop();
-  for (const std::string file : {"/grastate.dat", "/hauberk.gvwstate.dat"})
+  for (const std::string& file : files)
     std::filesystem::copy_file(as_it_runs + file, folder(1) + file,
                                std::filesystem::copy_options::overwrite_existing);
   take_complaints();
