@@ -102,7 +102,7 @@ struct beat {
   std::uint64_t echo = 0;    ///< the newest beat number received from the receiver; 0 = do not count me
   epoch_t epoch = 0;
   uuid history;                   ///< nil while the sender is in no group
-  std::uint64_t view_number = 0;  ///< of the newest view in the sender's log
+  std::uint64_t view_number = 0;  ///< of the newest view in the sender's log; 0 = none of that history
   std::vector<uuid> links;        ///< processes to which, and back, the sender's beats go over their own link
   std::uint64_t direct = 0;       ///< the newest beat number received over our own link, not by relay
   std::uint64_t backlog = 0;      ///< bytes committed and not yet taken by the sender's application

@@ -102,7 +102,9 @@ void heartbeats::beat_to(peer& p) {
   m.asks_echo = asks_echo_;
   m.epoch = my_.epoch();
   m.history = my_.spoken_history();
-  m.view_number = my_.views.newest ? my_.views.newest->number : 0;
+  // The number of a former history's view would make this history look like a rival of that one.
+  const bool has_view = my_.views.newest && (m.history.is_nil() || my_.views.newest->history == m.history);
+  m.view_number = has_view ? my_.views.newest->number : 0;
   for (const auto& [process, other] : my_.peers) {
     if (my_.is_direct(other)) m.links.push_back(process);
   }

@@ -187,5 +187,18 @@ TEST_F(going, a_group_says_when_another_runs_beside_it) {
   EXPECT_EQ(my_.views.committed->refusal_for(recorder_.known().terms({{the_history, 1}}), 9), "");
 }
 
+// With the number of its last view, the members of its former history would take it for a rival.
+TEST_F(going, a_member_names_no_view_until_it_has_one_of_its_new_history) {
+  const auto next_beat = [&] {
+    (void)sent<beat>();
+    heartbeats_.beat_all();
+    return sent<beat>().at(0);
+  };
+  EXPECT_EQ(next_beat().view_number, my_.views.newest->number);
+  commits_.enter_history(process_of('G'));
+  EXPECT_EQ(next_beat().history, process_of('G'));
+  EXPECT_EQ(next_beat().view_number, 0U);
+}
+
 }  // namespace
 }  // namespace hauberk::replica::parts
