@@ -30,8 +30,10 @@ class GroupSpool : public GroupTest {
     folder_ = mkdtemp(name.data());
   }
 
+  /// A busy machine can stall under this load for a second, and these tests need the quorum throughout.
   [[nodiscard]] std::string keeps(const std::string& name, const std::string& more = {}) const {
-    return "gcache.size=8M; gcache.dir=" + folder_ + "; gcache.name=" + name + ".history; " + more;
+    return "evs.suspect_timeout=PT5S; evs.inactive_timeout=PT15S; gcache.size=8M; gcache.dir=" + folder_ +
+           "; gcache.name=" + name + ".history; " + more;
   }
   void begin(std::size_t count, const std::string& more = {}) {
     std::vector<std::string> names;
@@ -166,7 +168,7 @@ TEST_F(GroupSpool, WritersWaitForAMemberThatIsNotDesyncedAnyMore) {
 }
 
 TEST_F(GroupSpool, ADemotedMemberGetsItsWeightBackOnceItsSpoolIsEmpty) {
-  begin(3, "gcs.fc_policy=demote");
+  begin(3, std::string(timing) + "; gcs.fc_policy=demote");
   node& still = stand_still(false);
   load(many);
   ASSERT_TRUE(nodes_[0]->log().wait_messages(sent_));
@@ -273,7 +275,7 @@ TEST_F(GroupSpool, IsEncryptedLikeTheHistoryFileWhoseKeyCanBeChangedMeanwhile) {
 }
 
 TEST_F(GroupSpool, NothingIsKeptForAJoinerThatIsGone) {
-  begin(1, is_slow ? "" : "evs.inactive_timeout=PT1S");
+  begin(1, is_slow ? "" : "evs.suspect_timeout=PT1S; evs.inactive_timeout=PT1S");
   EXPECT_FALSE(join_by_copy([&]() -> result<void> {
     load(many / 2);
     EXPECT_TRUE(eventually([&] { return (*nodes_[0])->metrics().spool_file_bytes > 5U << 20U; }));
