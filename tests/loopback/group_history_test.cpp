@@ -11,7 +11,10 @@ namespace {
 
 class GroupHistory : public GroupTest {
  public:
-  ~GroupHistory() override { std::filesystem::remove_all(folder_); }
+  ~GroupHistory() override {
+    nodes_.clear();  // they may still create files there
+    std::filesystem::remove_all(folder_);
+  }
 
  protected:
   GroupHistory() {

@@ -21,7 +21,10 @@ constexpr std::size_t many = 400;
 
 class GroupSpool : public GroupTest {
  public:
-  ~GroupSpool() override { std::filesystem::remove_all(folder_); }
+  ~GroupSpool() override {
+    nodes_.clear();  // they may still create files there
+    std::filesystem::remove_all(folder_);
+  }
 
  protected:
   GroupSpool() {
