@@ -11,10 +11,7 @@ namespace {
 
 class GroupHistory : public GroupTest {
  public:
-  ~GroupHistory() override {
-    nodes_.clear();  // they may still create files there
-    std::filesystem::remove_all(folder_);
-  }
+  ~GroupHistory() override { std::filesystem::remove_all(folder_); }
 
  protected:
   GroupHistory() {
