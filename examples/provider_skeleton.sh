@@ -4,7 +4,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/nodes.sh"
 prepare provider_skeleton
 
-join() { start "$1" "$(options "$1" "gcache.size=384K; ${2:-}")" "${3:-}"; }  # NAME [MORE OPTIONS [DONORS]]
+join() { start "$1" "$(options "$1" "pc.durable=no; gcache.size=384K; ${2:-}")" "${3:-}"; }  # NAME [MORE OPTIONS [DONORS]]
 join one pc.bootstrap=yes
 until_true says one '^view'
 join two

@@ -197,8 +197,6 @@ int main(int count, char** words) {
     std::cerr << options.error().text << '\n';
     return 2;
   }
-  if (options->get("node.state_dir")->empty())
-    options = hauberk::config::parse("pc.durable=no; " + options->given());
   try {
     return run(port, *options);
   } catch (const std::exception& why) {

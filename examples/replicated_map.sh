@@ -9,7 +9,7 @@ declare -A door_of
 for name in "${names[@]}"; do take_ports "door_of[$name]"; done
 join() {  # NAME [MORE OPTIONS]
   mkdir -p "$work/$1"
-  start "$1" "${door_of[$1]}" "$(options "$1" "gcache.size=512K; node.state_dir=$work/$1; pc.durable=yes; ${2:-}")"
+  start "$1" "${door_of[$1]}" "$(options "$1" "gcache.size=512K; node.state_dir=$work/$1; ${2:-}")"
 }
 
 ask() {  # NAME LINE: what `nc 127.0.0.1 PORT` would do

@@ -28,7 +28,8 @@ start() {  # NUMBER [MORE OPTIONS]: standard input is what it adds
   local name=${names[$1]}
   "$program" "$work/$name" "group.name=demo; node.name=$name; gmcast.listen_addr=127.0.0.1:${port_of[$name]};
     gmcast.peers=${peers:1}; socket.ssl_cert=$work/certs/$name.pem; socket.ssl_key=$work/certs/$name-key.pem;
-    socket.ssl_ca=$work/certs/ca.pem; gcache.size=512K; ${2:-}" <&0 >"$work/$name.log" 2>&1 &  # <&0: it would get none otherwise
+    socket.ssl_ca=$work/certs/ca.pem; gcache.size=512K;
+    pc.durable=no; ${2:-}" <&0 >"$work/$name.log" 2>&1 &  # <&0: it would get none otherwise
   pid_of[$name]=$!
 }
 joined() { grep -q '^joined' "$work/$1.log"; }

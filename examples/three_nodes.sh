@@ -345,7 +345,8 @@ stranger() {
   fail "no member said why it refused the stranger"
 }
 stranger_base="group.name=demo; node.name=pxc4; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=$peers; "
-stranger_base+="pc.wait_prim_timeout=PT1S"
+stranger_base+="node.state_dir=pxc4; pc.wait_prim_timeout=PT1S"
+mkdir "$work/pxc4"
 
 step "a node with a certificate of another CA is refused"
 say "  \$ hauberk certs --ca --ca-name Other-CA --node pxc4 --dir foreign"

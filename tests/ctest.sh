@@ -3,6 +3,7 @@
 # in quarters of a core.
 #   tests/ctest.sh BUILD_FOLDER [ctest arguments…]
 set -euo pipefail
+export TMPDIR=${TMPDIR:-/var/tmp}  # /tmp may be a RAM disk, which `hauberk status` reports as a problem
 folder=$1
 shift
 settings=(--test-dir "$folder" --output-on-failure --no-tests=error)

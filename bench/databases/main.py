@@ -106,7 +106,7 @@ def start(provider, given, name):
     config += ["innodb_snapshot_isolation=ON"] * given.strict
     config += [f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"] * given.durable
     config += ["log_bin=binlog", "log_slave_updates=ON", "sync_binlog=1"] * given.binlog
-    config, options, has_sites = "\n".join(config), "pc.durable=yes" * is_durable, given.layout and not is_alone
+    config, options, has_sites = "\n".join(config), "pc.durable=" + ("yes" if is_durable else "no"), given.layout and not is_alone
     if name == "galera": options = given.galera_options
     if has_sites:
         cluster = SiteCluster(provider, Line(given.layout), config, f"{GALERA_OPTIONS};{options}".rstrip(";") if name == "galera" else options)

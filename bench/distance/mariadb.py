@@ -28,7 +28,7 @@ def start(given: argparse.Namespace, layout: str, ends: contextlib.ExitStack) ->
         cluster.spread()
 
     clusters = {}
-    own_options = given.options if given.in_memory else f"pc.durable=yes;{given.options}".rstrip(";")
+    own_options = f"pc.durable={'no' if given.in_memory else 'yes'};{given.options}".rstrip(";")
     for name, provider, options in ((OURS, given.provider, own_options),
                                     (GALERA, given.galera, given.galera_options)):
         flush = 1 if name == GALERA and not given.in_memory else 2

@@ -102,7 +102,9 @@ std::string coordinator::options_of(const std::string& name, const std::string& 
   if (!what_.history.empty()) text += "; gcache.dir=" + what_.history + "; gcache.name=" + name + ".history";
   if (state_) {
     std::filesystem::create_directory(*state_ / name);
-    text += "; pc.durable=yes; node.state_dir=" + *state_ / name;
+    text += "; node.state_dir=" + *state_ / name;
+  } else {
+    text += "; pc.durable=no";
   }
   if (!what_.options.empty()) text += "; " + what_.options;
   return text;

@@ -98,8 +98,7 @@ void measure(const scratch& folder, double seconds) {
     const std::string name = "n" + std::to_string(all.size());
     const tls::pair_files own = ca.issue(name);
     std::filesystem::create_directory(folder / name);
-    std::string options =
-        "group.name=bench; pc.durable=yes; gmcast.listen_addr=127.0.0.1:0; node.name=" + name;
+    std::string options = "group.name=bench; gmcast.listen_addr=127.0.0.1:0; node.name=" + name;
     options += "; node.state_dir=" + (folder / name) + "; socket.ssl_cert=" + own.cert;
     options += "; socket.ssl_key=" + own.key + "; socket.ssl_ca=" + ca.cert() + "; " + entry;
     all.push_back(std::make_unique<Member>(must(config::parse(options)), hooks));

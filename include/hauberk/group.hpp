@@ -57,10 +57,11 @@ class HAUBERK_API group {
   /// `receive`. With `pc.wait_prim=no` it returns at once, and joining goes on in the background. If joining
   /// fails after `join` has returned, `receive` returns a farewell.
   ///
-  /// `recovered` is what `applied` returned for the stored state; leave it out if there is no state. Errors:
-  /// bad_file, bad_certificate, bad_option, address_in_use, bad_address, name_in_use, refused,
-  /// state_transfer_needed, evicted (the name is banned: see `allow`), interrupted (`host::stop`), timed_out
-  /// (the text says what each peer answered).
+  /// `recovered` is what `applied` returned for the stored state; leave it out if there is no state. A
+  /// program that has never passed one, nor called `applied` or `saved`, begins after a restart where its own
+  /// history file begins. Errors: bad_file, bad_certificate, bad_option, address_in_use, bad_address,
+  /// name_in_use, refused, state_transfer_needed, evicted (the name is banned: see `allow`), interrupted
+  /// (`host::stop`), timed_out (the text says what each peer answered).
   static result<group> join(const config& options, std::optional<recovered_position> recovered = std::nullopt,
                             host hooks = {});
   /// The same, but first calls `replay` on this thread, which may read this node's history file. It is called
@@ -276,7 +277,7 @@ class HAUBERK_API group {
   /// applied. Errors: closed.
   result<void> watch_progress(std::function<application_progress()> ask);
 
-  /// With `pc.durable=yes`: says that the application's state up to `position` is on its disk. The history
+  /// In a durable group: says that the application's state up to `position` is on its disk. The history
   /// file keeps all that follows, and grows beyond `gcache.size` for that. Call it before the first `receive`
   /// with the recovered position, and then after each save. Without it, what was delivered counts as saved.
   /// It does not wait, and does nothing in other groups. Errors: closed.

@@ -167,7 +167,7 @@ HAUBERK_C_API int hauberk_save_left_out(hauberk_group* group, uint64_t first, ha
 /** The same for the messages from `first` to `last`. Since HAUBERK_ABI 13. */
 HAUBERK_C_API int hauberk_save_left_out_range(hauberk_group* group, uint64_t first, uint64_t last,
                                               hauberk_error* error);
-/** With pc.durable=yes: says that the program's state up to `position` is on its disk. The history file keeps
+/** In a durable group: says that the program's state up to `position` is on its disk. The history file keeps
    all that follows. Call it after joining, and after each save. Since HAUBERK_ABI 11. */
 HAUBERK_C_API int hauberk_saved(hauberk_group* group, uint64_t position, hauberk_error* error);
 /** How far a program has come with the events that it has received. Later versions append members. */

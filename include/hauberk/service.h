@@ -75,9 +75,9 @@ typedef struct hauberk_command_id {
    return REFUSED in a function that this service has called. */
 typedef struct hauberk_service hauberk_service;
 
-/** Restores the state from its snapshot in `node.state_dir`, and joins the group. `pc.durable` is `yes`
-   unless `options` say otherwise. `host` may be NULL. Both structs are copied. hauberk_interrupt ends the
-   waiting, and later stops the service. Call hauberk_service_close in the end. */
+/** Restores the state from its snapshot in `node.state_dir`, and joins the group. `host` may be NULL. Both
+   structs are copied. hauberk_interrupt ends the waiting, and later stops the service. Call
+   hauberk_service_close in the end. */
 HAUBERK_C_API int hauberk_service_start(const char* options, const hauberk_state_machine* state,
                                         const hauberk_host* host, hauberk_service** service,
                                         hauberk_error* error);

@@ -100,15 +100,15 @@ struct command_id {
 /// One member of a replicated service. Movable, not copyable. Every function may be called from any thread.
 /// Those that block return errc::refused in a function that this service has called. In a forked child the
 /// handle is closed. Like any thread, a service that still runs at `exit` may find static objects destroyed,
-/// unless they are older than it. With `service.on_difference=stop`, commands and reads also return
-/// errc::refused at a member that differs from most others.
+/// unless they are older than it. Commands and reads also return errc::refused at a member that differs from
+/// most others (`service.on_difference`).
 class HAUBERK_API service {
  public:
   using milliseconds = std::chrono::milliseconds;           ///< type of `timeout`
   using answer = std::function<void(result<std::string>)>;  ///< gets what `submit` would return
 
   /// Restores `state` from its snapshot in `node.state_dir`, and joins the group. `state` must outlive the
-  /// service. `pc.durable` is `yes` unless `options` say otherwise. Errors: those of `group::join`, bad_file
+  /// service. Errors: those of `group::join`, bad_file
   /// (the snapshot cannot be read), bad_option (`hooks` has `take_state` or `needs_copy`), internal
   /// (`restore` has failed).
   static result<service> start(const config& options, state_machine& state, host hooks = {});

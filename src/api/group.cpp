@@ -254,7 +254,10 @@ std::optional<event> group::receive(std::chrono::milliseconds timeout) {
 std::shared_ptr<const void> group::hold() const { return is_usable(impl_) ? impl_->hold() : nullptr; }
 
 // Also in a process that ends: what was applied stays so.
-recovered_position group::applied() const { return impl_ ? impl_->applied() : recovered_position{}; }
+recovered_position group::applied() const {
+  if (is_usable(impl_)) impl_->inside().note_keeps_position();
+  return impl_ ? impl_->applied() : recovered_position{};
+}
 
 result<void> group::leave(std::chrono::milliseconds timeout) {
   return blocking(impl_, "leave", [&] { return impl_->inside().leave(timeout); });
@@ -354,6 +357,7 @@ result<void> group::reconnect() {
 
 result<void> group::saved(position_t position) {
   if (!is_usable(impl_)) return closed_handle(impl_);
+  impl_->inside().note_keeps_position();
   impl_->inside().note_saved(position);
   return {};
 }

@@ -35,6 +35,7 @@
 #include "engine/links/links.hpp"
 #include "engine/links/sending.hpp"
 #include "engine/links/visitors.hpp"
+#include "engine/policy/durability_proposal.hpp"
 #include "engine/policy/policy_steps.hpp"
 #include "engine/policy/timing_proposal.hpp"
 #include "engine/ram_disks.hpp"
@@ -103,6 +104,8 @@ class core final : private net::handler {
   /// Not on the strand: it waits for the disk.
   result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
   void note_saved(position_t position) { past_.own.note_saved(position); }
+  /// The application has shown that it keeps a position: see `saved_state::keeps_position`.
+  void note_keeps_position();
   void note_receiving() { past_.own.note_receiving(); }
   certificate_files& files() { return files_; }
   [[nodiscard]] const certificate_files& files() const { return files_; }
@@ -177,6 +180,8 @@ class core final : private net::handler {
   void fill_gap(const recovered_position& behind);
   /// Why this node cannot be a member of a durable group; empty if it can.
   [[nodiscard]] std::string obstacle_to_durability() const;
+  /// Nothing is in the way of durability, and the history file works if this node needs one.
+  [[nodiscard]] bool can_keep_commits() const;
 
   // Where history goes that is brought here (start.cpp).
   past_sink sink_of_replica();
@@ -200,7 +205,7 @@ class core final : private net::handler {
   // What follows when options, certificates or the group's policy change (tuning.cpp).
   [[nodiscard]] replica::settings replication() const;
   void use_timing();
-  void warn_of_ram_disks();
+  void report_ram_disks();
   void use_policies();
   void enter_policy();
   void use_certificates(std::uint64_t number);
@@ -217,7 +222,8 @@ class core final : private net::handler {
 
   inbox inbox_;
   std::atomic<bool> awake_{true};  // a run is posted; true until `begin`, so that nothing runs before it
-  std::vector<input> inputs_;      // of this run
+  std::atomic<bool> keeps_position_{false};
+  std::vector<input> inputs_;  // of this run
   base::time_point alarm_ = base::never;
   housekeeping housekeeping_;
   bool ignores_split_brain_ = settings_.ignores_split_brain;  // as it is now
@@ -229,6 +235,7 @@ class core final : private net::handler {
   certificate_files files_;
   anchor_proposals anchors_;
   timing_proposal timing_{settings_, strand_, changes_};
+  durability_proposal durability_{settings_, strand_, changes_};
   policy_steps policy_;
   greetings greetings_;
 
@@ -255,8 +262,9 @@ class core final : private net::handler {
   self_report report_{settings_, strand_, numbers_, links_, spool_};
   visitors visitors_;
 
-  std::vector<ram_disk_use> untold_ram_disks_;  // they matter once the group is durable
-  replica::view_ptr named_;                     // whose members the mesh knows by name
+  std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable
+  bool is_history_alone_in_ram_ = false;
+  replica::view_ptr named_;  // whose members the mesh knows by name
   std::function<application_progress()> ask_progress_;
   bool is_leaving_ = false;  // the application wants it, and the replica has not heard yet
   bool is_ended_ = false;    // the farewell was delivered

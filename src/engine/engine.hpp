@@ -124,6 +124,7 @@ class engine {
   void set_isolated(bool wanted);
   /// See `group::saved`.
   void note_saved(position_t position) { core_.note_saved(position); }
+  void note_keeps_position() { core_.note_keeps_position(); }
   /// See `group::watch_progress`.
   result<void> watch_progress(std::function<application_progress()> ask);
   /// See `group::set_desynced`.

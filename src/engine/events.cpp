@@ -99,6 +99,7 @@ void core::deliver(replica::view_event& one) {
                  {"primary", one.primary ? "yes" : "no"},
                  {"position", std::to_string(one.position)}});
   report_.note(one);
+  if (one.what->find_process(settings_.meshing.self) != nullptr) durability_.note_members(*one.what);
   if (one.primary && one.what->find_process(settings_.meshing.self) != nullptr) evict_flapping(*one.what);
   delivery_.stage(std::move(one));
 }
@@ -189,7 +190,8 @@ void core::deliver(replica::change_event& one) {
 
 void core::deliver(replica::farewell_event& one) {
   numbers_.count.group = strand_.replica->current();
-  if (one.reason == errc::ok) {
+  // The last of three keepers may leave without all that is stored. Its next start is one after a crash.
+  if (one.reason == errc::ok && numbers_.count.group.delivered >= numbers_.count.group.released) {
     const recovered_position delivered{numbers_.count.group.history, numbers_.count.group.delivered};
     const position_t applied = ask_progress_ ? ask_progress_().applied : delivered.position;
     if (const auto done = kept_.save_departure(settings_.meshing.self, delivered, applied); !done)

@@ -105,6 +105,7 @@ void founding::carry_out(const startup::decision& what) {
   using enum startup::decision::step;
   const std::string why = what.why ? words_for(*what.why) : "";
   if (what.what == refuse) return give_up_(errc::refused, why);
+  if (what.awaits_expected_keepers) strand_.replica->await_keepers(settings_.expected_members);
   if (what.what == join) {
     const bool may_force_later =
         settings_.intent == startup::intent::force || settings_.meshing.seeds.empty();

@@ -81,4 +81,9 @@ std::vector<ram_disk_use> find_ram_disks(const durable_places& places) {
   return found;
 }
 
+bool is_history_alone_in_ram(const durable_places& places) {
+  return !find_ram_disks({places.history_file, {}, {}}).empty() &&
+         find_ram_disks({{}, places.state_dir, {}}).empty();
+}
+
 }  // namespace hauberk::engine

@@ -22,6 +22,10 @@ struct ram_disk_use {
 /// It looks at the disks, so it is not for the strand.
 [[nodiscard]] std::vector<ram_disk_use> find_ram_disks(const durable_places& places);
 
+/// The history file is on a RAM disk, and the state folder is not. After a power cut the node would know its
+/// group, and lack the commits that it has promised to keep.
+[[nodiscard]] bool is_history_alone_in_ram(const durable_places& places);
+
 /// The RAM disk behind a block device, such as "zram0"; empty if none is known. `device` is its folder in
 /// sysfs.
 [[nodiscard]] std::string ram_disk_behind(const std::filesystem::path& device);

@@ -56,6 +56,11 @@ void core::abandon(errc reason, std::string why) {
   strand_.post([this, reason, why = std::move(why)] { give_up(reason, why); });
 }
 
+void core::note_keeps_position() {
+  if (!keeps_position_.load(std::memory_order_relaxed) && !keeps_position_.exchange(true))
+    strand_.post([this] { kept_.save_keeps_position(); });
+}
+
 void core::report_problem(std::string text) {
   strand_.post([this, text = std::move(text)] { report_.note_problem(text); });
 }
@@ -138,6 +143,7 @@ void core::keep_house() {
   policy_.prove();
   anchors_.ask();
   timing_.ask(policy_.is_timing_edited());
+  durability_.ask(matrix_, settings_.follows_durability && can_keep_commits());
   tell_links();
 }
 
@@ -227,6 +233,7 @@ void core::tell_links() {
 
 void core::add_measurements(mesh::link_report& row) {
   row.segment = settings_.replication.segment;
+  row.wants_durability = durability_.is_wanted_here();
   round_trips_.fill(net::transport::now(), row);
   std::uint32_t longest_us = 0;
   for (mesh::told_link& link : row.mine) {
@@ -252,7 +259,7 @@ void core::handle(link_down& one) {
   if (end.why.code != errc::closed && !is_own_address &&
       std::ranges::find(doubts, end.failed) != doubts.end())
     anchors_.look_at_files();
-  const bool is_of_timing = policy_.is_settled_by_timing(end.told);
+  const bool will_follow = policy_.is_settled_by_following(end.told);
   if (!end.told.text.empty()) policy_.hear(end.told);
   if (end.was_up) {
     link_log_.note_end(end);
@@ -262,10 +269,11 @@ void core::handle(link_down& one) {
   }
   const bool is_dialled = one.dial != 0;
   if (!is_dialled && is_own_address) return;
-  is_of_timing ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
+  will_follow ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
   if (!is_dialled) return;
   if (end.told.is_member) founding_.note_unlinked_group();
-  founding_.note_refused(one.dial, end.why);
+  // The next link may work, and a node that bootstraps must hear what that peer has.
+  if (!will_follow || !policy_.is_loading()) founding_.note_refused(one.dial, end.why);
   strand_.mesh->handle_dial_failed(strand_.now, one.dial, mesh::failure::rejected, end.why.text);
 }
 
@@ -389,8 +397,8 @@ void core::publish_state() {
 base::time_point core::next_housekeeping() const {
   return std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
                    revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
-                   founding_.next_deadline(), matrix_.next_deadline(), disputes_.next_deadline(),
-                   reminders_.next_deadline(), past_.to_replica.next_deadline(),
+                   durability_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(),
+                   disputes_.next_deadline(), reminders_.next_deadline(), past_.to_replica.next_deadline(),
                    past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
 }
 

@@ -57,10 +57,12 @@ struct node_options {
   std::uint64_t history_bytes = 0;             ///< of the history file
   std::optional<std::uint64_t> spool_bytes;    ///< beside it; nothing = what its volume can spare
   encryption_options encryption;
-  std::size_t losses_max = 0;        ///< of one name within an hour, then it is evicted; 0 = any number
-  bool ignores_split_brain = false;  ///< the provider acts on it
-  bool is_isolated = false;          ///< has no links, until somebody ends that
-  bool watches_files = false;        ///< reload when a certificate file changes, once there is encryption
+  std::size_t losses_max = 0;         ///< of one name within an hour, then it is evicted; 0 = any number
+  bool ignores_split_brain = false;   ///< the provider acts on it
+  bool follows_durability = false;    ///< the options do not set `pc.durable`, so the group's setting applies
+  bool has_default_listener = false;  ///< they do not set `gmcast.listen_addr`
+  bool is_isolated = false;           ///< has no links, until somebody ends that
+  bool watches_files = false;         ///< reload when a certificate file changes, once there is encryption
 
   replica::settings replication;  ///< `policy` is filled by the engine
   mesh::settings meshing;         ///< `self` is drawn by the engine

@@ -29,6 +29,14 @@ std::string lists_file_of(const settings& how) {
   return how.state_dir + (how.state_file == default_state_file ? "/hauberk.crl" : "/lists." + how.state_file);
 }
 
+void listen_on_ipv6_if_needed(settings& how) {
+  std::vector<std::string> addresses = how.meshing.seeds;
+  addresses.push_back(how.address);
+  std::string& listener = how.sockets.listen.front();
+  if (!listener.starts_with('[') && net::needs_ipv6(addresses))
+    listener = "[::]" + listener.substr(listener.rfind(':'));
+}
+
 }  // namespace
 
 core::core(settings& settings, guard& guard, strand& strand, waits& waits, submissions& submissions,
@@ -113,9 +121,13 @@ result<void> core::start() {
   if (auto loaded = guard_.load(); !loaded) return loaded.error();
   if (auto prepared = prepare_history(settings_); !prepared) return prepared;
   if (auto opened = kept_.open(); !opened) return opened;
-  if (!settings_.is_guest)
-    untold_ram_disks_ =
-        find_ram_disks({settings_.history_file, settings_.state_dir, {settings_.data_folder}});
+  const durable_places places{settings_.history_file, settings_.state_dir, {settings_.data_folder}};
+  ram_disks_ = find_ram_disks(places);
+  is_history_alone_in_ram_ = is_history_alone_in_ram(places);
+  if (const std::string known = kept_.saved().known.policy().text;
+      settings_.follows_durability && !known.empty())
+    settings_.common.is_durable = replica::wants_durability(known);
+  durability_.begin(kept_.saved().known);
   if (settings_.meshing.self.is_nil()) settings_.meshing.self = draw_uuid();
   replica::identity identity;
   identity.process = settings_.meshing.self;
@@ -127,6 +139,7 @@ result<void> core::start() {
   identity.takes_copies = settings_.takes_copies;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.log_reader = settings_.reader;
+  identity.lets_last_member_go_on = settings_.reader == replica::reader::mariadb;
   identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
@@ -196,11 +209,12 @@ result<void> core::start() {
   identity.past = kept_.saved().known;
   if (own_line) identity.past.decided = own_line;  // so the new history knows that of the application's state
   if (const std::string why = obstacle_to_durability();
-      !why.empty() && !settings_.is_guest && replica::wants_durability(identity.policy.text))
+      !why.empty() && replica::wants_durability(identity.policy.text))
     return error(errc::bad_option, why);
   guard_.settle_lists();
 
   settings_.sockets.door = settings_.entry.door;
+  if (settings_.has_default_listener) listen_on_ipv6_if_needed(settings_);
   transport_ = std::make_unique<net::transport>(
       settings_.sockets, [this] { return greetings_.make(); }, static_cast<net::handler&>(*this),
       settings_.log);
@@ -326,6 +340,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .has_filed_message = past_.own.had_message(),
           .on_file = on_file,
           .recovered = settings_.recovered,
+          .keeps_position = kept_.saved().keeps_position,
           .takes_copies = settings_.takes_copies,
           .needs_copy = settings_.needs_copy,
           .has_unplaced_state = settings_.has_unplaced_state,

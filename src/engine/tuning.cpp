@@ -34,12 +34,27 @@ replica::settings core::replication() const {
 }
 
 std::string core::obstacle_to_durability() const {
-  if (settings_.weight > 0 && (settings_.history_file.empty() || settings_.state_dir.empty()))
-    return "pc.durable=yes needs a history file and a state file at each member with a vote: set "
-           "node.state_dir, and no empty gcache.dir";
+  const bool is_keeper = settings_.weight > 0 || settings_.bootstraps();
+  const std::string or_in_memory =
+      ". Or set pc.durable=no at all nodes, for a group that can lose commits when nodes crash together";
+  if (is_keeper && settings_.state_dir.empty())
+    return "option node.state_dir is missing: set it to a directory in which this node keeps its commits" +
+           or_in_memory;
+  if (is_keeper && settings_.history_file.empty())
+    return "option gcache.dir is empty, but durable commits need a history file: remove that option" +
+           or_in_memory;
+  if (is_keeper && is_history_alone_in_ram_)
+    return ram_disks_.front().what + ", which a power cut empties: " + ram_disks_.front().remedy +
+           or_in_memory;
   if (ignores_split_brain_)
     return "pc.durable=yes is not allowed with pc.ignore_sb=yes, by which both halves of a group can commit";
   return {};
+}
+
+// An arbitrator opens its file only in a durable group.
+bool core::can_keep_commits() const {
+  const bool has_file = past_.own.is_open() || settings_.arbitrator || settings_.weight == 0;
+  return has_file && !settings_.state_dir.empty() && !is_history_alone_in_ram_ && !ignores_split_brain_;
 }
 
 void core::set_isolated(bool wanted) {
@@ -60,17 +75,19 @@ void core::use_timing() {
   fences_.publish_lease();  // it may have ended, and whoever has changed an option relies on that at once
 }
 
-void core::warn_of_ram_disks() {
-  if (!replica::wants_durability(guard_.current()->policy_text)) return;
-  for (const ram_disk_use& one : std::exchange(untold_ram_disks_, {}))
-    settings_.log(
-        base::level::warning,
-        one.what + ", so a power cut can lose acknowledged commits despite pc.durable=yes: " + one.remedy);
+void core::report_ram_disks() {
+  const bool is_at_risk = !ram_disks_.empty() && replica::wants_durability(guard_.current()->policy_text);
+  const auto words = [](const ram_disk_use& one) {
+    return one.what + ", so a power cut can lose acknowledged commits: " + one.remedy;
+  };
+  const bool is_news = report_.note_risk(is_at_risk ? words(ram_disks_.back()) : "");
+  if (!is_news || !is_at_risk) return;
+  for (const ram_disk_use& one : ram_disks_) settings_.log(base::level::warning, words(one));
 }
 
 // Mesh, links and lists go by what is in force and what is prepared.
 void core::use_policies() {
-  warn_of_ram_disks();
+  report_ram_disks();
   use_timing();
   const auto has = guard_.both();
   mesh::policies allowed{has.now->policy_digest};
@@ -113,10 +130,6 @@ void core::use(const settings& wanted) {
   tuned_.segment = settings_.replication.segment;
   tuned_.recovers = settings_.replication.recovers;
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
-  if (wanted.ignores_split_brain && !ignores_split_brain_ &&
-      strand_.replica->current().durable != replica::durability::off)
-    settings_.log(base::level::warning,
-                  "pc.ignore_sb=yes has no effect with pc.durable=yes, and a start with both is refused");
   ignores_split_brain_ = wanted.ignores_split_brain;
   use_timing();
   strand_.mesh->tune(strand_.now, wanted.meshing);

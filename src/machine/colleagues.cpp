@@ -15,7 +15,7 @@ colleagues::colleagues(const config& options, state_machine& state, bookkeeping&
     : time_step(state.group_time_step() > 0ms ? std::clamp(state.group_time_step(), 10ms, 1000ms) : 0ms),
       name_(*options.get("node.name")),
       compares_(lower_value(options, "service.on_difference") != "ignore"),
-      stops_if_outvoted_(lower_value(options, "service.on_difference") == "stop"),
+      stops_if_outvoted_(compares_ && lower_value(options, "service.on_difference") != "report"),
       has_peers_(!options.get("gmcast.peers")->empty()),
       state_(state),
       books_(books),
@@ -74,8 +74,7 @@ void colleagues::publish() {
 
 std::optional<error> colleagues::refusal() const {
   if (!stops_if_outvoted_ || !is_outvoted_) return std::nullopt;
-  return error(errc::refused,
-               "this member differs from most others (service.on_difference=stop): ask another");
+  return error(errc::refused, "this member differs from most others: ask another member");
 }
 
 void colleagues::take_view(const view& now, group& in) {

@@ -42,7 +42,7 @@ result<config> service_options(const config& given, const host& hooks) {
     return error(errc::bad_option, "a service takes its copies itself: leave out take_state and needs_copy");
   if (machine::is_on(given, "pc.arbitrator"))
     return error(errc::bad_option, "pc.arbitrator: a service has a state. Run `hauberk arbitrator` instead");
-  return config::parse("pc.durable=yes; " + given.given() + "pc.wait_prim=yes");
+  return config::parse(given.given() + "pc.wait_prim=yes");
 }
 
 }  // namespace

@@ -32,7 +32,8 @@ snapshot_keys snapshot_keys::to_read(const config& options) {
 result<snapshot_keys> snapshot_keys::of(const config& options) {
   const std::string current = *options.get("gcache.encryption_key_file");
   snapshot_keys made = to_read(options);
-  if (!is_on(options, "service.encrypt_snapshots")) return made;
+  const bool follows_history = options.get("service.encrypt_snapshots")->empty();
+  if (!is_on(options, follows_history ? "gcache.encryption" : "service.encrypt_snapshots")) return made;
   if (current.empty())
     return error(errc::bad_option,
                  "service.encrypt_snapshots=yes needs a key: set gcache.encryption_key_file");

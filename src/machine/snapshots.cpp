@@ -97,10 +97,6 @@ result<void> snapshots::load(const config& options) {
   auto keys = snapshot_keys::of(options);
   if (!keys) return keys.error();
   keys_ = std::move(*keys);
-  if (is_on(options, "gcache.encryption") && !keys_.wanted)
-    around_.log(
-        log_level::warning,
-        "gcache.encryption does not cover the snapshot of a service: set service.encrypt_snapshots=yes");
   if (disk_ != nullptr) return load_from_program();
   if (path_.empty()) return {};
   return is_missing(path_) ? load_mark() : load_file(path_);

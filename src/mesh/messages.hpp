@@ -135,11 +135,12 @@ struct told_link {
   bool operator==(const told_link&) const = default;
 };
 /// All of them, at most limits::members_max: the sender's row of the link matrix, told to every peer whenever
-/// it changes, and periodically. Information for people; nothing is decided by it.
+/// it changes, and periodically. The links are information for people; nothing is decided by them.
 struct link_report {
   std::vector<told_link> mine;
   std::optional<std::uint8_t> segment{};  ///< of the sender; older versions do not tell it
   std::uint64_t clock_us = 0;             ///< the sender's monotonic clock, to measure round trips
+  bool wants_durability = false;          ///< see engine/policy/durability_proposal.hpp
 
   bool operator==(const link_report&) const = default;
 };

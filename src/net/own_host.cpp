@@ -1,12 +1,14 @@
-// Which of this machine's addresses others may know it by. No name is looked up for it: that could take long.
+// Which of this machine's addresses others may know it by, and whether it needs IPv6 for that.
 #include <ifaddrs.h>
 #include <net/if.h>
 #include <netinet/in.h>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
 #include "mesh/address.hpp"
+#include "net/listener.hpp"
 #include "net/sockets.hpp"
 
 namespace hauberk::net {
@@ -28,20 +30,38 @@ std::optional<asio::ip::address> address_of(const ifaddrs& one) {
   return made.is_link_local() ? std::nullopt : std::optional<asio::ip::address>(made);
 }
 
-asio::ip::address first_of_machine() {
+std::vector<asio::ip::address> addresses_of_machine() {
+  std::vector<asio::ip::address> found;
   ifaddrs* first = nullptr;
-  if (::getifaddrs(&first) != 0) return asio::ip::address_v4::loopback();
+  if (::getifaddrs(&first) != 0) return found;
   const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> all(first, &::freeifaddrs);
-  std::optional<asio::ip::address> found;
-  for (const ifaddrs* one = first; one != nullptr; one = one->ifa_next) {
-    const auto at = address_of(*one);
-    if (at && (!found || (found->is_v6() && at->is_v4()))) found = at;
-  }
-  return found.value_or(asio::ip::address_v4::loopback());
+  for (const ifaddrs* one = first; one != nullptr; one = one->ifa_next)
+    if (const auto at = address_of(*one)) found.push_back(*at);
+  std::ranges::stable_partition(found, &asio::ip::address::is_v4);
+  return found;
+}
+
+asio::ip::address first_of_machine() {
+  const auto all = addresses_of_machine();
+  return all.empty() ? asio::ip::address_v4::loopback() : all.front();
 }
 
 }  // namespace
 
+bool needs_ipv6(const std::vector<std::string>& addresses) {
+  const auto own = addresses_of_machine();
+  if (std::ranges::none_of(own, &asio::ip::address::is_v6)) return false;
+  asio::io_context context;
+  const auto has_only_ipv6 = [&](const std::string& address) {
+    const auto found =
+        address.starts_with(':') ? std::vector<tcp::endpoint>() : endpoints_of(context, address);
+    const auto is_ipv6 = [](const tcp::endpoint& one) { return one.address().is_v6(); };
+    return found && !found->empty() && std::ranges::all_of(*found, is_ipv6);
+  };
+  return own.front().is_v6() || std::ranges::any_of(addresses, has_only_ipv6);
+}
+
+// No name is looked up for it: that could take long.
 std::string own_host(const std::vector<std::string>& peers, std::uint16_t port) {
   asio::ip::address towards;
   for (const std::string& peer : peers) {

@@ -97,6 +97,8 @@ class core {
     recorder_.handle_recorded(number);
     followers_.send_due_starts();
   }
+  void set_first_policy(std::string text) { my_.identity.policy.text = std::move(text); }
+  void await_keepers(std::vector<std::string> names) { keeper_changes_.await(std::move(names)); }
   void handle_unlinked_group(time_point until) { claims_.note_unlinked_group(until); }
   void handle_policy_proof(std::uint64_t prepared_in, proof state, std::string text) {
     rollout_.note_own(prepared_in, state, std::move(text));

@@ -61,6 +61,8 @@ struct identity {
   /// False: a bootstrap or force here may stem from an option that was left in, and counts as
   /// `view::is_resumed`.
   bool overrules = true;
+  /// As with Galera, members that leave one by one leave a single keeper that commits alone (DURABLE 6).
+  bool lets_last_member_go_on = false;
   reader log_reader = reader::program;
 };
 

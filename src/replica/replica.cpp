@@ -83,6 +83,8 @@ void replica::handle_policy_proof(time_point now, std::uint64_t prepared_in, pro
   core_->advance(now);
   core_->handle_policy_proof(prepared_in, state, std::move(text));
 }
+void replica::set_first_policy(std::string text) { core_->set_first_policy(std::move(text)); }
+void replica::await_keepers(std::vector<std::string> names) { core_->await_keepers(std::move(names)); }
 void replica::handle_unlinked_group(time_point now, time_point until) {
   core_->advance(now);
   core_->handle_unlinked_group(until);

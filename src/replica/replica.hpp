@@ -351,6 +351,10 @@ class replica {
   /// `suspect_timeout` that is prepared is in `how`, with `suspect_longest`, before this member says that it
   /// has proved it.
   void tune(time_point now, const settings& how);
+  /// Replaces the text of `identity::policy`, at a node that has never been in a group.
+  void set_first_policy(std::string text);
+  /// As leader of a durable group, it orders no message until most of these nodes are keepers (DURABLE 23).
+  void await_keepers(std::vector<std::string> names);
 
   // Inputs.
 

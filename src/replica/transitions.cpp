@@ -372,6 +372,8 @@ result<void> core::force(const force_order& order) {
   if (const std::string why = order.needs_half ? obstacle_to_half(my_) : ""; !why.empty())
     return hauberk::error(errc::refused, why);
 
+  keeper_changes_.await({});
+
   // A durable group continues from the highest history file in reach, which need not be this node's.
   const bool starts_as_keeper = order.at_start && my_.file.is_of_keeper();
   const bool waits_for_keepers =

@@ -56,6 +56,7 @@ struct decision {
   bool is_forced = false;
   bool takes_own_file = false;  ///< the application first gets the rest of it: see `facts::on_file`
   std::optional<position_t> last_message{};  ///< only views lie between this and `from`
+  bool awaits_expected_keepers = false;  ///< commits wait until a majority of `facts::expected` keeps them
 };
 
 /// Names for the words.

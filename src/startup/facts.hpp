@@ -63,6 +63,7 @@ struct facts {
   // The application: see `hauberk::host`.
   /// A nil history: the state is the one from before the first message. Nothing: it has not said.
   std::optional<recovered_position> recovered;
+  bool keeps_position = false;  ///< it has said a position, or asked for one, in this run or an earlier one
   bool takes_copies = false, needs_copy = false, has_unplaced_state = false;
   std::optional<position_t> last_foreign_message;  ///< `host::last_message`
 

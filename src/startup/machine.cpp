@@ -20,6 +20,11 @@ bool is_first_expected(const facts& of) {
   return is_new && !of.is_guest && !of.expected.empty() && of.expected.front() == of.name;
 }
 
+// START 3. It has begun the group, and has stopped before the first commit.
+bool is_first_start_repeated(const facts& of) {
+  return !of.expected.empty() && of.expected.front() == of.name && of.is_keeper() && of.has_only_views;
+}
+
 // START 5. With no address to ask, as with gcomm://, a node would begin a second group beside one that runs
 // or waits. The members of that one dial it within their `gmcast.time_wait`.
 std::optional<base::duration> time_for_callers(const facts& of) {
@@ -91,7 +96,8 @@ void machine::handle_message(const uuid& process, const replica::envelope& said,
 
 std::optional<decision> machine::next_decision(base::time_point now, const linked_peers& links) {
   std::optional<decision> made;
-  if (stage_ == stage::joining) made = decision{.from = state_of(of_)};
+  if (stage_ == stage::joining)
+    made = decision{.from = state_of(of_), .awaits_expected_keepers = is_first_start_repeated(of_)};
   if (stage_ == stage::awaiting_expected) made = decide_by_expected(now, links);
   if (stage_ == stage::asking) made = decide_by_answers(now);
   if (made) stage_ = stage::decided;
@@ -103,7 +109,9 @@ std::optional<decision> machine::decide_by_expected(base::time_point now, const 
   if (const auto& name = expected_.with_history())
     return decision{.why = reason{cause::peer_has_history, *name}};
   if (now < founds_from_ || !expected_.missing(of_, links).empty()) return std::nullopt;
-  return found_group(of_);
+  decision made = found_group(of_);
+  made.awaits_expected_keepers = true;
+  return made;
 }
 
 std::optional<decision> machine::decide_by_answers(base::time_point now) const {

@@ -18,6 +18,13 @@ bool is_at_beginning(const facts& of) {
   return of.needs_copy && !of.has_position() && is_unchanged;
 }
 
+/// START 16. An application that keeps no position has had all that its keeper's file has dropped (DURABLE
+/// 11). A damaged file may have lost more.
+bool resumes_in_file(const facts& of) {
+  const bool has_wrapped = of.is_keeper() && of.file.first > 1 && !of.file.is_damaged();
+  return has_wrapped && !of.recovered && !of.keeps_position && !of.before.known.is_empty();
+}
+
 bool has_had_messages(const facts& of) {
   constexpr position_t first_view = 1;
   const bool has_filed_one = of.file.can_claim() ? !of.has_only_views : of.has_filed_message;
@@ -97,7 +104,10 @@ bool may_have_more(const file_facts& of) {
   return !of.state.history.is_nil() && !is_backup && !of.before.is_all_in(of.state);
 }
 
-recovered_position state_of(const facts& of) { return is_at_beginning(of) ? of.file.end : of.position(); }
+recovered_position state_of(const facts& of) {
+  if (resumes_in_file(of)) return {of.file.newest().history_at(of.file.first - 1), of.file.first - 1};
+  return is_at_beginning(of) ? of.file.end : of.position();
+}
 
 bool has_lost_state(const facts& of) { return has_no_state(of) && has_had_messages(of); }
 
@@ -222,7 +232,7 @@ decision join_instead(const facts& of, const uuid& history) {
   const bool has_all = of.recovered ? of.before.is_all_in(*of.recovered) : !has_lost_state(of);
   if (has_all && of.before.has_left_last && of.before.left_at.history == history)
     made.from = of.before.left_at;
-  else if (!of.recovered && state.history == history)
+  else if (resumes_in_file(of) || (!of.recovered && state.history == history))
     made.from = state;
   return made;
 }

@@ -35,8 +35,9 @@ own_policy own_policy_of(const config& options, const std::string& state_dir) {
       // A server joins with the group's timeouts, also if its own were edited.
       const std::string& before = (*saved)->configured;
       if (known.text != text)
-        if (const auto now = engine::load_known(
-                by, known.text, values.is_server ? engine::with_timing(before, text) : before, text);
+        if (const auto now = engine::load_known(by, known.text,
+                                                values.is_server ? engine::with_timing(before, text) : before,
+                                                engine::as_stated(text, values.follows_durability));
             !now)
           return failed(now.error());
       made.common = by.in_force();
@@ -45,7 +46,8 @@ own_policy own_policy_of(const config& options, const std::string& state_dir) {
   const engine::protection_ptr now = by.current();
   made.security = now->security;
   made.text = now->policy_text;
-  if (made.text != text) made.difference = link::policy_difference(text, made.text);
+  made.difference = link::policy_difference(
+      values.follows_durability ? engine::with_durability(text, made.text) : text, made.text);
   return made;
 }
 

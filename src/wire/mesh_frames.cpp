@@ -117,6 +117,7 @@ void put(LinkReport* into, const mesh::link_report& what) {
   HAUBERK_ASSERT(what.mine.size() <= limits::members_max, "a report is bounded");
   for (const mesh::told_link& one : what.mine) put(into->add_mine(), one);
   if (what.segment) into->set_segment(*what.segment);
+  into->set_wants_durability(what.wants_durability);
   into->set_clock_us(what.clock_us);
 }
 
@@ -330,7 +331,7 @@ void put(Frame& frame, const mesh::member_report& what) {
 mesh::link_report take(taker& with, const LinkReport& from) {
   return {with.list("the number of links in a report", from.mine(), limits::members_max,
                     [&](const ToldLink& one) { return take(with, one); }),
-          take_segment(with, from), from.clock_us()};
+          take_segment(with, from), from.clock_us(), from.wants_durability()};
 }
 
 mesh::member_report take(taker& with, const MemberReport& from) {

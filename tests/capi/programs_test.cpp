@@ -18,7 +18,7 @@ class CPrograms : public GroupTest {
  protected:
   std::string identity_of(const std::string& name) {
     const node_files files = ca_.node(name);
-    return "group.name=test; node.name=" + name + "; socket.ssl_cert=" + files.cert +
+    return "group.name=test; pc.durable=no; node.name=" + name + "; socket.ssl_cert=" + files.cert +
            "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca;
   }
   static void expect_success(process& program, const std::string& last_words) {

@@ -120,7 +120,7 @@ take_ports 'ports[0]' 'ports[1]' 'ports[2]'
 options() {  # NUMBER
   echo "group.name=ledger; node.name=db$1; gmcast.listen_addr=127.0.0.1:${ports[$1 - 1]};
     gmcast.peers=$(printf '127.0.0.1:%s,' "${ports[@]}"); socket.ssl_cert=$work/cert.pem; socket.ssl_key=$work/key.pem;
-    $([ "$1" != 1 ] || echo pc.bootstrap=yes)"
+    node.state_dir=$(mktemp -d -p "$work"); $([ "$1" != 1 ] || echo pc.bootstrap=yes)"
 }
 heard() { sed -n 's/^\([0-9]\+ \).*\(hello from\)/\1\2/p' "$work/$1.out"; }  # NUMBER: hellos with their positions
 # All hear all three hellos in one order, and leave.

@@ -92,7 +92,8 @@ class ReplicatedMap : public testing::Test {
         std::to_string(clients_[i]),
         "group.name=map; node.name=" + name + "; gmcast.listen_addr=127.0.0.1:" + std::to_string(group_[i]) +
             "; gmcast.peers=" + peers + "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key +
-            "; socket.ssl_ca=" + files.ca + "; gcache.size=1M; " + more});
+            "; socket.ssl_ca=" + files.ca + "; gcache.size=1M; " + more +
+            (more.find("node.state_dir") == more.npos ? "; pc.durable=no" : "")});
   }
   /// Every node says that all three count.
   void expect_whole() {
@@ -221,7 +222,7 @@ TEST_F(ReplicatedMap, KeepsWhatItAcknowledgedWhenAllAreKilled) {
   const auto start_durable = [&](std::size_t i, const std::string& more = "") {
     const auto folder = std::filesystem::path(files_[i].cert).parent_path() / ("state" + std::to_string(i));
     std::filesystem::create_directory(folder);
-    start(i, "pc.durable=yes; node.state_dir=" + folder.string() + "; " + more);
+    start(i, "node.state_dir=" + folder.string() + "; " + more);
   };
   start_durable(0, "pc.bootstrap=yes");
   start_durable(1);

@@ -22,6 +22,7 @@ class GroupDurable : public GroupTest {
   GroupDurable() {
     std::string name = testing::TempDir() + "hauberk-durable-XXXXXX";
     folder_ = mkdtemp(name.data());
+    durability_.clear();
   }
 
   [[nodiscard]] std::string file_of(const std::string& name) const {
@@ -80,7 +81,7 @@ class GroupDurable : public GroupTest {
     return eventually([&] { return words_.said().find(part) != std::string::npos; });
   }
 
-  std::string folder_, common_ = "pc.durable=yes";
+  std::string folder_, common_;
   std::map<std::string, std::unique_ptr<node>> nodes_;
 };
 

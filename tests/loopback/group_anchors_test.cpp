@@ -49,10 +49,10 @@ class GroupAnchors : public GroupTest, public testing::WithParamInterface<how> {
 
   static std::string name_of(std::size_t i) { return "db" + std::to_string(i + 1); }
   std::string text_of(const std::string& name, const node_files& with, bool has_state) {
-    std::string text = "group.name=test; node.name=" + name +
-                       "; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
-                       "; socket.ssl_cert=" + with.cert + "; socket.ssl_key=" + with.key +
-                       "; socket.ssl_ca=" + with.ca + "; pc.wait_prim_timeout=PT30S; " + patient;
+    std::string text =
+        "group.name=test; node.name=" + name + "; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
+        "; socket.ssl_cert=" + with.cert + "; socket.ssl_key=" + with.key + "; socket.ssl_ca=" + with.ca +
+        "; pc.durable=no; pc.wait_prim_timeout=PT30S; " + patient;
     if (!has_state) return text;
     std::filesystem::create_directories(dir_ / ("state-" + name));
     return text + "; node.state_dir=" + (dir_ / ("state-" + name));

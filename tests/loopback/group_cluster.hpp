@@ -273,7 +273,7 @@ class GroupTest : public testing::Test {
       text +=
           "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca;
     }
-    return text + "; pc.wait_prim_timeout=PT30S; " + timing + "; " + more;
+    return text + "; pc.wait_prim_timeout=PT30S; " + timing + "; " + durability_ + more;
   }
   result<group> join(const std::string& text, std::optional<recovered_position> recovered = std::nullopt) {
     auto parsed = config::parse(text);
@@ -302,6 +302,7 @@ class GroupTest : public testing::Test {
   test_ca ca_;
   words words_;
   std::string peers_;
+  std::string durability_ = "pc.durable=no; ";  ///< fixtures with folders use the default
   bool is_plain_ = false;
 };
 

@@ -79,7 +79,7 @@ TEST_F(GroupDurable, AMemberWhoseFileHasFailedIsShownAlsoOnceItIsNoKeeper) {
   const failing_disk failing(file_of("db3"));
   (void)write("db1", 1);
   ASSERT_TRUE(eventually([&] { return metric("db1", "hauberk_keepers_present") == 2; }));
-  ASSERT_TRUE(at("db2")->leave());
+  ASSERT_TRUE(at("db1")->evict("db2", "retired"));
   (void)write("db1", 1);  // as the only keeper
   EXPECT_EQ(metric("db1", "hauberk_keepers"), 2U);
   EXPECT_EQ(metric("db1", "hauberk_keepers_present"), 1U);
@@ -242,7 +242,7 @@ TEST_F(GroupDurable, TheFileGrowsForWhatIsNotSaved) {
 }
 
 TEST_F(GroupDurable, IsSwitchedOnAndOffWhileMessagesFlow) {
-  common_.clear();
+  common_ = "pc.durable=no";
   form({"db1", "db2", "arbiter"});
   std::atomic<std::size_t> sent{0};
   std::jthread writing([&](const std::stop_token& stop) {
@@ -272,15 +272,12 @@ TEST_F(GroupDurable, IsSwitchedOnAndOffWhileMessagesFlow) {
 }
 
 TEST_F(GroupDurable, IsRefusedWithoutAFile) {
-  const auto alone = join(options("db1", "pc.bootstrap=yes; pc.durable=yes"));
-  ASSERT_FALSE(alone);
-  EXPECT_THAT(alone.error().text, HasSubstr("set node.state_dir"));
-  common_.clear();
+  common_ = "pc.durable=no";
   form({"db1"});
-  const auto second = start("db2");
+  const auto second = start("db2", common_);
   const auto done = at("db1")->set_option("pc.durable", "yes");
   ASSERT_FALSE(done);
-  EXPECT_THAT(done.error().text, HasSubstr("db2 cannot: pc.durable=yes needs a history file"));
+  EXPECT_THAT(done.error().text, HasSubstr("db2 cannot: option node.state_dir is missing"));
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ class GroupIdentity : public GroupTest {
   std::string with(const std::string& name, const node_files& files, const std::string& more) {
     return "group.name=test; node.name=" + name + "; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
            "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key +
-           "; socket.ssl_ca=" + files.ca + "; " + timing + "; " + more +
+           "; socket.ssl_ca=" + files.ca + "; pc.durable=no; " + timing + "; " + more +
            (peers_.empty() ? "; pc.bootstrap=yes" : "");
   }
   /// Joins and remembers the address; a failure ends the test.

@@ -114,8 +114,9 @@ TEST_F(GroupLists, ARestartDoesNotForget) {
   EXPECT_TRUE(says("is in force, kept in " + folder + "/hauberk.crl")) << words_.said();
   const std::string port = std::to_string(alone->port());
   auto parsed = config::parse(
-      "group.name=test; node.name=db4; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=127.0.0.1:" + port +
-      "; socket.ssl_cert=" + stranger.cert + "; socket.ssl_key=" + stranger.key +
+      "group.name=test; pc.durable=no; node.name=db4; gmcast.listen_addr=127.0.0.1:0; "
+      "gmcast.peers=127.0.0.1:" +
+      port + "; socket.ssl_cert=" + stranger.cert + "; socket.ssl_key=" + stranger.key +
       "; socket.ssl_ca=" + stranger.ca + "; pc.wait_prim_timeout=PT2S; " + timing);
   ASSERT_TRUE(parsed);
   const auto shut_out = group::join(*parsed, std::nullopt, words_.hooks("db4"));

@@ -51,7 +51,7 @@ class LoadedGroup : public GroupTest {
       const auto text =
           "group.name=test; node.name=" + name + "; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
           "; socket.ssl_cert=" + now.cert + "; socket.ssl_key=" + now.key + "; socket.ssl_ca=" + now.ca +
-          "; " + timing + "; " + more + (peers_.empty() ? "; pc.bootstrap=yes" : "");
+          "; pc.durable=no; " + timing + "; " + more + (peers_.empty() ? "; pc.bootstrap=yes" : "");
       auto joined = group::join(config::parse(text).value(), std::nullopt, hooks);
       ASSERT_TRUE(joined) << joined.error().text << words_.said();
       peers_ += (peers_.empty() ? "" : ",") + ("127.0.0.1:" + std::to_string(joined->port()));

@@ -31,9 +31,10 @@ TEST_F(GroupRefusal, ACertificateOfAForeignAuthority) {
   auto first = start("db1");
   test_ca foreign("foreign-ca");
   const node_files files = foreign.node("db2");
-  const std::string why = refusal(
-      "group.name=test; node.name=db2; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
-      "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca);
+  const std::string why =
+      refusal("group.name=test; pc.durable=no; node.name=db2; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" +
+              peers_ + "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key +
+              "; socket.ssl_ca=" + files.ca);
   EXPECT_TRUE(has(why, "certificate")) << why;
   EXPECT_TRUE(has(words_.said(), "db1 1 refused a link")) << words_.said();
 }
@@ -66,7 +67,8 @@ TEST_F(GroupRefusal, ANameThatIsAlive) {
 TEST_F(GroupRefusal, ACertificateForAnotherName) {
   const node_files files = ca_.node("db1");
   const auto made = join(
-      "group.name=test; node.name=db9; gmcast.listen_addr=127.0.0.1:0; pc.bootstrap=yes; socket.ssl_cert=" +
+      "group.name=test; pc.durable=no; node.name=db9; gmcast.listen_addr=127.0.0.1:0; pc.bootstrap=yes; "
+      "socket.ssl_cert=" +
       files.cert + "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca);
   ASSERT_FALSE(made);
   EXPECT_EQ(made.error().code, errc::bad_certificate);

@@ -259,10 +259,10 @@ TEST_F(GroupRotation, PinsKeepOutWhomNoListCanRevoke) {
   nodes_[2].reset();
   ASSERT_TRUE(at(0).allow("db3"));
   const node_files thief = by_recipe("db3");
-  const auto late = join(
-      "group.name=test; node.name=db3; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" + peers_ +
-      "; socket.ssl_cert=" + thief.cert + "; socket.ssl_key=" + thief.key + "; socket.ssl_ca=" + thief.ca +
-      "; pc.wait_prim_timeout=PT2S; socket.ssl_identity=\"" + pins + "\"; " + timing);
+  const auto late =
+      join("group.name=test; pc.durable=no; node.name=db3; gmcast.listen_addr=127.0.0.1:0; gmcast.peers=" +
+           peers_ + "; socket.ssl_cert=" + thief.cert + "; socket.ssl_key=" + thief.key + "; socket.ssl_ca=" +
+           thief.ca + "; pc.wait_prim_timeout=PT2S; socket.ssl_identity=\"" + pins + "\"; " + timing);
   ASSERT_FALSE(late);
   EXPECT_THAT(late.error().text, HasSubstr("pin"));
   end_load();
@@ -331,7 +331,7 @@ TEST_F(GroupRotation, AnOldConfigurationStartsWithWhatTheGroupHasAgreedOn) {
   for (const std::string name : {"db1", "db2", "db3"}) {
     std::filesystem::create_directory(states / name);
     const node_files made = ca_.node(name);
-    texts.push_back("group.name=test; node.name=" + name +
+    texts.push_back("group.name=test; pc.durable=no; node.name=" + name +
                     "; gmcast.listen_addr=127.0.0.1:0; socket.ssl=no; " + "socket.ssl_cert=" + made.cert +
                     "; socket.ssl_key=" + made.key + "; socket.ssl_ca=" + made.ca + "; " + timing +
                     "; node.state_dir=" + (states / name) + "; pc.wait_prim_timeout=PT30S");

@@ -27,7 +27,7 @@ print(*(one.getsockname()[1] for one in kept))
 END
 )
 for i in 1 2 3; do
-  "$hauberk" node --stay --metrics "127.0.0.1:${ports[i + 2]}" --options "group.name=watched; node.name=n$i;
+  "$hauberk" node --stay --metrics "127.0.0.1:${ports[i + 2]}" --options "group.name=watched; pc.durable=no; node.name=n$i;
     gmcast.listen_addr=127.0.0.1:${ports[i - 1]}; gmcast.peers=127.0.0.1:${ports[0]};
     socket.ssl_cert=$work/certs/n$i.pem; socket.ssl_key=$work/certs/n$i-key.pem; socket.ssl_ca=$work/certs/ca.pem;
     pc.bootstrap=$([ "$i" = 1 ] && echo yes || echo no)" </dev/null >"$work/n$i.out" 2>"$work/n$i.log" &

@@ -39,7 +39,7 @@ peers=127.0.0.1:24001,127.0.0.1:24002,127.0.0.1:24003
 port=24001
 for name in one two three; do
   touch "$folder/$name.log"
-  "$hauberk" node --stay --options "group.name=outage; node.name=$name; socket.ssl=no; gmcast.peers=$peers;
+  "$hauberk" node --stay --options "group.name=outage; pc.durable=no; node.name=$name; socket.ssl=no; gmcast.peers=$peers;
     gmcast.listen_addr=127.0.0.1:$port; pc.bootstrap=$([ $name = one ] && echo yes || echo no)" \
     </dev/null >/dev/null 2>"$folder/$name.log" &
   port=$((port + 1))

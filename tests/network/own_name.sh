@@ -23,7 +23,7 @@ printf '127.0.0.1 localhost cluster\n127.0.0.2 cluster\n' >"$folder/hosts"
 mount --bind "$folder/hosts" /etc/hosts
 
 start() {  # NAME ADDRESS MORE
-  "$hauberk" node --stay --options "group.name=own; node.name=$1; socket.ssl=no; gmcast.listen_addr=$2:24001; $3" \
+  "$hauberk" node --stay --options "group.name=own; pc.durable=no; node.name=$1; socket.ssl=no; gmcast.listen_addr=$2:24001; $3" \
     </dev/null >/dev/null 2>"$folder/$1.log" &
 }
 start first 127.0.0.2 pc.bootstrap=yes

@@ -23,7 +23,7 @@ clean_up() {
 trap clean_up EXIT
 
 options() {  # NAME PORT PEERS
-  echo "group.name=paths; node.name=$1; socket.ssl=no; gmcast.listen_addr=127.0.0.1:$2; gmcast.peers=$3"
+  echo "group.name=paths; pc.durable=no; node.name=$1; socket.ssl=no; gmcast.listen_addr=127.0.0.1:$2; gmcast.peers=$3"
 }
 node() {  # NAME PORT PEERS OPTIONS ARGUMENTS…
   : >"$folder/$1.log"

@@ -21,7 +21,7 @@ await() {  # TEXT FILE
 }
 
 option_file() {  # NAME
-  printf '%s\n' "group.name = g" "node.name = $1" "gmcast.listen_addr = 127.0.${net}.${1#db}:4567" \
+  printf '%s\n' "group.name = g" "pc.durable = no" "node.name = $1" "gmcast.listen_addr = 127.0.${net}.${1#db}:4567" \
     "gmcast.peers = 127.0.${net}.1:4567" "socket.ssl_cert = $1.pem" "socket.ssl_ca = ca.pem"
 }
 net=$((RANDOM % 250 + 1))

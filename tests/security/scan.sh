@@ -44,7 +44,7 @@ eventually() {  # COMMAND…: within 20 s
 
 # options NAME PORT PEERS [MORE]: of a node.
 options() {
-  echo "group.name=scan; node.name=$1; gmcast.listen_addr=127.0.0.1:$2; gmcast.peers=$3; handshake.pending_max=65535;
+  echo "group.name=scan; pc.durable=no; node.name=$1; gmcast.listen_addr=127.0.0.1:$2; gmcast.peers=$3; handshake.pending_max=65535;
     socket.ssl_cert=$folder/$1.pem; socket.ssl_key=$folder/$1-key.pem; socket.ssl_ca=$folder/ca.pem; ${4:-}"
 }
 # node NAME PORT PEERS MORE ARGUMENTS…: runs one; its output is NAME.out and NAME.log.

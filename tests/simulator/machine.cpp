@@ -64,6 +64,7 @@ void machine::start(const start_mode& how) {
   me.arbitrator = how.is_arbitrator;
   me.needs_copy = needs_copy_ = how.needs_copy;
   me.has_unplaced_state = how.has_unplaced_state;
+  me.lets_last_member_go_on = lets_last_member_go_on_.value_or(id.bytes[0] % 2 == 0);
   me.speaks.max = protocol_max_ = how.protocol_max;
   read_lease_ = how.read_lease;
   me.catches_up = around_.has_files;

@@ -67,6 +67,9 @@ class machine {
  public:
   machine(surroundings& around, machine_index index, std::int64_t drift_ppm);
 
+  /// See `replica::identity`. Without this call, each process draws it.
+  void let_last_member_go_on(bool is_so) { lets_last_member_go_on_ = is_so; }
+
   [[nodiscard]] machine_index index() const { return index_; }
   [[nodiscard]] const std::string& name() const { return name_; }
   [[nodiscard]] bool is_running() const { return process_ != nullptr; }
@@ -270,6 +273,7 @@ class machine {
   std::optional<recovered_position> sought_;  // behind which nobody had anything
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by
   std::optional<replica::lease_policy> read_lease_;
+  std::optional<bool> lets_last_member_go_on_;
   std::uint32_t protocol_max_ = 1;
   std::uint32_t chunk_bytes_ = 0;  // 0 = as all began
   std::unique_ptr<process> process_;

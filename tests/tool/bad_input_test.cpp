@@ -20,7 +20,8 @@ using testing::HasSubstr;
 class BadInput : public testing::Test {
  protected:
   [[nodiscard]] std::string options(const node_files& files) const {
-    return "group.name=g; node.name=n1; gmcast.listen_addr=127.0.0.1:0; pc.wait_prim_timeout=PT1S; "
+    return "group.name=g; pc.durable=no; node.name=n1; gmcast.listen_addr=127.0.0.1:0; "
+           "pc.wait_prim_timeout=PT1S; "
            "socket.ssl_cert=" +
            files.cert + "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca;
   }

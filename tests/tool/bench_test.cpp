@@ -19,8 +19,9 @@ TEST(Bench, EndsWithOptionsThatANodeTakes) {
   test_ca ca;
   const node_files files = ca.node("a");
   process node({"node", "--bootstrap", "--options",
-                "group.name=g; node.name=a; gmcast.listen_addr=127.0.0.1:0; socket.ssl_cert=" + files.cert +
-                    "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca + "; " + chosen});
+                "group.name=g; pc.durable=no; node.name=a; gmcast.listen_addr=127.0.0.1:0; socket.ssl_cert=" +
+                    files.cert + "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca + "; " +
+                    chosen});
   node.end_input();
   EXPECT_EQ(node.wait_exit(), 0) << node.err();
 }

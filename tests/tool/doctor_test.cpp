@@ -49,7 +49,7 @@ struct verdict {
 class Doctor : public testing::Test {
  protected:
   [[nodiscard]] static std::string options(const node_files& files, const std::string& name) {
-    return "group.name=g; node.name=" + name +
+    return "group.name=g; pc.durable=no; node.name=" + name +
            "; gmcast.listen_addr=127.0.0.1:0; socket.ssl_cert=" + files.cert +
            "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca;
   }
@@ -124,7 +124,7 @@ TEST_F(Doctor, SaysWhatThePeerHoldsAgainstIt) {
   EXPECT_THAT(old.got("handshake"), HasSubstr("protocol version"));
   EXPECT_THAT(old.got("presents"), AllOf(HasSubstr("TLSv1.3"), HasSubstr("CN=db1")));
 
-  const verdict plain = ask("group.name=g; node.name=db2; socket.ssl=no");
+  const verdict plain = ask("group.name=g; pc.durable=no; node.name=db2; socket.ssl=no");
   EXPECT_EQ(plain.code, 5);
   EXPECT_THAT(plain.got("encryption"), HasSubstr("speaks TLS"));
   EXPECT_THAT(one->out(), Not(HasSubstr("view 2")));
@@ -300,7 +300,8 @@ TEST_F(Doctor, WhateverListensThere) {
     EXPECT_THAT(said.got("handshake"), HasSubstr(seen));
     EXPECT_THAT(said.got("presents"), HasSubstr("no certificate"));
     if (words.size() > 100) continue;
-    const verdict plain = ask("group.name=g; node.name=db2; socket.ssl=no; handshake.timeout=300ms");
+    const verdict plain =
+        ask("group.name=g; pc.durable=no; node.name=db2; socket.ssl=no; handshake.timeout=300ms");
     EXPECT_EQ(plain.code, 5) << words.substr(0, 20);
   }
 }

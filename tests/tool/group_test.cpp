@@ -92,7 +92,7 @@ class Group : public testing::Test {
     const node_files& files = files_[name];
     std::string peers;
     for (const unsigned port : ports_) peers += "127.0.0.1:" + std::to_string(port) + ',';
-    return "group.name=g; node.name=" + name +
+    return "group.name=g; pc.durable=no; node.name=" + name +
            "; gmcast.listen_addr=127.0.0.1:" + std::to_string(ports_.at(number)) + "; gmcast.peers=" + peers +
            "; socket.ssl_cert=" + files.cert + "; socket.ssl_key=" + files.key +
            "; socket.ssl_ca=" + files.ca + "; ";

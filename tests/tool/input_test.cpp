@@ -55,9 +55,9 @@ TEST_F(Input, ThatIsTooLargeForTheMemoryEndsWithAMessage) {
 #if defined(HAUBERK_SANITIZED)
   GTEST_SKIP() << "a sanitizer needs more addresses than the limit allows";
 #endif
-  process node(
-      {"node", "--options",
-       "group.name=g; node.name=a; socket.ssl=no; gmcast.listen_addr=127.0.0.1:0; pc.bootstrap=yes"});
+  process node({"node", "--options",
+                "group.name=g; pc.durable=no; node.name=a; socket.ssl=no; gmcast.listen_addr=127.0.0.1:0; "
+                "pc.bootstrap=yes"});
   ASSERT_TRUE(eventually([&] { return !node.lines().empty(); })) << node.err();
   const rlimit nothing_more{1U << 20U, 1U << 20U};
   ASSERT_EQ(::prlimit(node.id(), RLIMIT_AS, &nothing_more, nullptr), 0);

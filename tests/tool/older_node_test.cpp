@@ -12,7 +12,7 @@ namespace {
 TEST(OlderNode, IsComparedAsFarAsItsGreetingTells) {
   test_ca ca;
   const node_files files = ca.node("n1");
-  const std::string at_start = "group.name=g; node.name=n1; socket.ssl_cert=" + files.cert +
+  const std::string at_start = "group.name=g; pc.durable=no; node.name=n1; socket.ssl_cert=" + files.cert +
                                "; socket.ssl_key=" + files.key + "; socket.ssl_ca=" + files.ca;
   const tool::own_policy by = tool::own_policy_of(config::parse(at_start).value(), "");
   tool::running_node older{tool::running_node::state::answered, ""};

@@ -39,7 +39,7 @@ class RamDisk : public RunningGroup {
 };
 
 TEST_F(RamDisk, IsNamedBeforeAndAtTheStartOfADurableNode) {
-  more_ = "pc.durable=yes\nnode.state_dir=" + ram_ + "\n";
+  more_ = "node.state_dir=" + ram_ + "\n";
   write_config(0);
   const std::string before = doctor();
   start_first();
@@ -48,10 +48,13 @@ TEST_F(RamDisk, IsNamedBeforeAndAtTheStartOfADurableNode) {
     EXPECT_THAT(before, HasSubstr("warning  disk: " + words));
     EXPECT_THAT(nodes_[0]->err(), HasSubstr(" warning " + words));
   }
+  const auto status = tool({"status", "--config", config(0)});
+  EXPECT_NE(status.code, 0);
+  EXPECT_THAT(status.out, HasSubstr("is on a RAM disk (tmpfs)"));
 }
 
 TEST_F(RamDisk, IsNamedOnceTheGroupIsSwitchedToDurable) {
-  more_ = "gcache.dir=" + ram_ + "\n";
+  more_ = "pc.durable=no\nnode.state_dir=" + ram_ + "\n";
   start_first();
   EXPECT_THAT(nodes_[0]->err() + doctor(), Not(HasSubstr("RAM disk")));
   ASSERT_EQ(rotate(0, {"pc.durable=yes"}).code, 0);
@@ -60,12 +63,22 @@ TEST_F(RamDisk, IsNamedOnceTheGroupIsSwitchedToDurable) {
   EXPECT_THAT(doctor(), HasSubstr(history_words()));
 }
 
-TEST_F(RamDisk, IsNamedByAnArbitrator) {
-  more_ = "pc.durable=yes\ngcache.dir=" + ram_ + "\n";
+TEST_F(RamDisk, IsRefusedForTheHistoryFileAlone) {
+  more_ = "gcache.dir=" + ram_ + "\n";
   write_config(0);
-  const process arbitrator({"arbitrator", "--config", config(0)});
-  EXPECT_TRUE(eventually([&] { return arbitrator.err().find(history_words()) != std::string::npos; }))
-      << arbitrator.err();
+  for (const char* command : {"node", "arbitrator"}) {
+    const auto started = tool({command, "--config", config(0)});
+    EXPECT_EQ(started.code, 2) << command;
+    EXPECT_THAT(started.err, HasSubstr(history_words()));
+  }
+}
+
+TEST_F(RamDisk, KeepsAGroupInMemoryFromBecomingDurable) {
+  more_ = "pc.durable=no\ngcache.dir=" + ram_ + "\n";
+  start_first();
+  const auto switched = rotate(0, {"pc.durable=yes"});
+  EXPECT_NE(switched.code, 0);
+  EXPECT_THAT(switched.out + switched.err, HasSubstr(history_words()));
 }
 
 TEST_F(RamDisk, IsNamedBehindASymbolicLink) {

@@ -130,8 +130,8 @@ TEST_F(ServerFile, HarmlessValuesOfGaleraBecomeTheNearestOfOurs) {
 
 TEST_F(ServerFile, AServerListensAtThePortThatItAnnounces) {
   const std::string line = "wsrep_node_address=db1:5000\n";
-  EXPECT_EQ(value_of(read(line), "gmcast.listen_addr"), "[::]:5000");
-  EXPECT_EQ(value_of(read(line, "base_port=4567"), "gmcast.listen_addr"), "[::]:4567");
+  EXPECT_EQ(value_of(read(line), "gmcast.listen_addr"), "0.0.0.0:5000");
+  EXPECT_EQ(value_of(read(line, "base_port=4567"), "gmcast.listen_addr"), "0.0.0.0:4567");
 }
 
 TEST_F(ServerFile, APlaintextClusterOnOneMachineIsClosedToOthers) {
@@ -142,9 +142,9 @@ TEST_F(ServerFile, APlaintextClusterOnOneMachineIsClosedToOthers) {
   EXPECT_EQ(server("127.0.0.1:4567", ""), "127.0.0.1:4567 ");
   EXPECT_EQ(server("localhost", "127.0.0.1:5000", "base_port=5001"), "127.0.0.1:5001 ");
   EXPECT_EQ(server("[::1]", "[::1]:5000", "gmcast.listen_addr=[::]"), "[::] 127.0.0.0/8,::1");
-  EXPECT_EQ(server("127.0.0.1", ""), "[::]:4567 ") << "a server guesses that from Debian's bind-address";
-  EXPECT_EQ(server("127.0.0.1", "127.0.0.1,db2"), "[::]:4567 ");
-  EXPECT_EQ(server("127.0.0.1:4567", "", "socket.ssl_cert=a;socket.ssl_key=b"), "[::]:4567 ");
+  EXPECT_EQ(server("127.0.0.1", ""), "0.0.0.0:4567 ") << "a server guesses that from Debian's bind-address";
+  EXPECT_EQ(server("127.0.0.1", "127.0.0.1,db2"), "0.0.0.0:4567 ");
+  EXPECT_EQ(server("127.0.0.1:4567", "", "socket.ssl_cert=a;socket.ssl_key=b"), "0.0.0.0:4567 ");
 }
 
 }  // namespace

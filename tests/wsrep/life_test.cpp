@@ -149,7 +149,7 @@ TEST_F(ProviderLife, the_last_one_to_stop_goes_on_only_with_the_others_unless_it
   EXPECT_TRUE(eventually([&] {
     said = take_complaints();
     return std::ranges::any_of(
-        said, [](const std::string& line) { return line.find("not back yet: n1") != line.npos; });
+        said, [](const std::string& line) { return line.find("waits for one of n1") != line.npos; });
   }));
   EXPECT_TRUE(at(0).start(address(), false));
   EXPECT_TRUE(last.get());
@@ -159,7 +159,7 @@ TEST_F(ProviderLife, the_last_one_to_stop_goes_on_only_with_the_others_unless_it
 // Without what it had judged last, the founder cannot tell the other one of it. The history files have
 // lost the view from which either could certify again, and the checkpoints are gone.
 TEST_F(ProviderLife, who_nobody_can_tell_what_was_refused_takes_a_copy) {
-  options_ = ";gcache.size=8M";
+  options_ = ";pc.durable=no;gcache.size=8M";
   start(2);
   for (char letter = 'a'; letter < 'j'; ++letter)
     ASSERT_EQ(at(0).run_alone("create " + std::string(1U << 20U, letter)), abi::ok);

@@ -43,6 +43,8 @@ class parser {
  public:
   result<draft> run(const std::vector<grammar::assignment>& all, const std::string& file) {
     for (const auto& one : options::rows()) to_.in_force.emplace(one.key, one.fallback);
+    // The modules' own defaults for these two are "off".
+    for (const char* key : {"gcs.read_lease", "socket.checksum"}) set_default(key, to_.in_force.at(key));
     if (options::has_server_profile(all)) use_server_profile();
     // As at the server, the last line counts alone.
     const auto is_nested = [](const auto& one) { return one.key == grammar::provider_options; };
@@ -58,6 +60,7 @@ class parser {
     }
     note_given();
     if (to_.is_server && !to_.wants_tls && !asks_for_tls()) to_.wants_tls = false;  // as with Galera
+    work_out_durability();
     for (const auto step : {&parser::check_names, &parser::work_out_addresses, &parser::check_timing,
                             &parser::check_windows, &parser::check_encryption, &parser::check_security})
       if (auto done = (this->*step)(); !done)
@@ -182,6 +185,12 @@ class parser {
     return {};
   }
 
+  void work_out_durability() {
+    if (given_.contains("pc.durable")) return;
+    to_.follows_durability = !to_.ignores_split_brain;
+    if (to_.ignores_split_brain) set_default("pc.durable", "no");
+  }
+
   result<void> check_names() {
     if (to_.arbitrator && to_.bootstraps())
       return bad(
@@ -232,6 +241,12 @@ class parser {
     }
   }
 
+  /// Whether the options have an IPv6 address. Names are looked up only when the node starts.
+  [[nodiscard]] bool has_ipv6_address() const {
+    const auto is_ipv6 = [](const std::string& text) { return std::ranges::count(text, ':') > 1; };
+    return is_ipv6(to_.node_address) || is_ipv6(to_.base_host) || std::ranges::any_of(to_.peers, is_ipv6);
+  }
+
   result<void> work_out_addresses() {
     // As with Galera, a server listens at the port that it announces.
     if (const auto own = grammar::parse_address(to_.node_address); to_.is_server && to_.listen.empty() &&
@@ -240,8 +255,9 @@ class parser {
       set_default("base_port", std::to_string(*own->port));
     close_to_other_machines();
     if (to_.listen.empty()) {
-      to_.listen = {"[::]"};
-      to_.in_force["gmcast.listen_addr"] = grammar::join_address("::", base_port());
+      to_.has_default_listener = true;
+      set_default("gmcast.listen_addr",
+                  grammar::join_address(has_ipv6_address() ? "::" : "0.0.0.0", base_port()));
     }
     complete(to_.listen);
     complete(to_.peers);

@@ -125,7 +125,7 @@ result<engine::wish> live_options::changes_in(std::string_view text, const engin
 
 result<void> live_options::change(const engine::wish& wanted, engine::engine& of,
                                   std::chrono::milliseconds timeout) {
-  const auto all = sort_changes(wanted);
+  auto all = sort_changes(wanted);
   if (!all) return all.error();
   bool watches = false;
   if (!all->of_node.empty()) {
@@ -133,6 +133,8 @@ result<void> live_options::change(const engine::wish& wanted, engine::engine& of
     const auto checked = own_with(*all, of);
     if (!checked) return checked.error();
     watches = all->kinds.contains(change_kind::watch) && checked->inside().watches_files;
+    if (checked->inside().ignores_split_brain && !own_.inside().ignores_split_brain && of.common().is_durable)
+      all->of_group.emplace_back("pc.durable", "no");
   }
   if (auto possible = check_encrypted(*all, watches, of); !possible) return possible;
   if (auto done = change_security(*all, of, timeout); !done) return done;

@@ -193,8 +193,10 @@ section identity_options() {
        .fallback = "",
        .allowed = addresses,
        .apply = set_listen,
-       .meaning = "address that this node listens on. Default: all addresses, with base_port",
-       .manual = "The addresses that this node listens on. The default is all addresses, with `base_port`."},
+       .meaning = "address that this node listens on. Default: all IPv4 addresses, with base_port",
+       .manual = "The addresses that this node listens on. The default is all IPv4 addresses, with "
+                 "`base_port`, and "
+                 "also IPv6 if [a configured address needs that](../operating.md#addresses)."},
       {.key = "gmcast.peers",
        .type = option_type::text,
        .fallback = "",
@@ -254,8 +256,9 @@ section identity_options() {
        .fallback = "",
        .allowed = "a folder",
        .apply = text_at([](draft& v) { return &v.state_dir; }),
-       .meaning = "folder of the state file. Without it a restarted node is a new one",
-       .manual = "The directory of the state file. Without it, a restarted node counts as a new node."},
+       .meaning = "folder of the state file and the history file. Required, unless pc.durable=no",
+       .manual = "The directory of the state file and the history file. Without it, a node with a vote needs "
+                 "`pc.durable=no`, and counts as a new node after a restart."},
       {.key = "node.state_file",
        .type = option_type::text,
        .fallback = "hauberk.state",
@@ -345,14 +348,14 @@ section membership_options() {
            "Lets the group re-form by itself after all nodes have crashed. A durable group always does."},
       {.key = "pc.durable",
        .type = option_type::boolean,
-       .fallback = "no",
+       .fallback = "yes",
        .allowed = yes_or_no,
        .change = change_kind::group,
        .apply = boolean_at([](draft& v) { return &v.is_durable; }),
        .meaning = "nothing is delivered before it is on the disks of a quorum",
        .manual =
            "Makes commits [durable](../durability.md): nothing is delivered before it is on the disks of a "
-           "quorum."},
+           "quorum. A node that does not set this option follows its group."},
       {.key = "pc.weight",
        .type = option_type::integer,
        .fallback = "1",
@@ -390,9 +393,10 @@ section membership_options() {
        .change = change_kind::node,
        .apply = set_ignore_sb,
        .meaning = "at a MariaDB server: half of a cluster goes on, and commits can be lost",
-       .manual = "Lets exactly half of a MariaDB cluster continue, which "
-                 "[can lose commits](../crashes.md#two-servers-with-pcignore_sb). It has no effect in other "
-                 "programs."},
+       .manual =
+           "Lets exactly half of a MariaDB cluster continue, which "
+           "[can lose commits](../crashes.md#two-servers-with-pcignore_sb). It implies `pc.durable=no`, and "
+           "has no effect in other programs."},
       {.key = "evs.auto_evict",
        .type = option_type::integer,
        .fallback = "0",

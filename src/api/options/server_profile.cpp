@@ -18,7 +18,6 @@ constexpr auto defaults_of_server = std::to_array<std::pair<std::string_view, st
     {"node.state_file", "hauberk.gvwstate.dat"},  // copying scripts leave it where it is
     {"gcs.fc_policy", "demote"},                  // a slow server delays nobody
     {"gcs.batch_delay", "PT0.005S"},
-    {"gcs.read_lease", "auto"},
     {"gcache.mem_size", "32M"},     // memory limits were chosen for a history that is a mapped file
     {"socket.ssl_identity", "ca"},  // as Galera checks certificates; also for a change to TLS while it runs
 });

@@ -28,7 +28,7 @@ struct config::values : engine::node_options {
   bool encrypted = true;   ///< socket.ssl
   tls::settings security;  ///< meaningful when `encrypted`
   wire::compression compression;
-  bool is_durable = false;
+  bool is_durable = true;
 
   base::duration handshake_timeout = std::chrono::seconds(5);  ///< TLS and hellos together
 

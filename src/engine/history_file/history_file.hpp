@@ -141,6 +141,7 @@ class history_file {
   /// Its first and its last position, if it has `point` and the state file shows that the group went on from
   /// there; else zeros.
   [[nodiscard]] std::pair<position_t, position_t> range_around(const recovered_position& point) const;
+  [[nodiscard]] bool is_open() const { return writer_.is_open(); }
   /// When it was opened: it had its history from the beginning, and that had no message yet.
   [[nodiscard]] bool had_only_views() const { return opened_.first == 1 && opened_.last_message == 0; }
   /// When it was opened, of the group that the state file knows; 0 if there is none.

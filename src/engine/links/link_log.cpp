@@ -41,7 +41,7 @@ void link_log::note_end(const link::down& end) {
 
 void link_log::note_other_timing(const link::down& end) {
   door_lines_.say(strand_.now, settings_.log, base::level::info,
-                  "no link yet, until the node that joins has the group's timeouts: " + end.why.text);
+                  "no link yet, until the node that joins has the group's settings: " + end.why.text);
 }
 
 void link_log::note_refusal(bool is_dialled, const link::down& end) {

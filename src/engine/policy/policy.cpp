@@ -125,9 +125,10 @@ std::string with_edits(std::string_view known, std::string_view before, std::str
            (is_news || key == compression_key || !key.starts_with(tls_key));
   };
   for (const auto& line : *was)
-    if (is_edit(line, *is)) made->erase(line.first);
+    if (is_edit(line, *is) && line.first != durable_key) made->erase(line.first);
   for (const auto& line : *is)
     if (is_edit(line, *was)) made->insert_or_assign(line.first, line.second);
+  std::erase_if(*made, [](const auto& line) { return line.first == durable_key && line.second == "no"; });
   return tls::policy_text_of(*made);
 }
 
@@ -146,6 +147,22 @@ std::string with_timing(std::string_view text, std::string_view from) {
     made->erase(std::string(key));
     made->insert(other->extract(std::string(key)));
   }
+  return tls::policy_text_of(*made);
+}
+
+std::string with_durability(std::string_view text, std::string_view from) {
+  auto made = tls::read_policy(text);
+  if (!made) return std::string(text);
+  made->erase(std::string(durable_key));
+  if (replica::wants_durability(from)) made->emplace(durable_key, "yes");
+  return tls::policy_text_of(*made);
+}
+
+std::string as_stated(std::string_view configured, bool follows_durability) {
+  auto made = tls::read_policy(configured);
+  if (!made) return std::string(configured);
+  made->emplace(durable_key, "no");  // unless it says yes
+  if (follows_durability) made->erase(std::string(durable_key));
   return tls::policy_text_of(*made);
 }
 

@@ -60,12 +60,19 @@ using wish = std::vector<std::pair<std::string, std::string>>;
 [[nodiscard]] std::string without_anchors(std::string_view text);
 [[nodiscard]] bool is_encrypted(std::string_view text);
 /// The group's policy with the options that were edited since: those in which `now` differs from `before`,
-/// both without trust anchors. An edit that turns TLS on says so and no more, where the group has it already.
+/// both `as_stated` and without trust anchors. An edit that turns TLS on says so and no more, where the group
+/// has it already.
 [[nodiscard]] std::string with_edits(std::string_view known, std::string_view before, std::string_view now);
 /// `text` with the trust anchors of `from`, if that has any.
 [[nodiscard]] std::string with_anchors(std::string_view text, std::string_view from);
 /// `text` with the timeouts of `from`.
 [[nodiscard]] std::string with_timing(std::string_view text, std::string_view from);
+/// `text` with `pc.durable` as it is in `from`.
+[[nodiscard]] std::string with_durability(std::string_view text, std::string_view from);
+/// What a node's options say, from the policy that they give: `pc.durable` is `yes` or `no` if they set it,
+/// and missing if the node follows its group. The state file keeps this text, to tell edits at the next
+/// start.
+[[nodiscard]] std::string as_stated(std::string_view configured, bool follows_durability);
 /// Fingerprints, as they stand in a policy.
 [[nodiscard]] std::vector<std::string> anchors_of(std::string_view text);
 /// `text` with these in the place of its trust anchors.

@@ -11,7 +11,8 @@ namespace hauberk::engine {
 result<void> policy_steps::begin(replica::identity& who) {
   const std::string configured = guard_.current()->policy_text;
   const replica::group_policy known = who.past.policy();
-  std::string before = kept_.exchange_configured(without_anchors(configured));
+  const std::string stated = as_stated(configured, settings_.follows_durability);
+  std::string before = kept_.exchange_configured(without_anchors(stated));
   is_timing_edited_ = !before.empty() && with_timing(before, configured) != before;
   // They are proposed once it has joined: with its own it would have no link, not even to re-form the group.
   if (is_timing_edited_ && settings_.follows_timing && !settings_.bootstraps())
@@ -20,7 +21,7 @@ result<void> policy_steps::begin(replica::identity& who) {
   followed_ = known.text;
   who.policy.number = std::max<std::uint64_t>(known.number, 1);
   if (!known.text.empty() && known.text != configured)
-    if (auto done = go_on_with(known, before, configured); !done) return done;
+    if (auto done = go_on_with(known, before, stated); !done) return done;
   const protection_ptr now = guard_.current();
   if (!known.text.empty() && known.text != now->policy_text) ++who.policy.number;
   who.policy.text = now->policy_text;
@@ -35,18 +36,19 @@ result<void> policy_steps::begin(replica::identity& who) {
 
 // Of the trust anchors those count that the group has, unless other ones were put on file while it was down.
 result<protection_ptr> load_known(guard& by, const std::string& known, const std::string& before,
-                                  const std::string& configured) {
-  const std::string wanted = with_edits(known, before, without_anchors(configured));
+                                  const std::string& stated) {
+  const std::string wanted = with_edits(known, before, without_anchors(stated));
   if (is_encrypted(known) && !is_encrypted(wanted))
     return error(errc::refused, "socket.ssl=no is refused: the group is encrypted");
   auto loaded = by.load(wanted);
-  return loaded ? loaded : by.load(with_anchors(wanted, configured));
+  return loaded ? loaded : by.load(with_anchors(wanted, stated));
 }
 
 result<void> policy_steps::go_on_with(const replica::group_policy& known, const std::string& before,
-                                      const std::string& configured) {
+                                      const std::string& stated) {
   const std::string number = std::to_string(known.number);
-  const auto loaded = load_known(guard_, known.text, before, configured);
+  const std::string configured = with_durability(stated, settings_.follows_durability ? known.text : stated);
+  const auto loaded = load_known(guard_, known.text, before, stated);
   if (loaded) {
     const std::string& now = (*loaded)->policy_text;
     std::string text = "the group's policy number " + number + " is in force, from the state file";
@@ -57,11 +59,6 @@ result<void> policy_steps::go_on_with(const replica::group_policy& known, const 
       text += "; the options alone would give a different policy: " +
               link::policy_difference(now, configured, "in force", "in the options");
     settings_.log(base::level::info, text);
-    if (replica::wants_durability(known.text) && !replica::wants_durability(now))
-      settings_.log(base::level::warning,
-                    "pc.durable=yes is gone from this node's options since its last start. A group that it "
-                    "begins is not durable, and nodes that still have the option cannot join it. Unless you "
-                    "want that, put it back and restart this node");
     return {};
   }
   if (settings_.intent == startup::intent::force) {

@@ -103,22 +103,31 @@ void policy_steps::prove() {
   strand_.replica->handle_policy_proof(strand_.now, wanted_->policy.prepared_in, state, std::move(missing));
 }
 
+// A node that has never been in a group also follows a node in memory that waits: that one may need it to
+// form the group. The group becomes durable later if nobody objects (durability_proposal.hpp).
+bool policy_steps::takes_durability_from(const mesh::told_policy& told) const {
+  if (!settings_.follows_durability || strand_.is_primary || guard_.prepared() != nullptr) return false;
+  if (replica::wants_durability(told.text)) return told.is_member && then_.obstacle_to_durability().empty();
+  return told.is_member || followed_.empty();
+}
+
 // A node that is outside goes by the group's anchors, as far as its own files have them: that makes it trust
-// nobody whom it did not trust before. With `follows_timing` it also goes by the group's timeouts, and by
-// nothing else of a peer's policy.
+// nobody whom it did not trust before. With `follows_timing` it also goes by the group's timeouts, with
+// `follows_durability` by its `pc.durable`, and by nothing else of a peer's policy.
 void policy_steps::hear(const mesh::told_policy& told) {
   const protection_ptr now = guard_.current();
-  if (wanted_ || strand_.is_out || is_loading_) return;
-  const std::string own = settings_.follows_timing && told.is_member
-                              ? with_timing(now->policy_text, told.text)
-                              : now->policy_text;
-  const bool has_other_timing = own != now->policy_text;
-  if (!has_other_timing && (!now->security || !is_encrypted(told.text))) return;
+  if (strand_.is_out || is_loading_) return;
+  std::string own = now->policy_text;
+  if (settings_.follows_timing && told.is_member && !wanted_) own = with_timing(own, told.text);
+  if (takes_durability_from(told)) own = with_durability(own, told.text);
+  const std::string difference = link::policy_difference(own, now->policy_text, "in the group", "here");
+  if (difference.empty() && (wanted_ || !now->security || !is_encrypted(told.text))) return;
   const bool is_of_old_version = told.anchors.empty();
-  if (!told.is_member && !is_of_old_version) return;
+  if (!told.is_member && !is_of_old_version && told.text != own) return;
   if (told.text == now->policy_text || told.text == declined_ ||
       without_anchors(told.text) != without_anchors(own))
     return;
+  wanted_ = nullptr;  // the group has changed its policy without this node
   is_loading_ = true;
   strand_.work_beside(
       [this, told] {
@@ -128,33 +137,39 @@ void policy_steps::hear(const mesh::told_policy& told) {
         guard_.settle_lists();
         return result<void>();
       },
-      [this, text = told.text, has_other_timing](const result<void>& done) {
-        hear_adopted(text, has_other_timing, done);
+      [this, text = told.text, difference](const result<void>& done) {
+        hear_adopted(text, difference, done);
       });
 }
 
-bool policy_steps::is_settled_by_timing(const mesh::told_policy& told) const {
+bool policy_steps::is_settled_by_following(const mesh::told_policy& told) const {
   const bool is_new = !strand_.is_primary && followed_.empty();
-  return settings_.follows_timing && !told.text.empty() && (told.is_member != strand_.is_primary || is_new) &&
-         with_timing(guard_.current()->policy_text, told.text) == told.text;
+  if (told.text.empty() || (told.is_member == strand_.is_primary && !is_new)) return false;
+  std::string own = guard_.current()->policy_text;
+  if (settings_.follows_timing) own = with_timing(own, told.text);
+  if (settings_.follows_durability) own = with_durability(own, told.text);
+  return own == told.text;
 }
 
-void policy_steps::hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done) {
+/// `difference`: the settings that were taken over; empty if only the trust anchors were.
+void policy_steps::hear_adopted(const std::string& text, const std::string& difference,
+                                const result<void>& done) {
   is_loading_ = false;
   if (strand_.is_out) return;
   if (done) {
     strand_.material = std::max(strand_.material, guard_.current()->number);
+    if (followed_.empty()) strand_.replica->set_first_policy(guard_.current()->policy_text);
     then_.use_policies();
     settings_.log(
         base::level::info,
-        has_other_timing
-            ? "this node takes over the group's timeouts, and connects again"
+        !difference.empty()
+            ? "this node takes over the group's settings, and connects again: " + difference
             : "the group's trust anchors are in force here; others in socket.ssl_ca come into force "
               "once all members have them");
   } else {
     declined_ = text;
     settings_.log(base::level::warning, std::string("this node cannot use the group's ") +
-                                            (has_other_timing ? "timeouts: " : "trust anchors: ") +
+                                            (difference.empty() ? "trust anchors: " : "settings: ") +
                                             done.error().text);
   }
   follow();

@@ -1,7 +1,7 @@
 // Carries out the steps of the group's policy on this member (PROTOCOL 11). A prepared policy is loaded
 // beside the one in force, off the strand. A link made with it to every member proves that this member can
 // use it. Once it is activated, everything goes by it. A node outside the group goes by the group's trust
-// anchors, too. For the strand only.
+// anchors, too, and by the settings in which it follows the group. For the strand only.
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,10 @@
 namespace hauberk::engine {
 
 /// Puts into force in `by` what a node begins with whose group had the policy `known`: that one, but for the
-/// options that were edited since the node began last. `before` is what they said then, and `configured` what
-/// they say now. Errors: refused, when that would be plaintext after TLS; as `guard::load`.
+/// options that were edited since the node began last. `before` is what they said then, and `stated` what
+/// they say now, both `as_stated`. Errors: refused, when that would be plaintext after TLS; as `guard::load`.
 result<protection_ptr> load_known(guard& by, const std::string& known, const std::string& before,
-                                  const std::string& configured);
+                                  const std::string& stated);
 
 class policy_steps {
  public:
@@ -48,9 +48,11 @@ class policy_steps {
   void follow(replica::view_ptr what);
   /// Of a member whose policy is another one than ours.
   void hear(const mesh::told_policy& told);
-  /// Of the two nodes one is in the group and one is not, and that one will take over the other's timeouts.
-  /// Or this node has never been in a group, and both will take over the group's.
-  [[nodiscard]] bool is_settled_by_timing(const mesh::told_policy& told) const;
+  /// The policies differ only in settings that this node follows, and one of the two nodes is outside the
+  /// group and will take them over.
+  [[nodiscard]] bool is_settled_by_following(const mesh::told_policy& told) const;
+  /// A policy is being loaded off the strand.
+  [[nodiscard]] bool is_loading() const { return is_loading_; }
   /// Proves that this member can carry out what is prepared, once it has a link made with it to every member
   /// of the newest view: in each run.
   void prove();
@@ -62,11 +64,12 @@ class policy_steps {
 
  private:
   result<void> go_on_with(const replica::group_policy& known, const std::string& before,
-                          const std::string& configured);
+                          const std::string& stated);
   void follow();
   void load(std::uint64_t prepared_in, const std::string& text);
   void hear_loaded(std::uint64_t prepared_in, result<void> done);
-  void hear_adopted(const std::string& text, bool has_other_timing, const result<void>& done);
+  [[nodiscard]] bool takes_durability_from(const mesh::told_policy& told) const;
+  void hear_adopted(const std::string& text, const std::string& difference, const result<void>& done);
   void enter();
   void follow_anchors();
 

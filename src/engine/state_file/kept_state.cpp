@@ -17,6 +17,7 @@ result<void> kept_state::open() {
     auto past = file.past_of(settings_.name, settings_.group, settings_.log);
     if (!past) return past.error();
     saved_ = std::move(past.value());
+    if (settings_.recovered || settings_.needs_copy || settings_.takes_copies) saved_.keeps_position = true;
     // The provider then refuses only if it has committed something since the split (`half_watch`).
     if (settings_.ignores_split_brain) saved_.known.rivals.clear();
     if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
@@ -115,6 +116,11 @@ void kept_state::save_anchors(const guard& by) {
   const auto before = std::pair(saved_.anchors, saved_.dropped);
   keep_anchors(by);
   if (writer_ && before != std::pair(saved_.anchors, saved_.dropped)) writer_->save(newest_, saved_);
+}
+
+// Before the first view there is nothing to write: that view's record has it.
+void kept_state::save_keeps_position() {
+  if (!std::exchange(saved_.keeps_position, true) && writer_ && newest_ != 0) writer_->save(newest_, saved_);
 }
 
 // After a clean leave the file's own position is worth something; the last one of all with data may start the

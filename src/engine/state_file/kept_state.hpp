@@ -57,6 +57,8 @@ class kept_state {
   void save_views(replica::persist what, const guard& by);
   /// The trust anchors alone, where they have changed.
   void save_anchors(const guard& by);
+  /// Sets `saved_state::keeps_position`.
+  void save_keeps_position();
   /// A clean leave with all up to `delivered`: on the disk when this returns. Errors: bad_file.
   result<void> save_departure(const uuid& process, const recovered_position& delivered, position_t applied);
   /// The disk has had so much time for one write, and a little more: this process may just have woken.

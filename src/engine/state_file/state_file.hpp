@@ -41,6 +41,9 @@ struct saved_state {
   bool had_restored_option = false;        ///< the process that wrote `known` ran with `pc.restored=yes`
   bool had_force_option = false;           ///< likewise, with `pc.bootstrap=force`
   std::string history_file{};  ///< of that process, relative to the folder of this file; empty = not said
+  /// The application has passed or asked for its position in some run. If it starts without one, it has lost
+  /// its state, and must not miss a message.
+  bool keeps_position = false;
 
   bool operator==(const saved_state&) const = default;
 };

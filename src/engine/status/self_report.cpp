@@ -51,7 +51,7 @@ wire::node_report self_report::make() const {
   report.throttled_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(counted.throttled_time).count());
   report.anchors_end = counted.anchors_end;
   report.is_desynced = spool_.is_desynced();
-  report.problem = problem_;
+  report.problem = problem_.empty() ? risk_ : problem_;
   report.task = task_;
   const replica::status& status = counted.group;
   report.takes_clients = !settings_.arbitrator && !status.delays.takes_no_clients && !status.steps_back;

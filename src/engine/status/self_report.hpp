@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <string>
+#include <utility>
 
 #include "engine/delivery/delivery_spool.hpp"
 #include "engine/links/links.hpp"
@@ -23,6 +24,9 @@ class self_report {
   void note(const replica::view_event& event);
   /// See `group::report_problem`.
   void note_problem(const std::string& text) { problem_ = text; }
+  /// A problem that the library itself has found, shown while the application reports none. False if it is
+  /// known.
+  bool note_risk(const std::string& text) { return std::exchange(risk_, text) != text; }
   /// See `group::report_task`.
   void note_task(const wire::task_report& task) { task_ = task; }
   [[nodiscard]] wire::node_report make() const;
@@ -35,7 +39,7 @@ class self_report {
   const delivery_spool& spool_;
   std::deque<wire::membership_change> changes_;
   replica::view_ptr last_view_;  ///< that was noted
-  std::string problem_;
+  std::string problem_, risk_;
   wire::task_report task_;
 };
 

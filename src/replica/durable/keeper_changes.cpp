@@ -135,7 +135,13 @@ std::vector<keeper> keeper_changes::wanted() const {
     return without_absent(std::move(all), absent, keepers_least);
   }
   const bool has_grown = all.size() > before;
-  all = without_absent(std::move(all), absent);
+  // Those that only leave can still sync this change, so they are the last to be dropped.
+  std::ranges::stable_partition(absent, [&](const keeper& one) {
+    const member* m = newest.find_name(one.name);
+    return m == nullptr || !is_leaver(*m);
+  });
+  const bool stays_redundant = all.size() >= keepers_least && !my_.identity.lets_last_member_go_on;
+  all = without_absent(std::move(all), absent, stays_redundant ? keepers_least : 0);
   return has_grown ? with_dropped(std::move(all)) : all;
 }
 
@@ -157,6 +163,19 @@ void keeper_changes::note_committed(const keeper_set& keepers) {
   }
   std::erase_if(dropped_, [&](const keeper& one) { return !keepers.is_binding() || is_dismissed(one); });
   if (dropped_.size() > base::limits::members_max) dropped_.resize(base::limits::members_max);
+  if (!awaited_.empty()) note_awaited(keepers.now);
+}
+
+// Observers and evicted nodes never become keepers. The last ones get a little time, since a bare majority
+// could not go on without one of its disks.
+void keeper_changes::note_awaited(const std::vector<keeper>& keepers) {
+  const auto can_keep = [&](const std::string& name) { return !is_dismissed({.name = name, .id = {}}); };
+  const auto keeps = [&](const std::string& name) { return has_name(keepers, name); };
+  const auto wanted = std::ranges::count_if(awaited_, can_keep),
+             kept = std::ranges::count_if(awaited_, keeps);
+  if (kept >= wanted) awaited_.clear();
+  if (2 * kept > wanted)
+    awaited_until_ = std::min(awaited_until_, my_.now + 2 * my_.settings.inactive_timeout);
 }
 
 // A member whose file has failed is absent, too.
@@ -188,7 +207,8 @@ bool keeper_changes::holds_eviction() const {
 
 bool keeper_changes::holds_messages() const {
   const view& newest = *my_.views.newest;
-  return !newest.keepers.is_binding() && my_.wants_durability(my_.views.newest);
+  const bool lacks_keepers = !newest.keepers.is_binding() || (!awaited_.empty() && my_.now < awaited_until_);
+  return lacks_keepers && my_.wants_durability(my_.views.newest);
 }
 
 }  // namespace hauberk::replica

@@ -35,10 +35,13 @@ class keeper_changes {
   /// The next eviction has to wait until no file in a quorum names its member as a keeper: that could not
   /// come back.
   [[nodiscard]] bool holds_eviction() const;
+  /// See `replica::await_keepers`.
+  void await(std::vector<std::string> names) { awaited_ = std::move(names); }
   /// The policy promises durability, and the keepers cannot give it yet.
   [[nodiscard]] bool holds_messages() const;
 
  private:
+  void note_awaited(const std::vector<keeper>& keepers);
   [[nodiscard]] bool is_banned(const std::string& name) const;
   [[nodiscard]] bool is_dismissed(const keeper& one) const;
   [[nodiscard]] std::vector<keeper> with_dropped(std::vector<keeper> all) const;
@@ -53,6 +56,8 @@ class keeper_changes {
   const requests& requests_;
 
   std::vector<keeper> dropped_;  ///< because they were absent; the newest first
+  std::vector<std::string> awaited_;
+  time_point awaited_until_ = base::never;  ///< set once most of them are keepers
   std::map<std::string, time_point> absent_since_;
 };
 

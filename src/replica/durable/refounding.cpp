@@ -109,6 +109,7 @@ refounding::decision refounding::consider() {
   if (my_.now < std::max(leases_end, plans_at_) || storing_.is_busy()) return {.is_durable = true};
   if (is_insisting_) return {.is_durable = true, .founds = lead(those)};
   if (is_anybody_to_claim() || !are_members_back(those)) return {.is_durable = true};
+  if (waits_for_former_member(those)) return {.is_durable = true};
   if (waits_for_choice(rivals_of(claims_.mine().known, all)) || waits_for_choice(those.rival_quorum()))
     return {.is_durable = true};
   const file_assembly::one* founder = those.founder();
@@ -139,6 +140,22 @@ bool refounding::waits_for_witness(const file_assembly& those) {
   if (those.best() != nullptr && those.best()->said->file.rank() >= witness_->due) return false;
   say_waiting(witness_->name +
               " has shown that it has newer data than the nodes in reach, so start it again");
+  return true;
+}
+
+// DURABLE 24. Its machine may have been rolled back to that stop, and only another node can show that.
+bool refounding::waits_for_former_member(const file_assembly& those) {
+  if (!my_.identity.has_left_last || my_.primary.told_view) return false;
+  const auto is_former_member = [&](const file_assembly::one& c) {
+    return c.process != my_.self.process && (!c.said->known.is_empty() || c.said->file.can_claim());
+  };
+  const std::vector<std::string> names = claims_.mine().known.departed();
+  if (names.empty() || std::ranges::any_of(those.all(), is_former_member)) return false;
+  const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
+  out_.say_often(fmt::format(
+      "this node was the last to stop, and waits for one of {}. To begin without them, {}. If its files were "
+      "restored, what only the others have is lost then",
+      base::join(names, ", "), words_for(way, my_.identity.log_reader)));
   return true;
 }
 

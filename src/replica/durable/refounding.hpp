@@ -53,6 +53,7 @@ class refounding {
  private:
   [[nodiscard]] bool waits_for_choice(const std::vector<assembly::one>& rivals);
   [[nodiscard]] bool waits_for_witness(const file_assembly& those);
+  bool waits_for_former_member(const file_assembly& those);
   [[nodiscard]] next_step consider_seat(const file_assembly& those);
   [[nodiscard]] bool is_anybody_to_claim() const;
   [[nodiscard]] bool are_members_back(const file_assembly& those);

@@ -50,7 +50,12 @@ next_step leaving::consider() {
   if (my_.seat.has_left())
     return may_part && is_delivered && (my_.seat.is_let_go || is_released()) ? part() : next_step{};
   if (!my_.is_leaving || !my_.in_history() || my_.is_joiner() || !my_.views.newest) return {};
-  const bool is_done = is_delivered && my_.progress.applied() == my_.log.end() && outbox_.in_flight() == 0;
+  // The last of three keepers can neither store nor deliver what is left. The next quorum finds it in the
+  // files.
+  const bool lacks_keepers = my_.views.newest->keepers.is_binding() && !my_.primary.is_backed &&
+                             !my_.identity.lets_last_member_go_on;
+  const bool is_done =
+      lacks_keepers || (is_delivered && my_.progress.applied() == my_.log.end() && outbox_.in_flight() == 0);
   if (my_.is_leader()) {
     // Who promised to follow counts on what this founder holds.
     if (is_last_with_data() && is_done && !founding_.is_holding_back() && !is_awaited_by_leaver())

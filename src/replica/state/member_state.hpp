@@ -110,8 +110,8 @@ struct member_state : role_state, log_state {
       : log_state(how.window_bytes), settings(how), identity(std::move(who)), self{identity.process, 1} {}
 
   // Each with its owner.
-  struct settings settings;  ///< `core`
-  const struct identity identity;
+  struct settings settings;         ///< `core`
+  struct identity identity;         ///< `core`, which changes only its policy
   time_point now{};                 ///< `core`
   bool is_leaving = false;          ///< `core`: the application wants to
   seat_id self;                     ///< `seats`

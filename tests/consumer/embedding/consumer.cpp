@@ -31,7 +31,8 @@ asio::awaitable<void> talk(hauberk::async_group& group) {
 
 int main() {
   const auto options = hauberk::config::parse(
-      "group.name=ledger; node.name=db1; gmcast.listen_addr=127.0.0.1:0; socket.ssl=no; pc.bootstrap=yes");
+      "group.name=ledger; node.name=db1; gmcast.listen_addr=127.0.0.1:0; socket.ssl=no; pc.durable=no; "
+      "pc.bootstrap=yes");
   expect(options.has_value(), "these are options");
   auto joined = hauberk::group::join(*options);
   expect(joined.has_value(), "it founds a group");

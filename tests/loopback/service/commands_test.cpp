@@ -184,7 +184,7 @@ TEST_F(Services, AreClosedInAForkedChild) {
 TEST_F(Services, IgnoreMessagesOfOtherProgramsAndEndWhenEvicted) {
   common_ += "pc.durable=no; ";
   begin("a");
-  const auto other = start("other");
+  const auto other = start("other", "pc.durable=no");
   other->send("hello");
   ASSERT_TRUE(other->log().wait_messages(1) && other->log().wait_settled());
   EXPECT_EQ(submit("a", "one"), "1");

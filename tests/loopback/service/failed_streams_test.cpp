@@ -23,9 +23,12 @@ class FailedStreams : public Services {
       EXPECT_THAT(stopped.error().text, HasSubstr(cause));
     }
   }
-  /// The last one that was stopped goes on by itself.
+  /// Any two are a quorum, and each start waits for one.
   void start_all() {
-    for (const char* name : {"c", "b", "a"}) begin(name, {}, with_empty_part);
+    std::jthread first([this] { begin("c", {}, with_empty_part); });
+    begin("b", {}, with_empty_part);
+    first.join();
+    begin("a", {}, with_empty_part);
     await_keepers("a", 3);
   }
 };
@@ -88,7 +91,7 @@ TEST_F(FailedStreams, ASlowStartGivesUpNothingThatTheNextOneNeeds) {
   const auto usual = std::exchange(hooks_of_, [&](const std::string& name) {
     host hooks = words_.hooks(name);
     hooks.waits = [&](const auto& /*force*/) {
-      other = start("other", "pc.arbitrator=yes; pc.durable=yes; node.state_dir=" + (its_folder / ""));
+      other = start("other", "pc.arbitrator=yes; node.state_dir=" + (its_folder / ""));
       EXPECT_TRUE(other->log().wait_settled());
     };
     return hooks;

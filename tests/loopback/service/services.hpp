@@ -73,6 +73,7 @@ struct word_list : disk_state_machine {
 
 class Services : public GroupTest {
  public:
+  Services() { durability_.clear(); }
   ~Services() override { members_.clear(); }
 
  protected:

@@ -94,7 +94,9 @@ class Site(Cluster):
         self.is_galera = is_galera(given.provider)
         self.network = Network()
         self.members: list[Service] = []
-        options = [own_options, GALERA_OPTIONS * self.is_galera,
+        is_in_memory = not (self.is_galera or self.shape.is_durable)
+        options = ["pc.durable=no" * is_in_memory,
+                   own_options, GALERA_OPTIONS * self.is_galera,
                    shape.options(), given.options]
         super().__init__(
             given.provider, SERVERS[shape.layout], tls=not given.plain,

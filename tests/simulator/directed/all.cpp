@@ -188,6 +188,7 @@ constexpr scenario all[] = {
     {"new_keeper_has_nothing_yet", new_keeper_has_nothing_yet, plain<2>},
     {"arbitrator_outweighs_the_data", arbitrator_outweighs_the_data, plain<2>},
     {"leavers_wait_for_the_keepers", leavers_wait_for_the_keepers, plain<3>},
+    {"last_of_three_leaves_at_once", last_of_three_leaves_at_once, plain<3>},
     {"removed_before_it_is_stored", removed_before_it_is_stored, plain<3>},
     {"leader_waits_for_the_disks", leader_waits_for_the_disks, plain<3>},
     {"policy_is_on_too_few_disks", policy_is_on_too_few_disks, plain<5>},

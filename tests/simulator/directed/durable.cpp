@@ -121,6 +121,7 @@ void last_change_of_keepers_is_on_one_disk(stage& s) {
 
 // B is stopped, and then C, whose disk is slow. A is the only keeper before C is gone.
 void leavers_wait_for_the_keepers(stage& s) {
+  for (machine_index i = 0; i < s.count(); ++i) s.at(i).let_last_member_go_on(true);
   const machine_list all = form_durable(s);
   s.at(all[1]).leave();
   s.expect([&] { return !s.at(all[1]).is_running(); });
@@ -131,6 +132,21 @@ void leavers_wait_for_the_keepers(stage& s) {
   s.arrive();
   s.wait(s.suspect());
   demand_primary(s, {all[0]});
+  s.settle();
+}
+
+// All three leave while A broadcasts, A last. B and C go on without A, and have all that it has delivered.
+void last_of_three_leaves_at_once(stage& s) {
+  for (machine_index i = 0; i < s.count(); ++i) s.at(i).let_last_member_go_on(false);
+  const machine_list all = form_durable(s);
+  for (const machine_index leaver : {all[1], all[2], all[0]}) {
+    s.broadcast_some(all[0], 5);
+    s.at(leaver).leave();
+    s.expect([&] { return !s.at(leaver).is_running(); });
+  }
+  s.arrive();
+  bring_back(s, {all[1], all[2]});
+  demand_primary(s, {all[1], all[2]});
   s.settle();
 }
 

@@ -104,6 +104,7 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
   // The most harmless comes first. A node that has lost its files thinks that the group may be new.
   static constexpr auto known = std::to_array<advice>({
       {"and is left as it is", &administrator::name_all_keys},
+      {"name its key with gcache.", &administrator::name_all_keys},
       {"start it with the position that its data have", &administrator::restart_all},
       {"restart the arbitrators", &administrator::restart_all},
       {"Remove that cause", &administrator::remove_cause},

@@ -78,6 +78,8 @@ struct cluster {
   }
   /// A crash of all nodes loses nothing that was acknowledged. The operator's MariaDB syncs its commits.
   [[nodiscard]] bool outlives_crash() const { return is_durable || is_mariadb; }
+  /// The node that is stopped last is no quorum by itself, so it goes on alone only by force (DURABLE 6).
+  [[nodiscard]] bool keeps_three_keepers() const { return is_durable && !is_mariadb && nodes.size() >= 3; }
 
   /// Draws the weather, the scheduler and the options that all kinds of runs vary.
   void draw(base::random& chance);

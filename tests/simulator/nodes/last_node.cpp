@@ -26,7 +26,8 @@ void administrator::stop_all_and_bootstrap() {
   stop_under_load(order);
   if (how == 4 && has_other_data && group_.is_durable) return crash_and_lose_history_file(last);
   stop_under_load({&last});
-  if (how == 8 && has_other_data && group_.is_durable) return restore_last_beside_others(last, older);
+  if (how == 8 && has_other_data && group_.is_durable && !group_.keeps_three_keepers())
+    return restore_last_beside_others(last, older);
   if (how == 7 && has_other_data) return crash_after_restore(last);
   if (how >= 4 && has_other_data) return force_at_older_node(*order.back());
   if (how == 0 && has_other_data) return start_without_last_snapshot(last);
@@ -37,7 +38,7 @@ void administrator::stop_all_and_bootstrap() {
 
   const volume::image as_it_left = last.disk.back_up();
   if (chance_.percent(50)) rename(group_.nodes);
-  start(last, {.bootstraps = true});
+  start(last, {.bootstraps = true, .forces = group_.keeps_three_keepers()});
   if (!group_.run_until([&] { return last.serves(); }, stop_max))
     fail("last_goes_on", "the node that was stopped last does not go on alone:" + group_.describe());
   bring_up(force::needless);
@@ -413,8 +414,8 @@ void administrator::crash_after_restore(node& restored) {
   if (more == 1) restored.disk.write(state_file(), backups_.at(restored.index).files.at(state_file()));
   group_.book.excuse_loss();
   const bool says_so = !group_.is_mariadb && more == 0;
-  start(restored,
-        {.bootstraps = true, .forces = group_.is_mariadb ? more == 0 : more != 0, .is_restored = says_so});
+  const bool forces = group_.is_mariadb ? more == 0 : more != 0 || group_.keeps_three_keepers();
+  start(restored, {.bootstraps = true, .forces = forces, .is_restored = says_so});
   if (!group_.run_until([&] { return restored.serves(); }, stop_max))
     fail("restore_works", group_.describe());
   const std::string history = to_string(replica_of(restored)->current().history);

@@ -236,7 +236,7 @@ void administrator::begin_from_snapshot(node& last, const backup& snapshot, node
   last.replace_data(snapshot.data);
   last.reach(moment::file_restored);
   group_.book.excuse_loss();
-  const bool forces = chance_.percent(50);
+  const bool forces = chance_.percent(50) || group_.keeps_three_keepers();
   start(last, {.bootstraps = true, .forces = forces});
   if (!group_.run_until([&] { return last.serves(); }, stop_max)) fail("restore_works", group_.describe());
   last.await_backlog();
@@ -287,15 +287,19 @@ void administrator::boot_old_machine(bool loses_tables) {
   moved.disk.restore(old_machine.files);
   moved.replace_data(old_machine.data);
   start(moved);
-  group_.run_until([&] { return moved.serves(); }, 10s);
+  if (group_.run_until([&] { return moved.serves(); }, 10s) && group_.is_mariadb)
+    fail("silent_loss", moved.name + " serves alone from its old machine:" + group_.describe());
   for (node* one : others) start(*one);
   group_.run_for(10s);
   if (loses_tables && emptied.data().at.position != 0 && group_.book.lacks_acknowledged(emptied.data()))
     fail("silent_loss",
          emptied.name + " takes a copy that has less than its history file:" + group_.describe());
-  for (node* one : others) stop_in_order(*one);
-  moved.disk.restore(new_machine.files);
-  moved.replace_data(new_machine.data);
+  // If the others have brought the old machine up to date, the new one is the outdated copy now.
+  if (!moved.serves() || std::ranges::count_if(others, &node::serves) < 2) {
+    for (node* one : others) stop_in_order(*one);
+    moved.disk.restore(new_machine.files);
+    moved.replace_data(new_machine.data);
+  }
   bring_up(force::needless);
   judge(false, false);
 }

@@ -221,7 +221,8 @@ void administrator::leave_wrong_force_behind() {
 
   start(last, {.bootstraps = true});
   const auto have_joined = [&] {
-    for (node* one : last.serves() ? others : std::vector<node*>()) start(*one);
+    const bool are_needed = last.serves() || group_.keeps_three_keepers();
+    for (node* one : are_needed ? others : std::vector<node*>()) start(*one);
     return std::ranges::all_of(others, &node::serves);
   };
   if (!group_.run_until(have_joined, 2 * stop_max))

@@ -48,10 +48,22 @@ TEST(Config, ADurableServerHasLongerBatches) {
   const auto delay = [](const std::string& more) {
     return parsed(plain + ("node.state_dir=/d;" + more)).get("gcs.batch_delay").value();
   };
-  EXPECT_EQ(delay("node.profile=mariadb"), "PT0.005S");
-  EXPECT_EQ(delay("node.profile=mariadb; pc.durable=yes"), "PT0.015S");
+  EXPECT_EQ(delay("node.profile=mariadb; pc.durable=no"), "PT0.005S");
+  EXPECT_EQ(delay("node.profile=mariadb"), "PT0.015S");
   EXPECT_EQ(delay("node.profile=mariadb; gcs.batch_delay=PT0.002S; pc.durable=yes"), "PT0.002S");
   EXPECT_EQ(delay("pc.durable=yes"), "PT0S");
+}
+
+TEST(Config, AServerThatIgnoresASplitBrainIsNotDurable) {
+  const config options = parsed(plain + std::string("node.profile=mariadb; pc.ignore_sb=true"));
+  EXPECT_FALSE(options.inside().is_durable || options.inside().follows_durability);
+}
+
+TEST(Config, OnlyAnIpv6AddressOpensThePortForIpv6) {
+  const auto listener = [](const std::string& more) { return parsed(plain + more).inside().listen.at(0); };
+  EXPECT_EQ(listener("gmcast.peers=10.0.0.1:5000,db2"), "0.0.0.0:4567");
+  for (const char* more : {"gmcast.peers=10.0.0.1,[fd00::2]", "node.address=[fd00::1]", "base_host=fd00::1"})
+    EXPECT_EQ(listener(more), "[::]:4567") << more;
 }
 
 TEST(Config, Defaults) {
@@ -60,7 +72,7 @@ TEST(Config, Defaults) {
   EXPECT_EQ(in.group, "g");
   EXPECT_EQ(in.name, "n");
   EXPECT_EQ(in.address, ":4567");  // others dial the host that they see
-  EXPECT_THAT(in.listen, ElementsAre("[::]:4567"));
+  EXPECT_THAT(in.listen, ElementsAre("0.0.0.0:4567"));
   EXPECT_THAT(in.peers, IsEmpty());
   EXPECT_EQ(in.replication.keepalive_period, 100ms);
   EXPECT_EQ(in.replication.suspect_timeout, 1s);
@@ -68,7 +80,9 @@ TEST(Config, Defaults) {
   EXPECT_EQ(in.replication.window_bytes, 128U << 20U);
   EXPECT_EQ(in.replication.send_window_bytes, 16U << 20U);
   EXPECT_EQ(in.replication.chunk_bytes, 1U << 20U);
-  EXPECT_EQ(in.compression, wire::compression{});
+  EXPECT_EQ(in.compression, wire::compression{.has_checksum = true});
+  EXPECT_EQ(in.replication.read_lease, replica::lease_policy::never);
+  EXPECT_TRUE(in.is_durable && in.follows_durability);
   EXPECT_EQ(in.weight, 1);
   EXPECT_FALSE(in.bootstraps());
   EXPECT_TRUE(in.wait_prim);
@@ -134,7 +148,7 @@ TEST(Config, Addresses) {
 
   in = parsed(std::string(plain) + "gmcast.listen_addr=*; base_port=99; gmcast.peers=ssl://a,[fe80::1]")
            .inside();
-  EXPECT_THAT(in.listen, ElementsAre("[::]:99"));
+  EXPECT_THAT(in.listen, ElementsAre("0.0.0.0:99"));
   EXPECT_THAT(in.peers, ElementsAre("a:99", "[fe80::1]:99"));
   EXPECT_EQ(in.address, ":99");
 
@@ -549,7 +563,7 @@ TEST(Config, Get) {
   const config options = parsed(secured);
   for (const auto& row : options::rows()) EXPECT_TRUE(options.get(row.key)) << row.key;
   EXPECT_EQ(options.get("evs.suspect_timeout").value(), "PT1S");
-  EXPECT_EQ(options.get("gmcast.listen_addr").value(), "[::]:4567");
+  EXPECT_EQ(options.get("gmcast.listen_addr").value(), "0.0.0.0:4567");
   EXPECT_EQ(options.get("socket.ssl_key").value(), "k.pem");
   EXPECT_THAT(options.get("pc.wait_prm").error().text, HasSubstr("'pc.wait_prim'"));
   EXPECT_EQ(parsed(options.text()).text(), options.text());

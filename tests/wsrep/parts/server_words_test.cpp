@@ -90,7 +90,7 @@ constexpr auto never_logged = std::to_array<std::string_view>({
     "option group.name is missing",                        // a server has a default
     ": it names no peers. To begin a new group",           // not said to a server
     "node.state_dir is not set",                           // the provider sets it
-    "pc.durable=yes needs a history file",                 // likewise
+    "option node.state_dir is missing",                    // likewise
     "option pc.arbitrator=yes is not allowed with",        // a server is no arbitrator
     ". A service that began with an empty state",          // not said to a server
     "host::card has more than",                            // the provider's is shorter

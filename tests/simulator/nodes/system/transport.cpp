@@ -246,6 +246,8 @@ base::time_point transport::now() {
   return base::time_point(std::chrono::steady_clock::now().time_since_epoch());
 }
 
+bool needs_ipv6(const std::vector<std::string>& /*addresses*/) { return false; }
+
 std::string own_host(const std::vector<std::string>& /*peers*/, std::uint16_t /*port*/) {
   return nodes::process::current().home.address;
 }
