@@ -91,4 +91,13 @@ std::optional<server_message> server_message::of(std::span<const std::byte> payl
   return made;
 }
 
+bool encrypts_tables(std::string_view card) {
+  bool is_of_server = false, encrypts = false;
+  const bool is_message = each_field(card, [&](const field& one) {
+    if (one.tag == 1) is_of_server = one.bytes.size() == uuid().bytes.size();
+    if (one.tag == 9) encrypts = one.number != 0;
+  });
+  return is_message && is_of_server && encrypts;
+}
+
 }  // namespace hauberk::tool

@@ -45,4 +45,7 @@ struct server_message {
   [[nodiscard]] bool is_note() const { return flags == 0 && events.empty(); }
 };
 
+/// `encrypts_tables` of `Card`. False for the card of a program.
+[[nodiscard]] bool encrypts_tables(std::string_view card);
+
 }  // namespace hauberk::tool
