@@ -5,6 +5,8 @@
 
 #include "wsrep/calls/health.hpp"
 #include "wsrep/folder/change_over.hpp"
+#include "wsrep/node/problem_watch.hpp"
+#include "wsrep/node/quorum_watch.hpp"
 #include "wsrep/node/table_lock_watch.hpp"
 #include "wsrep/node/undo_watch.hpp"
 #include "wsrep/options/advice.hpp"
@@ -34,8 +36,11 @@ bool has_bootstrap_option(const config& how) {
 // Whether the operator has said that a bootstrap is to replace newer data. A missing grastate.dat says so to
 // Galera. But operators remove it to get a copy, and backups lack it. So it is no such choice with gcomm://
 // left in, nor at a member of a durable group, which comes back without any bootstrap.
-bool is_meant_to_overrule(const config& how, const stays::plan& plan, const std::string& folder) {
+// A cluster manager compares only the tables, and these lack acknowledged commits unless each one is synced.
+bool is_meant_to_overrule(const config& how, const stays::plan& plan, const server& host) {
+  const std::string& folder = host.folder;
   if (is_true(*how.get("pc.restored")) || *how.get("pc.bootstrap") == "force") return true;
+  if (!host.configured.is_bootstrapped_by_hand() && !host.configured.syncs_each_commit()) return false;
   if (!os::is_missing(folder + "/grastate.dat")) return plan.may_found;
   const bool was_in_durable_group =
       is_true(*how.get("pc.durable")) && !os::is_missing(folder + "/hauberk.gvwstate.dat");
@@ -63,6 +68,11 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const auto how = config::parse(unique_name(settings, node_.host));
   if (!how) {
     node_.host.log(log_level::error, how.error().text);
+    return abi::node_failed;
+  }
+  if (node_.host.card.encrypts_tables &&
+      keeps_history_in_clear([&](const char* key) { return *how->get(key); })) {
+    node_.host.log(log_level::error, std::string("this server does not start: it ") + history_key_advice);
     return abi::node_failed;
   }
   // After a crash it would begin from nothing, and so give up its history file and what other servers have
@@ -188,8 +198,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
   hooks.has_unplaced_state = plan.has_unplaced_state;
   hooks.admit = ask_allow_list;
   hooks.take_state = [this, &here](stream& from, const recovered_position& at) -> result<recovered_position> {
-    if (!node_.decide(&stays::accept_copy, at, node_.look_at_data()))
-      return error(errc::refused, "it keeps its own data");
+    if (!state.accept(at)) return error(errc::refused, "it keeps its own data");
     auto taken = state.take(from, at);
     if (!taken) {
       node_.decide(&stays::lose_copy, taken.error().text);
@@ -210,7 +219,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   if (!plan) return false;
   if (!plan->may_bootstrap) settings += no_bootstrap;
   const config given = *config::parse(settings);
-  if (has_bootstrap_option(given) && !is_meant_to_overrule(given, *plan, node_.host.folder))
+  if (has_bootstrap_option(given) && !is_meant_to_overrule(given, *plan, node_.host))
     settings += "pc.overrule=no\n";
   const config how = *config::parse(settings);
   std::optional<recovered_position> here = found.here;
@@ -274,12 +283,15 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   node_.tell_holders();
   static_cast<void>(in->watch_progress([this] { return node_.progress(); }));  // it may have left
   node_.counted.waited.begin({});
-  stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
+  problem_watch problems(node_, *in);
+  stream_reader events(node_, state, options_, *in, problems, plan->may_found, sizes_);
   events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
   std::optional<undo_watch> undo(node_);
   std::optional<table_lock_watch> lock_watch(node_);
+  std::optional<quorum_watch> reads(std::in_place, node_, *in);
   const bool needs_copy = events.run();
+  reads.reset();
   lock_watch.reset();
   undo.reset();
   for_signals_ = nullptr;
@@ -294,9 +306,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
 
 // The donor wrote its file while that was copied.
 void provider::drop_exposed_history() const {
-  const char* const* method = node_.host.names.sst_method;
-  const bool is_dump = method != nullptr && *method != nullptr && *method == std::string_view("mysqldump");
-  if (!exposed_history_.empty() && !is_dump) os::remove_file(exposed_history_);
+  if (!exposed_history_.empty() && node_.host.sst_method() != "mysqldump") os::remove_file(exposed_history_);
 }
 
 std::optional<rebuilt_index> provider::rebuild(const history_reader& read, position_t tables, bool is_apart) {

@@ -114,6 +114,7 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
                    path + cause + ". After a crash of all servers some may need a full copy");
   }
   node_.out.refusals.keep_in(page);
+  state.hide_former_data();
   judged_page earlier;
   earlier.use(page);
   const bool was_member = earlier.load().has_value() || has_history_file(node_.host.folder);

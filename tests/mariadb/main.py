@@ -13,14 +13,17 @@ import faults.backups
 import faults.balancers
 import faults.change_over
 import faults.conflicts
+import faults.cut_off
 import faults.ddl_ends
 import faults.donors
+import faults.encrypted_tables
 import faults.exports
 import faults.first_start
 import faults.forcing
 import faults.gtids
 import faults.history_log
 import faults.maintenance
+import faults.own_data
 import faults.positions
 import faults.schema_changes
 import faults.settings

@@ -8,6 +8,7 @@
 
 #include "base/format.hpp"
 #include "hauberk/group.hpp"
+#include "tool/admin/server_message.hpp"
 #include "tool/arbitrator/service_status.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/garb_file.hpp"
@@ -35,9 +36,35 @@ struct wishes {
   std::atomic<bool> is_member = false, to_leave = false, to_reload = false;
 };
 
-/// Until its farewell.
-int arbitrate(group& seat, const std::string& name, reloader& files, wishes& asked, waiting_status& waiting,
-              const logger& log) {
+/// Its history file, unless that is encrypted or meant to be in clear.
+std::filesystem::path unprotected_history(const config& options) {
+  const std::filesystem::path folder = *options.get("gcache.dir");
+  const bool is_unprotected = !folder.empty() && options.get("gcache.encryption")->empty();
+  return is_unprotected ? folder / *options.get("gcache.name") : "";
+}
+
+/// Nothing if no server in this view encrypts its tables.
+std::optional<error> demand_for_key(const view& now) {
+  const auto server = std::ranges::find_if(now.members, encrypts_tables, &member::card);
+  if (server == now.members.end()) return std::nullopt;
+  return error(
+      errc::bad_option,
+      "the server " + server->name +
+          " encrypts its tables, and this arbitrator has no key for its history file, which holds the "
+          "newest rows. Make one with 'openssl rand -hex 32' in a file that only its account can read, "
+          "and set gcache.encryption_key_file to that file. To keep that history in clear, set "
+          "gcache.encryption=no");
+}
+
+struct key_check {
+  bool is_needed = false;  ///< its history is in clear
+  bool is_first_view = true;
+  std::optional<error> failure{};
+};
+
+/// Until its farewell, or until it has left for lack of a key.
+int arbitrate(group& seat, const std::string& name, key_check& key, reloader& files, wishes& asked,
+              waiting_status& waiting, const logger& log) {
   std::future<result<void>> leaving;
   for (;;) {
     const bool has_left = leaving.valid() && leaving.wait_for(0s) == std::future_status::ready;
@@ -47,7 +74,15 @@ int arbitrate(group& seat, const std::string& name, reloader& files, wishes& ask
       leaving = std::async(std::launch::async, [&] { return seat.leave(10s); });
     if (asked.to_reload.exchange(false) && !files.begin(seat)) asked.to_reload = true;
     if (!next) continue;
-    if (const auto* now = std::get_if<view>(&*next)) tell_systemd(*now, name, waiting);
+    if (const auto* now = std::get_if<view>(&*next)) {
+      if (key.is_needed) key.failure = demand_for_key(*now);
+      if (key.failure) {
+        static_cast<void>(seat.leave(10s));
+        return bad_usage;
+      }
+      key.is_first_view = false;
+      tell_systemd(*now, name, waiting);
+    }
     if (const auto* last = std::get_if<farewell>(&*next)) {
       if (!last->reason) return done;
       return log.said(exit_code_of(last->reason), last->text.empty() ? last->reason.message() : last->text);
@@ -100,14 +135,24 @@ int run_arbitrator(const arbitrator_request& what) {
     log(line);
     waiting.handle_log(line);
   };
-  auto seat = group::join(*options, std::nullopt, std::move(hooks));
-  if (!seat) {
-    failed(seat.error());
-    return exit_code_of_service(seat.error(), *options);
+  const std::filesystem::path unprotected = unprotected_history(*options);
+  std::error_code unknown;
+  const bool had_history = std::filesystem::exists(unprotected, unknown) || unknown;
+  key_check key{.is_needed = !unprotected.empty()};
+  {
+    auto seat = group::join(*options, std::nullopt, std::move(hooks));
+    if (!seat) {
+      failed(seat.error());
+      return exit_code_of_service(seat.error(), *options);
+    }
+    asked.is_member = true;
+    reloader files(read, log);
+    const int code = arbitrate(*seat, *options->get("node.name"), key, files, asked, waiting, log);
+    if (!key.failure) return code;
   }
-  asked.is_member = true;
-  reloader files(read, log);
-  return arbitrate(*seat, *options->get("node.name"), files, asked, waiting, log);
+  // Only a view tells of the servers, and rows may have come with the first one. The file is closed by now.
+  if (key.is_first_view && !had_history) std::filesystem::remove(unprotected, unknown);
+  return failed(*key.failure);
 }
 
 }  // namespace hauberk::tool

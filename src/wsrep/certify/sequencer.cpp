@@ -225,8 +225,9 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
     const way_out way{way_out::kind::wait_away, "a server that has them"};
     if (std::exchange(awaited_, way) != way)
       to_.tell_wait("this server cannot apply the transactions from position " + std::to_string(from) +
-                    " on, and its bootstrap must not give them up (pc.overrule=no, or grastate.dat was "
-                    "missing). Start the other servers. If none can come, stop all servers, write "
+                    " on, and its bootstrap must not give them up (pc.overrule=no, a cluster manager's "
+                    "choice, or grastate.dat was missing). Start the other servers. If none can come, stop "
+                    "all servers, write "
                     "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares "
                     "them), and start that "
                     "with --wsrep-new-cluster and without pc.overrule=no");

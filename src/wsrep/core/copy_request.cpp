@@ -55,6 +55,12 @@ void script_address::name_certificate(const std::string& donor_address) {
     before = host + ":@";
 }
 
+std::string on_loopback(const std::string& receive_address) {
+  const auto address = script_address::find('\0' + receive_address);
+  if (!address) return "127.0.0.1";  // with the script's own port
+  return address->is_loopback() ? receive_address : "127.0.0.1:" + std::to_string(address->port);
+}
+
 std::string with_port(const std::string& request, const script_address& old, std::uint16_t port,
                       bool is_for_ip6) {
   const char* const host = is_for_ip6 ? "[::ffff:127.0.0.1]:" : "127.0.0.1:";

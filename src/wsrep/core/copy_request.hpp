@@ -37,6 +37,9 @@ struct script_address {
   void name_certificate(const std::string& donor_address);
 };
 
+/// `wsrep_sst_receive_address` with the loopback interface in the place of its host.
+[[nodiscard]] std::string on_loopback(const std::string& receive_address);
+
 /// The request with this port on loopback in the place of its address. `is_for_ip6`: written so that a socket
 /// of IPv6 reaches it.
 [[nodiscard]] std::string with_port(const std::string& request, const script_address& old, std::uint16_t port,

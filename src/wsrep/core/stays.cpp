@@ -128,26 +128,26 @@ std::optional<std::string> obstacle_to_copy(std::string_view method, const std::
          link_to_table + " if the cluster no longer has that table";
 }
 
-bool stays::accept_copy(const recovered_position& at, const found_data& data) {
-  if (data.has_lone_commits && data.history != at.history) {
-    stay_.why =
-        "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
-        "lacks. A copy would discard them, so it does not join. To read them, start it with --wsrep-on=OFF. "
-        "To give them up, remove " +
-        path_ + " and start it again";
-  } else if (data.is_restoring) {
-    stay_.why = words_for_unfinished_restore();
-  } else if (data.sst_method == "skip") {
-    stay_.why = skip_refusal;
-  } else if (auto why = obstacle_to_copy(data.sst_method, data.link_to_table)) {
-    stay_.why = std::move(*why);
-  } else {
-    answer_connect(abi::ok);  // the server starts its script from an applier
-    return true;
-  }
+std::optional<std::string> stays::objection_to_copy(const recovered_position& at,
+                                                    const found_data& data) const {
+  if (data.has_lone_commits && data.history != at.history)
+    return "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
+           "lacks. A copy would discard them, so it does not join. To read them, start it with "
+           "--wsrep-on=OFF. "
+           "To give them up, remove " +
+           path_ + " and start it again";
+  if (data.is_restoring) return words_for_unfinished_restore();
+  if (data.sst_method == "skip") return skip_refusal;
+  return obstacle_to_copy(data.sst_method, data.link_to_table);
+}
+
+// The server starts its script from an applier.
+void stays::accept_copy() { answer_connect(abi::ok); }
+
+void stays::refuse_copy(const std::string& why) {
   stay_.has = copy::refused;
+  stay_.why = why;
   common_.add(effect::order::stop_joining);
-  return false;
 }
 
 // The history did not lead on from the dump before: see `end`.

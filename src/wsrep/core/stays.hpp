@@ -73,8 +73,11 @@ class stays {
   }
 
   // A copy, while it joins.
-  /// A donor offers one from that position. False: this server keeps its data.
-  [[nodiscard]] bool accept_copy(const recovered_position& at, const found_data& data);
+  /// A donor offers one from that position. Why this server keeps its data; mostly nothing.
+  [[nodiscard]] std::optional<std::string> objection_to_copy(const recovered_position& at,
+                                                             const found_data& data) const;
+  void accept_copy();
+  void refuse_copy(const std::string& why);
   /// The server is about to be asked for its request. True: it needs a last view first.
   [[nodiscard]] bool begin_copy();
   /// `upto`: as the server's script names it. Returns the position of the data.

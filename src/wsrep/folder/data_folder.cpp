@@ -32,8 +32,7 @@ data_folder::data_folder(const server& host, std::function<void()> fail)
     state_.presume(files_of_tables.effect_since(*cut, false));
   if (file.may_hide_change(file.load()) || state_.has_older_tables()) state_.note_typed();
   // With some SST methods the server has opened its tables already, and holds their lock.
-  const bool are_tables_open = host.names.variable("innodb_log_group_home_dir") != nullptr;
-  if (!are_tables_open) stamp_ = stamp_of_tables();
+  if (!host.names.are_tables_open()) stamp_ = stamp_of_tables();
 }
 
 // Options may put the first two elsewhere.

@@ -46,6 +46,8 @@ class data_folder final : private folder_disk {
   void end_leaving() const;
   [[nodiscard]] bool is_leaving() const;
 
+  /// `datadir`
+  [[nodiscard]] std::string tables_folder() const;
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
   [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
@@ -124,7 +126,6 @@ class data_folder final : private folder_disk {
   bool sync_changes() override;
   [[nodiscard]] os::table_sync begin_table_sync() const;
   bool note_sync(bool is_done, const std::string& what);
-  [[nodiscard]] std::string tables_folder() const;
   [[nodiscard]] std::string stamp_of_tables() const;
   [[nodiscard]] bool has_checkpoint_after(const recovered_position& tables) const;
   void save(const wire::Checkpoint& checkpoint);

@@ -33,8 +33,7 @@ found_data node::look_at_data() {
   data.is_restoring = data.here && folder.is_restoring();
   data.file = folder.file.load();
   data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
-  if (host.names.sst_method != nullptr && *host.names.sst_method != nullptr)
-    data.sst_method = *host.names.sst_method;
+  data.sst_method = host.sst_method();
   return data;
 }
 

@@ -37,6 +37,10 @@ std::string exposed_history_file(const server& of, const config& how) {
   return below.empty() || below == "." || *below.begin() == ".." ? "" : file.string();
 }
 
+bool keeps_history_in_clear(const std::function<std::string(const char* key)>& value_of) {
+  return !value_of("gcache.dir").empty() && value_of("gcache.encryption").empty();
+}
+
 void advise_on_security(const server& to, const group& in) {
   const auto is_given = [given = split_options(to.options)](std::string_view key) {
     return std::ranges::any_of(given, [&](const auto& one) { return one.first == key; });

@@ -2,6 +2,8 @@
 // with the way to more.
 #pragma once
 
+#include <functional>
+#include <string>
 #include <string_view>
 
 #include "hauberk/group.hpp"
@@ -16,6 +18,16 @@ namespace hauberk::wsrep {
 /// The history file, if it lies in a folder inside the data directory: the scripts of a copy take that for a
 /// database, and replace the file with the donor's. Otherwise empty.
 [[nodiscard]] std::string exposed_history_file(const server& of, const config& how);
+
+/// The options, which `value_of` tells, have a history file, and neither a key nor `gcache.encryption=no`.
+[[nodiscard]] bool keeps_history_in_clear(const std::function<std::string(const char* key)>& value_of);
+/// For such a server, after its name.
+inline constexpr const char* history_key_advice =
+    "encrypts its tables, and has no key for its history file, which holds the newest rows. Make one with "
+    "'openssl rand -hex 32' in a file that only the server's account can read, outside the data directory, "
+    "and "
+    "add gcache.encryption_key_file=FILE to wsrep_provider_options. To keep that history in clear, add "
+    "gcache.encryption=no";
 
 /// By what is in force in the group that this server has joined.
 void advise_on_security(const server& to, const group& in);

@@ -73,6 +73,24 @@ bool replace_file(const std::string& path, const std::string& fresh, std::string
 
 bool remove_file(const std::string& path) { return ::unlink(path.c_str()) == 0 || errno == ENOENT; }
 
+bool move_file(const std::string& path, const std::string& to) {
+  return std::rename(path.c_str(), to.c_str()) == 0;
+}
+
+bool make_folder(const std::string& path) { return ::mkdir(path.c_str(), 0700) == 0 || errno == EEXIST; }
+
+void remove_empty_folder(const std::string& path) { ::rmdir(path.c_str()); }
+
+bool is_folder(const std::string& path) {
+  std::error_code unknown;
+  return fs::is_directory(path, unknown);
+}
+
+bool is_same_file(const std::string& path, const std::string& other) {
+  std::error_code unknown;
+  return fs::equivalent(path, other, unknown);
+}
+
 bool is_missing(const std::string& path) { return ::access(path.c_str(), F_OK) != 0 && errno == ENOENT; }
 
 std::uint64_t size_of(const std::string& path) {
@@ -99,15 +117,20 @@ bool is_usable(const std::string& path) {
          (errno == ENOENT && ::faccessat(AT_FDCWD, folder_of(path).c_str(), W_OK, AT_EACCESS) == 0);
 }
 
-std::vector<std::string> unreadable_folders_in(const std::string& folder) {
+std::vector<std::string> names_in(const std::string& folder) {
   std::vector<std::string> names;
   std::error_code failure;
-  for (std::filesystem::directory_iterator one(folder, failure), end; !failure && one != end;
-       one.increment(failure)) {
-    std::error_code unknown;
-    const bool is_readable = ::faccessat(AT_FDCWD, one->path().c_str(), R_OK | X_OK, AT_EACCESS) == 0;
-    if (!is_readable && one->is_directory(unknown)) names.push_back(one->path().filename());
-  }
+  for (fs::directory_iterator one(folder, failure), end; !failure && one != end; one.increment(failure))
+    names.push_back(one->path().filename());
+  return names;
+}
+
+std::vector<std::string> unreadable_folders_in(const std::string& folder) {
+  std::vector<std::string> names = names_in(folder);
+  std::erase_if(names, [&](const std::string& name) {
+    const std::string path = folder + "/" + name;
+    return ::faccessat(AT_FDCWD, path.c_str(), R_OK | X_OK, AT_EACCESS) == 0 || !is_folder(path);
+  });
   return names;
 }
 
@@ -127,21 +150,18 @@ std::vector<std::string> files_below(const std::string& folder, std::span<const 
 }
 
 bool has_file_like(const std::string& folder, std::string_view begin, std::string_view end) {
-  std::error_code failure;
-  for (fs::directory_iterator one(folder, failure), last; !failure && one != last; one.increment(failure))
-    if (one->path().native().ends_with(end) && one->path().filename().native().starts_with(begin))
-      return true;
-  return false;
+  return std::ranges::any_of(names_in(folder), [&](const std::string& name) {
+    return name.starts_with(begin) && name.ends_with(end);
+  });
 }
 
 std::vector<std::string> broken_links_in(const std::string& folder) {
-  std::vector<std::string> names;
-  std::error_code failure;
-  for (fs::directory_iterator one(folder, failure), end; !failure && one != end; one.increment(failure)) {
+  std::vector<std::string> names = names_in(folder);
+  std::erase_if(names, [&](const std::string& name) {
     std::error_code unknown;
-    if (one->is_symlink(unknown) && !fs::exists(one->path(), unknown))
-      names.push_back(one->path().filename());
-  }
+    const std::string path = folder + "/" + name;
+    return !fs::is_symlink(path, unknown) || fs::exists(path, unknown);
+  });
   return names;
 }
 

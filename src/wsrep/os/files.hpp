@@ -23,6 +23,14 @@ namespace hauberk::wsrep::os {
 [[nodiscard]] bool replace_file(const std::string& path, const std::string& fresh, std::string_view text);
 /// True also if it was not there.
 bool remove_file(const std::string& path);
+/// Also a folder, within its volume. It is not synced.
+[[nodiscard]] bool move_file(const std::string& path, const std::string& to);
+/// For this account alone. True also if it was there.
+[[nodiscard]] bool make_folder(const std::string& path);
+void remove_empty_folder(const std::string& path);
+[[nodiscard]] bool is_folder(const std::string& path);
+/// Both exist, and are one file or folder.
+[[nodiscard]] bool is_same_file(const std::string& path, const std::string& other);
 [[nodiscard]] bool is_missing(const std::string& path);
 /// 0 if there is none.
 [[nodiscard]] std::uint64_t size_of(const std::string& path);
@@ -33,6 +41,8 @@ bool remove_file(const std::string& path);
 /// Changes nothing. Whether it could be read and written, or made.
 [[nodiscard]] bool is_usable(const std::string& path);
 
+/// Of all that is in it.
+[[nodiscard]] std::vector<std::string> names_in(const std::string& folder);
 /// The names of those that this process may not list or enter.
 [[nodiscard]] std::vector<std::string> unreadable_folders_in(const std::string& folder);
 /// The paths of the files with one of these endings in the folders within that one.

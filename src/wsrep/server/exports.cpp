@@ -40,6 +40,10 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
     want(into, name, "after a crash it may apply transactions of a source again, if it is a replica");
     replication.is_whole = replication.is_whole && into != nullptr;
   };
+  const auto want_for_options = [&](auto& into, const char* name) {
+    want(into, name, "it does not notice at its start that it encrypts its tables, or does not sync them");
+    option_files.is_whole = option_files.is_whole && into != nullptr;
+  };
 
   need(has_binary_log, "opt_bin_log", "a crash could leave a gap in its transactions unnoticed");
   constexpr const char* kills = "DDL that is killed could fail here alone unnoticed";
@@ -97,6 +101,20 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
       "crash";
   want(find_variable, "_Z19intern_find_sys_varPKcm", in_order);
   want(value_of, "_ZNK7sys_var9value_ptrEP3THD13enum_var_typePK25st_mysql_const_lex_string", in_order);
+  want(mode, "wsrep_mode", "hauberk status names MyISAM and Aria tables even if these are replicated");
+  want(sst_address, "wsrep_sst_receive_address", "that option has to name the loopback interface");
+  want(hide_folder, "_Z21ignore_db_dirs_appendPKc", "data that it keeps before an SST show as a database");
+  constexpr const char* stale_reads = "it answers reads without a quorum until it reports non-Primary";
+  want(lock_session, "_Z17find_thread_by_idxb", stale_reads);
+  want(unlock_session, "wsrep_thd_kill_UNLOCK", stale_reads);
+
+  want_for_options(option_files.argument_count, "orig_argc");
+  want_for_options(option_files.arguments, "orig_argv");
+  want_for_options(option_files.file, "my_defaults_file");
+  want_for_options(option_files.extra_file, "my_defaults_extra_file");
+  want_for_options(option_files.sections, "load_default_groups");
+  want_for_options(option_files.load, "load_defaults");
+  want_for_options(option_files.unload, "free_defaults");
 
   want_for_gtids(gtids.is_new_cluster, "wsrep_new_cluster");
   want_for_gtids(gtids.cluster_address, "wsrep_cluster_address");
@@ -210,11 +228,10 @@ const void* server_exports::variable(std::string_view name) const {
 }
 
 void* server_exports::value(const void* variable, void* session) const {
-  constexpr int by_default = 0, of_session = 1;
+  constexpr int of_session = 1, global = 2;
   const text none;
-  return variable == nullptr
-             ? nullptr
-             : value_of(variable, session, session == nullptr ? by_default : of_session, &none);
+  return variable == nullptr ? nullptr
+                             : value_of(variable, session, session == nullptr ? global : of_session, &none);
 }
 
 }  // namespace hauberk::wsrep

@@ -76,6 +76,19 @@ struct ddl_exports {
   bool is_debug_build = false;  ///< its mutexes have another layout
 };
 
+/// For reading its configuration again.
+struct option_exports {
+  const int* argument_count = nullptr;
+  char** const* arguments = nullptr;
+  const char* const* file = nullptr;        ///< `--defaults-file`
+  const char* const* extra_file = nullptr;  ///< `--defaults-extra-file`
+  const char* const* sections = nullptr;    ///< that the server reads
+  int (*load)(const char* name, const char* const* sections, int* count, char*** arguments) = nullptr;
+  void (*unload)(char** arguments) = nullptr;
+
+  bool is_whole = true;  ///< false: one is missing, and none may be used
+};
+
 /// A pointer is null where the server lacks that name.
 struct server_exports {
   /// The address of a name in the server, or null.
@@ -130,6 +143,13 @@ struct server_exports {
   const bool* syncs_definitions = nullptr;                  ///< `sync_frm`
   const volatile unsigned long* rejects_queries = nullptr;  ///< `wsrep_reject_queries`
   const volatile bool* replicates = nullptr;                ///< the global `wsrep_on`
+  const std::uint64_t* mode = nullptr;                      ///< `wsrep_mode`
+  const char** sst_address = nullptr;                       ///< `wsrep_sst_receive_address`
+  void (*hide_folder)(const char* name) = nullptr;          ///< adds to `ignore_db_dirs`
+  /// Null if there is no such session. Otherwise it cannot end until it is unlocked.
+  void* (*lock_session)(long long id, bool is_query_id) = nullptr;
+  void (*unlock_session)(const void* session) = nullptr;
+  option_exports option_files;
   gtid_exports gtids;
   replication_exports replication;
   ddl_exports ddl;
@@ -140,6 +160,8 @@ struct server_exports {
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
   /// An operator has shut clients out, or their writes would stay at this server.
   [[nodiscard]] bool is_closed_to_clients() const noexcept;
+  /// InnoDB has begun. Seldom, as `variable`.
+  [[nodiscard]] bool are_tables_open() const { return variable("innodb_log_group_home_dir") != nullptr; }
   /// The file that lists its binary logs, also before it has opened them. Empty if it has none.
   [[nodiscard]] std::string binary_log_index() const;
   /// For its log: a line for each setting by which clients' writes do not reach the others as they are.

@@ -4,9 +4,11 @@
 #include <cstdlib>
 #include <cstring>
 #include <stdexcept>
+#include <utility>
 
 #include "wsrep/server/capabilities.hpp"
 #include "wsrep/server/ddl_support.hpp"
+#include "wsrep/server/option_files.hpp"
 #include "wsrep/server/server_words.hpp"
 #include "wsrep/server/statement.hpp"
 
@@ -84,10 +86,12 @@ server::server(const abi::start& from)
       folder(given(from.folder)),
       options(given(from.options)),
       recovered(from.recovered == nullptr ? std::nullopt : from_abi(*from.recovered)),
+      configured(read_configuration(names.option_files)),
       call_(from),
       gtids_(folder, checked_exports().gtids,
              [this](log_level level, const std::string& text) { log(level, text); }) {
   card.founds_with = gtids_.founds_with();
+  card.encrypts_tables = configured.encrypts_tables();
   card.compares_ddl = can_compare_ddl(names);
   card.lets_commits_pass = !obstacle_to_passing(names).empty() ? passing::never
                            : *names.has_binary_log             ? passing::with_binlog
@@ -113,6 +117,8 @@ const server_exports& server::checked_exports() const {
   for (const std::string& line : names.warnings) log(log_level::warning, line);
   return names;
 }
+
+std::string server::sst_method() const { return names.sst_method == nullptr ? "" : given(*names.sst_method); }
 
 void server::log(log_level level, std::string_view text) const {
   const auto native = level == log_level::error     ? abi::log_error
@@ -172,10 +178,14 @@ int server::apply(void* applier, const abi::handle& handle, std::uint32_t flags,
   return failure;
 }
 
-std::optional<std::string> server::request_copy() const {
+std::optional<std::string> server::request_copy(const std::string& address) const {
   void* request = nullptr;
   std::size_t size = 0;
-  if (call_.request_copy(call_.server, &request, &size) != 0) return std::nullopt;
+  const char* const own_address =
+      address.empty() ? nullptr : std::exchange(*names.sst_address, address.c_str());
+  const int failure = call_.request_copy(call_.server, &request, &size);
+  if (!address.empty()) *names.sst_address = own_address;
+  if (failure != 0) return std::nullopt;
   std::string made(static_cast<const char*>(request), request == nullptr ? 0 : size);
   std::free(request);  // NOLINT(cppcoreguidelines-no-malloc): the server's malloc
   if (!made.empty()) gtids_.expect_copy();

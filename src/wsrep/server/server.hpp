@@ -13,6 +13,7 @@
 #include "hauberk/log.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/abi.hpp"
+#include "wsrep/server/configuration.hpp"
 #include "wsrep/server/gtids.hpp"
 #include "wsrep/server/lost_streams.hpp"
 #include "wsrep/server/view_image.hpp"
@@ -37,7 +38,11 @@ class server {
   const std::string options;
   const std::optional<recovered_position> recovered;
   const server_exports names{os::find_symbol};
+  const configuration configured;
   mutable lost_streams lost{names};
+
+  /// `wsrep_sst_method`; empty if the server does not tell.
+  [[nodiscard]] std::string sst_method() const;
 
   void log(log_level level, std::string_view text) const;
   /// A line of the group's.
@@ -53,8 +58,9 @@ class server {
   /// After `connected`, and before the first view: it writes nothing to them. False: it has not done so.
   [[nodiscard]] bool open_tables(const recovered_position& at) const;
   [[nodiscard]] bool synced() const { return call_.synced(call_.server) == 0; }
-  /// Its request for a copy of the state; empty: it cannot take one while it runs.
-  [[nodiscard]] std::optional<std::string> request_copy() const;
+  /// Its request for a copy of the state; empty: it cannot take one while it runs. `address`, unless it
+  /// is empty, takes the place of `wsrep_sst_receive_address`.
+  [[nodiscard]] std::optional<std::string> request_copy(const std::string& address) const;
   [[nodiscard]] bool give_copy(void* applier, const std::string& request, const recovered_position& at) const;
   [[nodiscard]] int apply(void* applier, const abi::handle& handle, std::uint32_t flags,
                           const abi::buffer& data, const abi::meta& about, bool& is_last) const;

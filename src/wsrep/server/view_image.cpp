@@ -16,6 +16,7 @@ std::string server_card::text() const {
   made.set_has_arbitrators_last(has_arbitrators_last);
   made.set_compares_ddl(compares_ddl);
   made.set_passing(static_cast<wire::Card::Passing>(lets_commits_pass));
+  made.set_encrypts_tables(encrypts_tables);
   if (founds_with) {
     made.set_gtid_domain(founds_with->domain);
     made.set_gtid_server(founds_with->server);
@@ -33,6 +34,7 @@ server_card server_card::of(const member& one) {
     made.protocol = said.protocol();
     made.started = said.started();
     made.has_arbitrators_last = said.has_arbitrators_last();
+    made.encrypts_tables = said.encrypts_tables();
     if (said.has_gtid_domain()) made.founds_with = gtid_origin{said.gtid_domain(), said.gtid_server()};
   } else {
     made.server = parse_uuid(one.id).value_or(uuid{});

@@ -2,14 +2,18 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ctime>
 #include <memory>
 #include <system_error>
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/folder/former_data.hpp"
+#include "wsrep/folder/own_tables.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/confinement.hpp"
+#include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/sst/tunnel.hpp"
@@ -55,6 +59,23 @@ void say_waiting(const server& host, const donor_list& list, const std::vector<s
                (is_there ? "and such a server is in reach, but not Synced yet. Wait"
                          : "and no server with such a wsrep_node_name is in reach. Start one") +
                ", or allow other donors with a comma at the end: wsrep_sst_donor=" + names + ",");
+}
+
+/// In UTC, for the name of a folder.
+std::string time_of_day() {
+  const auto seconds = static_cast<std::time_t>(os::milliseconds_since_1970() / 1000);
+  std::tm parts{};
+  ::gmtime_r(&seconds, &parts);
+  return fmt::format("{}{:02}{:02}-{:02}{:02}{:02}", parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday,
+                     parts.tm_hour, parts.tm_min, parts.tm_sec);
+}
+
+// The daemon of rsync asks for no password, and only the tunnel has to reach it. Its own TLS works there,
+// too. Once the server has started it runs no such script, and its clients may set the variable.
+std::string address_for_script(const server& host) {
+  const bool is_rsync = host.sst_method() == "rsync" || host.sst_method() == "rsync_wan";
+  if (!is_rsync || !is_starting(host) || host.names.sst_address == nullptr) return {};
+  return on_loopback(*host.names.sst_address == nullptr ? "" : *host.names.sst_address);
 }
 
 }  // namespace
@@ -142,14 +163,71 @@ void copies::expect(const view& group) {
   std::ranges::sort(members_, &server_card::is_before);
 }
 
+void copies::hide_former_data() const {
+  if (of_.host.names.hide_folder == nullptr) return;
+  for (const std::string& name : former_data(of_.folder.tables_folder(), of_.host.configured).shelters())
+    of_.host.names.hide_folder(name.c_str());
+}
+
+// The cluster's UUID changes, so tables with another one may still be its own. But only a member writes the
+// copy of grastate.dat.
+std::optional<std::string> copies::set_own_data_aside(const recovered_position& at,
+                                                      const found_data& data) const {
+  const server& host = of_.host;
+  if (host.names.are_tables_open() && data.sst_method != "mysqldump")
+    return std::nullopt;  // no script will run
+  const former_data former(of_.folder.tables_folder(), host.configured);
+  const auto say_place = [&](const std::string& place) {
+    host.log(level_of_risk(host.address),
+             "the data that this server had before it joined this cluster are now in " + place +
+                 ", a data directory from which MariaDB can start. Remove it when you no longer need it");
+  };
+  const auto moved = former.protect_from(data.sst_method);
+  if (!moved)
+    return "this server needs an SST, which may erase the data from before it joined this cluster. Move them "
+           "out of the data directory: " +
+           moved.error().text;
+  std::ranges::for_each(*moved, say_place);
+
+  const bool has_position = data.here || data.is_unplaced;
+  const bool has_been_member = has_position && !os::is_missing(of_.folder.file.doubt_path());
+  const bool is_given_up = data.file && (data.file->is_half_copy || data.file->is_outvoted);
+  const bool is_of_cluster = data.history == at.history || has_been_member || is_given_up;
+  if (is_of_cluster || !has_user_tables(of_.folder.tables_folder())) return std::nullopt;
+  const auto kept = former.keep(data.sst_method, host.names.binary_log_index(), time_of_day());
+  if (!kept)
+    return "this server has tables of its own, and was never in this cluster. An SST would erase them, and "
+           "they "
+           "cannot be set aside: " +
+           kept.error().text +
+           ". So it does not join. To save them, start it with --wsrep-on=OFF. Then drop its databases or "
+           "empty its data directory, and start it again";
+  say_place(*kept);
+  return std::nullopt;
+}
+
+bool copies::accept(const recovered_position& at) {
+  const found_data data = of_.look_at_data();
+  std::optional<std::string> objection = of_.ask(&stays::objection_to_copy, at, data);
+  if (!objection) objection = set_own_data_aside(at, data);
+  if (objection) {
+    of_.decide(&stays::refuse_copy, *objection);
+    return false;
+  }
+  hide_former_data();
+  of_.decide(&stays::accept_copy);
+  return true;
+}
+
 // The server starts its script from an applier, which exists once `connect` has returned.
 std::optional<std::string> copies::ask_server(const recovered_position& at) {
   const auto request = std::make_shared<os::mailbox<std::optional<std::string>>>();
   of_.queue_alone([this, request, at, members = members_](void* applier, bool& /*is_last*/) {
     const bool is_ready =
         !of_.decide(&stays::begin_copy) || of_.host.show({.status = abi::disconnected}, applier);
-    request->put(is_ready && of_.host.connected({.at = at, .members = members}) ? of_.host.request_copy()
-                                                                                : std::nullopt);
+    request->put(is_ready && of_.host.connected({.at = at, .members = members})
+                     ? of_.host.request_copy(address_for_script(of_.host))
+                     : std::nullopt);
   });
   for (;;) {
     if (auto answer = request->take(os::now() + 100ms)) return *answer;
@@ -176,7 +254,9 @@ void copies::lead(tunnel& way, const std::string& request) const {
     return "the script that takes the copy listens at " + where + ":" + port +
            ", where other machines can reach it. Only this provider needs to: set ";
   };
-  if (!to.is_loopback()) {
+  if (is_of_mariabackup(request) && of_.host.configured.backup_bind_address() == "127.0.0.1") {
+    destination.address.host = "127.0.0.1";  // whichever host it names
+  } else if (!to.is_loopback()) {
     of_.host.log(log_level::warning, words(to.host) +
                                          "wsrep_sst_receive_address=127.0.0.1:" + std::to_string(to.port) +
                                          ", and for mariabackup sockopt=bind=127.0.0.1 in a section [sst]");

@@ -34,8 +34,12 @@ class copies {
   /// Sets `host::donors` and `host::choose_donors`.
   void choose_donors(const donor_list& list, const config& options, host& hooks) const;
 
+  /// Has the server pass over the folders with data from before it joined.
+  void hide_former_data() const;
   /// `host::before_copy`.
   void expect(const view& group);
+  /// A donor offers one from that position. False: this server keeps its data, and does not join.
+  [[nodiscard]] bool accept(const recovered_position& at);
   /// `host::take_state`: the server's script takes it, from whoever is at the other end of the stream.
   result<recovered_position> take(stream& from, const recovered_position& at);
   /// Has this server's script give it, on a thread of its own.
@@ -59,6 +63,9 @@ class copies {
   result<script_end> watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
                            bool needs_other);
   void end_with(std::optional<script_end>& which, const script_end& how);
+  /// Why the SST would destroy data that the cluster may never have had; mostly nothing.
+  [[nodiscard]] std::optional<std::string> set_own_data_aside(const recovered_position& at,
+                                                              const found_data& data) const;
   std::optional<std::string> ask_server(const recovered_position& at);
   /// Says so if other machines can reach the script.
   void lead(tunnel& way, const std::string& request) const;

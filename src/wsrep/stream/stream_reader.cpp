@@ -27,8 +27,7 @@ std::optional<binlog_gtid> source_of(const wire::Message& said) {
 
 void stream_reader::tell_wait(const std::string& why) {
   if (!why.empty()) warn(why);
-  static_cast<void>(
-      from_.report_problem(why.empty() ? why : "takes no clients, since " + why));  // it may have left
+  problems_.set_wait(why);
 }
 
 void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_, "pc.durable")); }

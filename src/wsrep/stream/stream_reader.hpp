@@ -10,6 +10,7 @@
 #include "hauberk/events.hpp"
 #include "wsrep/certify/sequencer.hpp"
 #include "wsrep/node/node.hpp"
+#include "wsrep/node/problem_watch.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/sst/copies.hpp"
 
@@ -18,12 +19,13 @@ namespace hauberk::wsrep {
 class stream_reader final : private sequence_taker {
  public:
   /// `is_chosen`: by an operator, to begin the cluster with its data.
-  stream_reader(node& of, copies& state, const live_options& options, group& from, bool is_chosen,
-                const certify_sizes& sizes)
+  stream_reader(node& of, copies& state, const live_options& options, group& from, problem_watch& problems,
+                bool is_chosen, const certify_sizes& sizes)
       : of_(of),
         copies_(state),
         options_(options),
         from_(from),
+        problems_(problems),
         is_chosen_(is_chosen),
         order_(*this, of.out.refusals, sizes.index, sizes.checkpoints) {}
 
@@ -90,6 +92,7 @@ class stream_reader final : private sequence_taker {
   copies& copies_;
   const live_options& options_;
   group& from_;
+  problem_watch& problems_;
   const bool is_chosen_;
   const os::instant began_at_ = os::now();
   sequencer order_;

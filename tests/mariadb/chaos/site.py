@@ -119,6 +119,8 @@ class Site(Cluster):
             if self.is_galera:  # ours takes its copies on loopback
                 one.config += ("wsrep_sst_receive_address="
                                f"{one.host}:{one.ports.copy}\n")
+            else:
+                one.config += "[sst]\nsockopt=bind=127.0.0.1\n[mysqld]\n"
         self.segments = ([self.servers[:3], self.servers[3:]]
                          if shape.layout == "segments" else [])
         for number, segment in enumerate(self.segments):

@@ -3,6 +3,7 @@ import contextlib, ctypes, os, pathlib, re, signal, socket, subprocess, time
 
 from asker import Asker
 from faults import AT_ONCE, bound, fault, gap_below, load
+from faults.lag import tool
 from steps import demand, step, wait
 
 MARKER = "a-marker-that-only-members-may-read"
@@ -217,20 +218,25 @@ def password(cluster, given):
         demand("it was a full copy", cluster.full_copies() == copies + 1)
 
 
-@fault("open-port", "the script of mariabackup listens on all addresses, whatever its own is: the log names the setting against that, and"
+@fault("open-port", "the script of mariabackup listens on all addresses, whatever its own is: log and status name the setting against that, and"
        " a copy works with it", method="mariabackup")
 def open_port(cluster, _):
     third = cluster.servers[2]
 
     def remarks(): return re.findall(r"WSREP: the script that takes the copy listens at \*:(\d+), .*sockopt=bind=127.0.0.1", third.log())
     with step("n3 has said so once"): demand(f"of its port, in {remarks()}", remarks() == [str(third.ports.copy)])
-    with step("with the setting it takes a copy, and says nothing"):
+    def open_servers(): return sorted(re.findall(r"(n\d) is a member, but reports a problem\n.*sockopt=bind=127.0.0.1", tool(cluster, "status")[1]))
+    with step("the status gives the line for each server"):
+        wait("it names all", lambda: open_servers() == ["n1", "n2", "n3"], 10)
+    with step("with the setting it takes a copy, whichever address it has, and says nothing"):
         third.stop()
         third.wipe()
-        third.config = "[sst]\nsockopt=bind=127.0.0.1"
+        third.config = f"wsrep_sst_receive_address=127.0.0.3:{third.ports.copy}\n[sst]\nsockopt=bind=127.0.0.1"
         third.start()
         cluster.wait_synced(120)
         demand("no second time", len(remarks()) == 1)
+        wait("the status names only the others", lambda: open_servers() == ["n1", "n2"], 10)
+        demand("n3 has no problem", "n3 is a member, but" not in tool(cluster, "status")[1])
         cluster.check_equal()
 
 
@@ -301,29 +307,44 @@ def ip6_copy(cluster, _):
         cluster.check_equal()
 
 
-@fault("open-address", "a joiner's script listens at an address that is not loopback: it joins, and one warning names the setting; on"
-       " loopback there is none")
+@fault("open-address", "wsrep_sst_receive_address is not on loopback: rsync listens there all the same, and of mariabackup one warning"
+       " names the setting")
 def open_address(cluster, given):
     first, second, third = cluster.servers
     address = "198.51.100.1"
 
-    def warnings(server): return re.findall(r"\[Warning\] WSREP: the script that takes the copy (.*)", server.log())
-    with step("n2 and n3 took their copies on loopback, without a warning"):
-        demand("there were two copies", cluster.full_copies() == 2)
-        for one in cluster.servers: demand(f"{one.name} does not warn: {warnings(one)}", not warnings(one))
+    def warnings(): return re.findall(r"\[Warning\] WSREP: the script that takes the copy (.*)", third.log())
+
+    def take_copy(method):
+        """Returns the addresses at which the script has listened."""
+        third.wipe()
+        third.config = f"wsrep_sst_method={method}\nwsrep_sst_receive_address={address}:{third.ports.copy}"
+        third.start()
+        listened = set()
+
+        def is_done():
+            sockets = subprocess.run(["ss", "-Hltn", f"sport = :{third.ports.copy}"], stdout=subprocess.PIPE, text=True, check=True)
+            listened.update(line.split()[3] for line in sockets.stdout.splitlines())
+            return third.is_synced(2)
+        wait("n3 is synced", is_done, 120)
+        cluster.check_equal()
+        demand("it shows its own setting", third.value("SELECT @@wsrep_sst_receive_address") == f"{address}:{third.ports.copy}")
+        third.stop()
+        return listened
     for one in (third, second, first): one.stop()
-    with own_network(address), step(f"n3 takes a copy at {address}, and warns") as now:
+    with own_network(address):
         first.start("--wsrep-new-cluster")
         first.wait_synced(1)
-        third.wipe()
-        third.config = f"wsrep_sst_receive_address={address}:{third.ports.copy}"
-        third.start()
-        cluster.wait_synced()
-        demand(f"there is one warning: {warnings(third)}", len(warnings(third)) == 1)
-        now.note(line := warnings(third)[0])
-        demand("it names the address", f"listens at {address}:{third.ports.copy}," in line)
-        demand("it names the setting", f"wsrep_sst_receive_address=127.0.0.1:{third.ports.copy}" in line)
-        cluster.check_equal()
+        with step("rsync listens on loopback alone, without a warning"):
+            listened = take_copy("rsync")
+            demand(f"it has listened at {listened}", listened == {f"127.0.0.1:{third.ports.copy}"})
+            demand(f"n3 does not warn: {warnings()}", not warnings())
+        with step(f"mariabackup takes a copy at {address}, and n3 warns") as now:
+            take_copy("mariabackup")
+            demand(f"there is one warning: {warnings()}", len(warnings()) == 1)
+            now.note(line := warnings()[0])
+            demand("it names the address", f"listens at {address}:{third.ports.copy}," in line)
+            demand("it names the setting", f"wsrep_sst_receive_address=127.0.0.1:{third.ports.copy}" in line)
 
 
 @contextlib.contextmanager

@@ -191,6 +191,34 @@ def stopped_file_after_crash(cluster, given):
     demand("no commit is lost", first.value("SELECT COUNT(*) FROM hauberk.late") == "20")
 
 
+@fault("managed-bootstrap", "a cluster manager bootstraps at a server that lacks commits: the others"
+       " keep them", options="pc.durable=yes")
+def managed_bootstrap(cluster, given):
+    first, second, third = cluster.servers
+    first.query("CREATE TABLE hauberk.late (a VARCHAR(20) PRIMARY KEY)")
+    third.query("DO 0", sync=True)
+    with step("n3 misses a commit, and then all are killed"):
+        third.kill()
+        first.query("INSERT INTO hauberk.late VALUES ('acknowledged')")
+        first.kill()
+        second.kill()
+    with step("n3 is started as by Pacemaker's agent"):
+        state = third.folder / "data/grastate.dat"
+        state.write_text(state.read_text().replace("strap: 0", "strap: 1"))
+        third.restart("--wsrep-cluster-address=gcomm://")
+        third.wait_synced(1)
+    with step("n1 refuses to join it"):
+        first.restart()
+        first.wait_end()
+        demand("it says how to give its data up", re.search(r"\[ERROR\].*pc.accept_history=", first.log()))
+    with step("without n3 the others go on, and have the commit"):
+        third.stop()
+        first.restart()
+        second.restart()
+        cluster.wait_synced()
+        demand("it is there", first.value("SELECT a FROM hauberk.late", sync=True) == "acknowledged")
+
+
 @fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",
        options="pc.durable=yes")
 def left_out(cluster, given):

@@ -84,6 +84,8 @@ def verdict(cluster, given):
         warnings = said.partition("\ngood ")[0]
         demand(f"it names these two:\n{said}",
                "differ: hauberk.old one (MyISAM);" in warnings and "changes: hauberk.heap;" in warnings)
+        expect(cluster, 8, ["Synced"] * 3, ["member_problem"] * 3)
+        first.query("DROP TABLE hauberk.`old one`")
     with step("a server that has stopped keeps its row, and is one finding"):
         third.stop()
         expect(cluster, 8, ["Synced", "Synced", "missing"], ["member_missing"])

@@ -56,7 +56,8 @@ class volume {
   /// Within it. The names of its files begin with this and a slash.
   static constexpr std::string_view other_folder = "other";
   /// Within it. Its files only show the state of a model, so neither power cuts nor operators reach them.
-  static constexpr std::string_view model_folder = "db";
+  /// Every server has them from the start. So it is named like a database that a joiner does not set aside.
+  static constexpr std::string_view model_folder = "sys";
 
   /// Makes that folder.
   explicit volume(const std::string& folder);

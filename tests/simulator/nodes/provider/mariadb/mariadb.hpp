@@ -114,6 +114,9 @@ class mariadb {
   std::string tables_folder_, version_ = "10.11.19-MariaDB";
   bool skips_errors_ = false, syncs_definitions_ = true, replicates_ = true;
   unsigned long rejects_queries_ = 0;
+  std::uint64_t mode_ = 0;
+  int argument_count_ = 0;
+  const char* unset_text_ = nullptr;
   unsigned long fragment_store_ = 1;
   unsigned long server_id_;
   std::uint32_t gtid_domain_;

@@ -26,7 +26,7 @@ std::string query_event(const std::string& text) {
 std::string table_map_event(const std::string& table) {
   constexpr std::size_t bytes_before_names = 19 + 8;
   std::string made(bytes_before_names, '\0');
-  for (const std::string& name : {std::string("db"), table})
+  for (const std::string& name : {std::string("sys"), table})
     made += static_cast<char>(name.size()) + name + '\0';
   made[4] = 19;
   made[9] = static_cast<char>(made.size());
@@ -69,14 +69,14 @@ session::answer session::alter() {
   const std::size_t first = chance_.below(rows_max / rows_per_table) * rows_per_table;
   for (std::size_t row = first; row < first + rows_per_table; ++row) plan_.rows.push_back(row);
   const std::string table = table_of(first);
-  const std::array parts{abi::buffer{"db", 2}, abi::buffer{table.data(), table.size()}};
+  const std::array parts{abi::buffer{"sys", 3}, abi::buffer{table.data(), table.size()}};
   const abi::key key{parts.data(), parts.size()};
   const event_bytes what = unsent_rows();
   std::string events(sizeof what, '\0');
   std::memcpy(events.data(), &what, sizeof what);
   plan_.may_be_passed = around_.passes_ddl && (plan_.kind == statement::alter || chance_.percent(50));
   if (plan_.kind == statement::alter || plan_.may_be_passed)
-    events += query_event("ALTER TABLE db." + table + " FORCE");
+    events += query_event("ALTER TABLE sys." + table + " FORCE");
   const abi::buffer data{events.data(), events.size()};
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)
@@ -127,7 +127,7 @@ bool session::change_row(std::size_t row) {
 }
 
 void session::add_key(const std::string& table, const std::size_t* row, abi::key_type how) {
-  const std::array parts{abi::buffer{"db", 2}, abi::buffer{table.data(), table.size()},
+  const std::array parts{abi::buffer{"sys", 3}, abi::buffer{table.data(), table.size()},
                          abi::buffer{row, sizeof *row}};
   const abi::key key{parts.data(), row == nullptr ? 2U : 3U};
   provider_.append_key(&provider_, &handle_, &key, 1, how, true);
