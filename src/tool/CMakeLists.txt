@@ -11,8 +11,9 @@ list(REMOVE_ITEM sources ${command_line})
 list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
 file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` use it, too
 list(APPEND sources ${model})
-# `position` foretells what a server makes of its folder, so it runs the provider's rules.
-set(folder_rules ../wsrep/folder/folder_state.cpp ../wsrep/folder/position_file.cpp ../wsrep/os/files.cpp)
+# `position` foretells what a server makes of its folder, and `doctor` of its options, so they run the provider's rules.
+set(folder_rules ../wsrep/folder/folder_state.cpp ../wsrep/folder/position_file.cpp ../wsrep/os/files.cpp
+  ../wsrep/server/configuration.cpp)
 set_source_files_properties(${folder_rules} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 list(APPEND sources ${folder_rules})
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one

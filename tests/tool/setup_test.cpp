@@ -199,6 +199,21 @@ TEST_F(ClusterSetup, DoctorAcceptsCommitsWithoutASyncOnlyIfTheyAreDurable) {
   EXPECT_EQ(doctor_says(""), "warning:innodb_flush_log_at_trx_commit ");
 }
 
+TEST_F(ClusterSetup, InstallerMakesAKeyForTheHistoryOnce) {
+  set_up({"--encrypt-history", "--arbitrator", "arb", "db1", "db2"});
+  set_up({"--arbitrator", "arb", "db1", "db2"});
+  EXPECT_THAT(content_of(path("arb/arbitrator.cnf")),
+              HasSubstr("\ngcache.encryption_key_file = /etc/hauberk/certificates/history.key\n"));
+  EXPECT_THAT(content_of(path("db1/90-hauberk.cnf")),
+              HasSubstr(";gcache.encryption_key_file=/etc/mysql/hauberk/history.key"));
+  ASSERT_EQ(install("db1", "vm7", "192.0.2.1").status, 0);
+  const std::string file = folder_ / "hauberk/history.key", key = content_of(file);
+  EXPECT_THAT(key, testing::MatchesRegex("[0-9a-f]{64}"));
+  EXPECT_EQ(static_cast<unsigned>(std::filesystem::status(file).permissions()), 0600U);
+  ASSERT_EQ(install("db1", "vm7", "192.0.2.1").status, 0);
+  EXPECT_EQ(content_of(file), key);
+}
+
 TEST_F(ClusterSetup, NamesEachWayToInstall) {
   EXPECT_THAT(set_up({"--arbitrator", "arb", "db1", "db2"}),
               testing::AllOf(HasSubstr("Debian: the packages"), HasSubstr("the RPM hauberk"),
@@ -404,8 +419,7 @@ TEST_F(ClusterSetup, DoctorReadsOnlyTheGroupsOfTheInstalledVersion) {
       "[mariadb-10.11]\nbinlog_format=mixed\nwsrep_provider_options='gcache.size=plenty'\n"
       "[mysqld-11.8]\ninnodb_autoinc_lock_mode=1\n[mariadb-11.80]\nwsrep_on=OFF\n[mariadb]\nlog_bin\n";
   add_program("mariadbd", "echo 'mariadbd  Ver 11.8.3-MariaDB-0+deb13u1 for debian-linux-gnu'");
-  EXPECT_EQ(doctor_says(lines),
-            "warning:innodb_autoinc_lock_mode warning:innodb_flush_log_at_trx_commit warning:sync_binlog ");
+  EXPECT_EQ(doctor_says(lines), "warning:innodb_autoinc_lock_mode warning:innodb_flush_log_at_trx_commit ");
   add_program("mariadbd", "echo 'mariadbd  Ver 10.11.19-MariaDB-0+deb12u1 for debian-linux-gnu'");
   EXPECT_THAT(doctor_text(2), HasSubstr("plenty"));
 }
@@ -498,7 +512,6 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
   for (const auto& [lines, check] : std::initializer_list<std::pair<const char*, std::string>>{
            {"innodb_flush_log_at_trx=0", "innodb_flush_log_at_trx_commit"},
            {"innodb-autoinc-lock-mode=1 # old", "innodb_autoinc_lock_mode"},
-           {"wsrep_sst_receive_address=AUTO", "wsrep_sst_receive_address"},
            {"wsrep_sst_method=mysqldump\nwsrep_sst_receive_address=127.0.0.1", "wsrep_sst_receive_address"},
            {"innodb_flush_log_at_trx_commit='2'\r", "innodb_flush_log_at_trx_commit"},
            {"binlog-ignore-db=shop", "binlog_ignore_db"},
@@ -506,8 +519,14 @@ TEST_F(ClusterSetup, DoctorNamesEachSettingOfTheServerThatDoesHarm) {
            {"wsrep_OSU_method=RSU", "wsrep_OSU_method"},
            {"wsrep_forced_binlog_format=STATEMENT", "wsrep_forced_binlog_format"},
            {"replicate-rewrite-db=shop->old", "replicate_rewrite_db"},
-           {"log-bin", "sync_binlog"}})
+           {"log-bin\nsync_binlog=0", "sync_binlog"}})
     EXPECT_EQ(doctor_says(lines), "warning:" + check + " ") << lines;
+  EXPECT_EQ(doctor_says("wsrep_sst_receive_address=AUTO"), "");
+  add_program("mariadb-backup", "");
+  add_program("socat", "");
+  EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup"), "");
+  EXPECT_EQ(doctor_says("wsrep_sst_method=mariabackup\n[sst]\nsockopt=keepalive"), "warning:sockopt ");
+  EXPECT_EQ(doctor_says("plugin_load_add=file_key_management", 3), "bad:history ");
   EXPECT_EQ(doctor_says("binlog-format=mixed", 3), "bad:binlog_format ");
   EXPECT_EQ(
       doctor_says("bind-address=127.0.0.1\nlog_bin=/var/log/bin\nsync_binlog=1\ninnodb_snapshot_isolation\n"

@@ -412,6 +412,11 @@ int run_doctor(const doctor_request& what) {
   examine_here(*options, by, now, all);
   examine_history(values, all);
   const server_findings server = examine_server_file(values, what.config_file, by.common.is_durable, all);
+  if (server.encrypts_tables && !values.history_dir.empty() && options->get("gcache.encryption")->empty())
+    all.add(report::here,
+            {grade::bad, "history", "a key", "no gcache.encryption_key_file",
+             "set gcache.encryption_key_file, as 'Encryption' in history.md shows",
+             "this server encrypts its tables, so it does not start without a key for its history file"});
   examine_account(values, what.config_file, server, all);
   const running_node node = ask_running_node(*options, may_be_renamed(*options));
   examine_durable_files(places_of(values, server), values.is_durable || by.common.is_durable, node, all);

@@ -14,6 +14,7 @@
 #include "mesh/address.hpp"
 #include "tool/my_cnf.hpp"
 #include "tool/server_file.hpp"
+#include "wsrep/server/configuration.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -92,18 +93,46 @@ finding examine_bind_address(const server_variables& set) {
               : ""};
 }
 
-/// The provider brings a copy to the script that takes it, so that has to listen on this machine only.
-finding examine_receive_address(const server_variables& set) {
+std::vector<std::string> as_arguments(const std::vector<base::options::assignment>& lines) {
+  std::vector<std::string> arguments;
+  arguments.reserve(lines.size());
+  for (const auto& line : lines) arguments.push_back("--" + line.key + "=" + line.value);
+  return arguments;
+}
+
+/// The provider brings a copy to the script that takes it, so that has to listen on this machine only. For
+/// rsync the provider sees to that.
+void examine_receiver(const server_variables& set, const wsrep::configuration& configured,
+                      std::vector<finding>& found) {
   const std::string name = "wsrep_sst_receive_address",
                     method = set.find("wsrep_sst_method").value_or("rsync");
   const auto address = base::options::parse_address(set.find(name).value_or(""));
-  const bool is_local = address && mesh::is_loopback(address->host);
+  const bool is_local_port = address && mesh::is_loopback(address->host) && address->port;
   if (method == "mysqldump")
-    return set.judge(name, is_local && address->port, "127.0.0.1:" + set.find("port").value_or("3306"),
-                     "AUTO", "a full copy by mysqldump needs this server's local port for clients");
-  const bool is_known = method.starts_with("rsync") || method == "mariabackup";
-  return set.judge(name, is_local || !is_known, "127.0.0.1:4444", "AUTO",
-                   "other machines can reach the script that takes a full copy");
+    found.push_back(set.judge(name, is_local_port, "127.0.0.1:" + set.find("port").value_or("3306"), "AUTO",
+                              "a full copy by mysqldump needs this server's local port for clients"));
+  if (method == "mariabackup" && configured.backup_bind_address().empty())
+    found.push_back(
+        {grade::warning, "sockopt", "bind=127.0.0.1", "no bind address",
+         "add sockopt=bind=127.0.0.1 to the section [sst]",
+         "any machine can reach the script that takes a full copy, and write the data directory"});
+}
+
+/// In a durable cluster without a binary log no value is wrong by itself.
+finding examine_flush(const server_variables& set, bool is_durable, bool has_log_bin, const char* short_log) {
+  const std::string name = "innodb_flush_log_at_trx_commit";
+  const bool syncs = set.number(name, 1) % 2 == 1;
+  if (is_durable && !has_log_bin)
+    return set.explain(
+        name, "1",
+        syncs ? "2 is faster and as safe, unless a tool such as Pacemaker or a Kubernetes operator "
+                "chooses the server that bootstraps"
+              : "set it to 1 if a tool such as Pacemaker or a Kubernetes operator chooses the "
+                "server that bootstraps");
+  return set.judge(name, syncs, "1", "1",
+                   is_durable ? short_log
+                              : "without pc.durable=yes, acknowledged commits are lost if all servers lose "
+                                "power, and with 0 also if all crash");
 }
 
 finding examine_provider(const std::string& path, bool is_galera) {
@@ -306,13 +335,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
       set.judge("innodb_autoinc_lock_mode", set.number("innodb_autoinc_lock_mode", 1) == 2, "2", "1",
                 "inserts from other servers can deadlock"),
       examine_bind_address(set),
-      examine_receive_address(set),
-      set.judge("innodb_flush_log_at_trx_commit",
-                set.number("innodb_flush_log_at_trx_commit", 1) % 2 == 1 || (is_durable && !has_log_bin), "1",
-                "1",
-                is_durable ? short_log
-                           : "without pc.durable=yes, acknowledged commits are lost if all servers lose "
-                             "power, and with 0 also if all crash"),
+      examine_flush(set, is_durable, has_log_bin, short_log),
       set.explain(
           "innodb_snapshot_isolation", "OFF before MariaDB 11.6.2",
           "with ON a transaction gets error 1020 instead of overwriting a change that it has not seen"),
@@ -326,6 +349,9 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                   is_durable ? short_log
                              : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  const wsrep::configuration configured{.of_server = as_arguments(lines),
+                                        .of_scripts = as_arguments(script_lines)};
+  examine_receiver(set, configured, found);
   examine_bypasses(set, found);
   examine_server_package(found);
   examine_sst_method(set, found);
@@ -342,6 +368,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
        {"innodb_data_home_dir", "innodb_log_group_home_dir", "innodb_undo_directory", "aria_log_dir_path"})
     if (const auto folder = set.as_written(name)) server.data_folders.push_back(tables / *folder);
   server.socket = set.as_written("socket").value_or("");
+  server.encrypts_tables = configured.encrypts_tables();
   server.has_allow_list = !set.find("wsrep_allowlist").value_or("").empty();
   return server;
 }

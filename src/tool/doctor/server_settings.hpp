@@ -17,7 +17,8 @@ struct server_findings {
   std::vector<std::string> files;    ///< its option files and its provider
   std::vector<std::string> data_folders{};  ///< of its tables and their logs
   bool has_allow_list = false;              ///< `wsrep_allowlist`
-  std::string socket{};                     ///< for its clients; empty = the default
+  bool encrypts_tables = false;
+  std::string socket{};  ///< for its clients; empty = the default
 };
 
 /// The lines of `[sst]` in this file, and in those that it includes.

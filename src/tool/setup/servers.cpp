@@ -160,7 +160,22 @@ fi
                      fmt::arg("name", one.name), fmt::arg("members", base::join(all, " ", name_and_host)));
 }
 
-std::string config_for_arbitrator(const server& one, const std::vector<server>& all, bool is_durable) {
+std::string history_key_of(const server& one) {
+  return destination_of(one).certificates + std::string("/history.key");
+}
+
+/// Lines of install.sh. The key never leaves its machine, and one that is there may already be in use.
+std::string history_key_lines(const server& one) {
+  return fmt::format(R"sh(if [ ! -s {key} ]; then
+  od -An -N32 -tx1 /dev/urandom | tr -d ' \n' | install -m 600 -o {owner} -g {owner} /dev/stdin {key}
+  [ -s {key} ] || fail "cannot make {key}"
+  echo "made {key}, the key of the history file"
+fi
+)sh",
+                     fmt::arg("key", history_key_of(one)), fmt::arg("owner", destination_of(one).owner));
+}
+
+std::string config_for_arbitrator(const server& one, const std::vector<server>& all, cluster_choices chosen) {
   constexpr const char* durable_lines =
       R"(# The state folder then has the newest transactions, in clear unless gcache.encryption_key_file names a key.
 pc.durable = yes
@@ -177,12 +192,14 @@ socket.ssl_cert = {folder}/{name}.pem
 socket.ssl_key = {folder}/{name}-key.pem
 socket.ssl_ca = {folder}/ca.pem
 socket.ssl_identity = name
-{durable}# The servers' wsrep_cluster_name.
+{durable}{history_key}# The servers' wsrep_cluster_name.
 group.name = my_wsrep_cluster
 )",
       fmt::arg("name", one.name), fmt::arg("state", arbitrator_folder),
-      fmt::arg("durable", is_durable ? durable_lines : ""), fmt::arg("folder", of_arbitrator.certificates),
-      fmt::arg("hosts", base::join(all, ",", host_of)),
+      fmt::arg("history_key",
+               chosen.encrypts_history ? "gcache.encryption_key_file = " + history_key_of(one) + "\n" : ""),
+      fmt::arg("durable", chosen.is_durable ? durable_lines : ""),
+      fmt::arg("folder", of_arbitrator.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "node.address = " + host_of(one) + "\n"));
 }
 
@@ -216,10 +233,11 @@ const char* config_name_for(const server& one) { return destination_of(one).conf
 
 std::string config_for(const server& one, const std::vector<server>& all, cluster_choices chosen) {
   const bool is_durable = chosen.is_durable;
-  if (one.is_arbitrator) return config_for_arbitrator(one, all, is_durable);
+  if (one.is_arbitrator) return config_for_arbitrator(one, all, chosen);
   constexpr const char* flush_lines = R"(
 # With pc.durable=yes a commit is on the disks of a majority before its client gets OK, so InnoDB need not sync it.
-# Set this to 1 before you switch that option off, or if you need a complete binary log after a power cut.
+# Set this to 1 before you switch that option off, if you enable the binary log, or if a tool such as Pacemaker
+# chooses the server that bootstraps.
 innodb_flush_log_at_trx_commit=2
 )";
   constexpr const char* strict_lines = R"(
@@ -240,11 +258,15 @@ ssl-mode=DISABLED
 [galera]
 wsrep_on=ON
 wsrep_provider={provider}
-wsrep_provider_options="socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem;socket.ssl_identity=name{durable}"
+wsrep_provider_options="socket.ssl_cert={folder}/{name}.pem;socket.ssl_key={folder}/{name}-key.pem;socket.ssl_ca={folder}/ca.pem;socket.ssl_identity=name{history_key}{durable}"
 wsrep_cluster_address=gcomm://{hosts}
 wsrep_node_name={name}
 {address}binlog_format=ROW
 innodb_autoinc_lock_mode=2
+# A write that would stay at this server, as one to a MyISAM table would, is an error.
+wsrep_mode=DISALLOW_LOCAL_GTID
+# If you enable the binary log, a power cut leaves no gap in it.
+sync_binlog=1
 {flush}{strict}
 # Full copies travel over the provider's encrypted port, so their scripts listen on this machine only.
 # At each start MariaDB warns that this address is not reachable from other servers. That is harmless.
@@ -254,13 +276,15 @@ sockopt=bind=127.0.0.1
 {script_tls})",
       fmt::arg("script_tls", chosen.disables_script_tls ? script_tls_lines : ""), fmt::arg("name", one.name),
       fmt::arg("provider", provider_file), fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
+      fmt::arg("history_key",
+               chosen.encrypts_history ? ";gcache.encryption_key_file=" + history_key_of(one) : ""),
       fmt::arg("strict", chosen.is_strict ? strict_lines : ""),
       fmt::arg("flush", is_durable ? flush_lines : ""), fmt::arg("folder", of_server.certificates),
       fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "wsrep_node_address=" + host_of(one) + "\n"));
 }
 
-std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable) {
+std::string installer_for(const server& one, const std::vector<server>& all, cluster_choices chosen) {
   const destination& to = destination_of(one);
   return fmt::format(
       R"sh(#!/bin/sh
@@ -283,7 +307,7 @@ install -d -m 755 {folder}
 install -m 600 -o {owner} -g {owner} {name}-key.pem {folder}
 install -m 644 {name}.pem ca.pem {folder}
 echo "installed the key and the certificates of {name} in {folder}"
-
+{history_key}
 keys=$(grep -s '^[^#]*{folder}/[^/]*-key\.pem' $config || true)
 if [ -n "$keys" ] && ! echo "$keys" | grep -qF {folder}/{name}-key.pem; then
   mv $config $config.old
@@ -298,7 +322,8 @@ fi
 {confinement}echo "remove $PWD now: it holds a private key"
 )sh",
       fmt::arg("name", one.name), fmt::arg("machine_check", machine_check(one, all)),
-      fmt::arg("package_checks", one.is_arbitrator ? arbitrator_checks() : server_checks(is_durable)),
+      fmt::arg("package_checks", one.is_arbitrator ? arbitrator_checks() : server_checks(chosen.is_durable)),
+      fmt::arg("history_key", chosen.encrypts_history ? history_key_lines(one) : ""),
       fmt::arg("confinement", one.is_arbitrator ? "" : confinement_lines),
       fmt::arg("folder", to.certificates), fmt::arg("config", to.config), fmt::arg("owner", to.owner));
 }

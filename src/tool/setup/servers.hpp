@@ -20,6 +20,7 @@ struct cluster_choices {
   bool is_durable = false;
   bool is_strict = false;            ///< no stale reads, no lost updates
   bool disables_script_tls = false;  ///< the SST scripts leave encryption to the provider
+  bool encrypts_history = false;     ///< each member with a key of its own
 };
 
 /// Each text is NAME or NAME,ADDRESS. The arbitrators come last. Errors: bad_option.
@@ -31,6 +32,7 @@ struct cluster_choices {
 [[nodiscard]] std::string config_for(const server& one, const std::vector<server>& all,
                                      cluster_choices chosen);
 /// A script that puts the files beside it in their places.
-[[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all, bool is_durable);
+[[nodiscard]] std::string installer_for(const server& one, const std::vector<server>& all,
+                                        cluster_choices chosen);
 
 }  // namespace hauberk::tool

@@ -14,6 +14,7 @@ struct setup_request {
   std::string password_file;       ///< has the passphrase of the authority's key; empty = it is not locked
   std::optional<bool> is_durable;  ///< nothing = as the last time, and yes for a new cluster
   std::optional<bool> is_strict;   ///< likewise, and no for a new cluster
+  std::optional<bool> encrypts_history;  ///< likewise
 };
 
 /// Returns the exit code.
