@@ -132,6 +132,9 @@ void describe(CLI::App& command, setup_request& setup) {
   command.add_flag_function(
       "--strict", [&setup](std::int64_t said) { setup.is_strict = said > 0; },
       "no stale reads and no lost updates, at a price; --strict=no undoes it; default: as the last time");
+  command.add_flag_function(
+      "--encrypt-history", [&setup](std::int64_t said) { setup.encrypts_history = said > 0; },
+      "each member makes a key for its history file, as encrypted tables need; default: as the last time");
   command
       .add_option("--arbitrator", setup.arbitrators, "also a folder for an arbitrator, named like a SERVER")
       ->type_name("NAME")

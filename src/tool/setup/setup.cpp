@@ -23,6 +23,7 @@ constexpr const char* members_file = "members.txt";           ///< in the author
 constexpr const char* durable_file = "durable.txt";           ///< likewise
 constexpr const char* relaxed_file = "not-strict.txt";        ///< likewise
 constexpr const char* script_tls_file = "no-script-tls.txt";  ///< likewise
+constexpr const char* encryption_file = "encrypted.txt";      ///< likewise
 
 /// Only its owner can enter a new one.
 result<void> make_private_folder(const std::filesystem::path& path) {
@@ -85,6 +86,9 @@ result<void> note_choices(const ca_folder& authority, cluster_choices chosen) {
   if (good)
     good = keep_note(authority.file(script_tls_file), chosen.disables_script_tls,
                      "The servers have ssl-mode=DISABLED in [sst].\n");
+  if (good)
+    good = keep_note(authority.file(encryption_file), chosen.encrypts_history,
+                     "The members encrypt their history files.\n");
   if (!good) return good;
   return keep_note(authority.file(relaxed_file), !chosen.is_strict,
                    "The servers have MariaDB's default isolation.\n");
@@ -148,8 +152,7 @@ result<void> write_folder(const std::filesystem::path& into, const ca_folder& au
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
   if (good) good = tls::replace_by_text(config_for(one, all, chosen), into / config_name_for(one), 0644);
-  if (good)
-    good = tls::replace_by_text(installer_for(one, all, chosen.is_durable), into / "install.sh", 0755);
+  if (good) good = tls::replace_by_text(installer_for(one, all, chosen), into / "install.sh", 0755);
   return good;
 }
 
@@ -215,7 +218,8 @@ result<void> set_up(const setup_request& what) {
   const std::int64_t now = std::time(nullptr);
   const cluster_choices chosen{what.is_durable.value_or(is_new || exists(authority.file(durable_file))),
                                what.is_strict.value_or(!is_new && !exists(authority.file(relaxed_file))),
-                               is_new || exists(authority.file(script_tls_file))};
+                               is_new || exists(authority.file(script_tls_file)),
+                               what.encrypts_history.value_or(exists(authority.file(encryption_file)))};
   if (is_new) {
     if (auto good = note_choices(authority, chosen); !good) return good;  // it may end behind the CA
     drop_lone_key(ca);
